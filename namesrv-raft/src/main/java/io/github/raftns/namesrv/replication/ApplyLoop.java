@@ -70,9 +70,7 @@ final class ApplyLoop extends StateMachineAdapter {
     public void onApply(Iterator entries) {
         boolean going = true;
         while (going && entries.hasNext()) {
-            going = entries.getData().remaining() < BULK_BYTES
-                    ? applySome(entries)
-                    : BulkWork.call(() -> applySome(entries));
+            going = applySome(entries);
         }
     }
 
@@ -83,13 +81,8 @@ final class ApplyLoop extends StateMachineAdapter {
         long first = entries.getIndex();
         Taken taken = new Taken();
         try {
-            Batch batch = state.begin();
-            take(entries, batch, taken);
-            while (taken.mayGrow(limits) && advance(entries)) {
-                take(entries, batch, taken);
-            }
-            publish(batch.commit(), taken);
-            appliedBytes.add(taken.bytes);
+            boolean bulk = entries.getData().remaining() >= BULK_BYTES;
+            appliedBytes.add(bulk ? BulkWork.call(() -> applyBatch(entries, taken)) : applyBatch(entries, taken));
             if (entries.hasNext()) {
                 // else JRaft would tell nobody how far this is before it has come to the end of a long line: reads wait
                 // for that, and a leader takes it for proof of its office
@@ -102,6 +95,17 @@ final class ApplyLoop extends StateMachineAdapter {
             publication.lost(taken.outcomes, "the leader failed while applying it");
             return false;
         }
+    }
+
+    /** Returns the size of its entries, in bytes. */
+    private long applyBatch(Iterator entries, Taken taken) {
+        Batch batch = state.begin();
+        take(entries, batch, taken);
+        while (taken.mayGrow(limits) && advance(entries)) {
+            take(entries, batch, taken);
+        }
+        publish(batch.commit(), taken);
+        return taken.bytes;
     }
 
     /** Of all entries since the start. */

@@ -80,11 +80,6 @@ final class ConnectionQueue {
                 waiter::unreachable);
     }
 
-    /** Connects in the background, so that the first message finds a connection. */
-    void prepare(Endpoint peer) {
-        run(() -> connector.connect(peer), () -> {});
-    }
-
     private void run(Runnable task, Runnable otherwise) {
         try {
             threads.execute(task);

@@ -150,11 +150,6 @@ final class PeerForwarder implements Forwarder, AutoCloseable {
         return question.answer();
     }
 
-    /** Opens the connection in the background, so that the first forward finds it. */
-    void prepare(Member leader) {
-        toSendIntents.prepare(Peers.endpointOf(leader));
-    }
-
     @Override
     public void close() {
         senders.shutdownNow();

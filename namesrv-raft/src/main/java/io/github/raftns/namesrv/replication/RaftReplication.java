@@ -11,7 +11,6 @@ import com.alipay.sofa.jraft.rpc.RpcClient;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.leadership.Forwarder;
 import io.github.raftns.namesrv.leadership.LeaderDesk;
-import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.leadership.Witness;
@@ -182,7 +181,6 @@ public final class RaftReplication implements AutoCloseable {
         PeerServer server = new PeerServer(config, desk, witness);
         client.init(options);
         toClose.push(forwarder::close);
-        watch.onChange(this::prepareForwarding);
         NodeManager.getInstance().addAddress(Peers.endpointOf(config.self()));
         toClose.push(() -> NodeManager.getInstance().removeAddress(Peers.endpointOf(config.self())));
         toClose.push(this::stopNode);
@@ -424,10 +422,6 @@ public final class RaftReplication implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private void prepareForwarding(Leadership belief) {
-        belief.leader().filter(leader -> !leader.equals(config.self())).ifPresent(forwarder::prepare);
     }
 
     private String leaderHint() {

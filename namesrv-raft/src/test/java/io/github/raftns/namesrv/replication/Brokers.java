@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.replication;
 
+import static io.github.raftns.namesrv.testing.Brokers.broker;
+
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.rpc.model.ActingMaster;
@@ -10,6 +12,7 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.TopicTable;
+import java.util.stream.IntStream;
 
 /** Commands that change the state, for tests that do not care how. */
 final class Brokers {
@@ -19,6 +22,11 @@ final class Brokers {
         BrokerIdentity broker = new BrokerIdentity(
                 new ClusterName("cluster"), new BrokerName(name), BrokerId.MASTER, new BrokerAddress("10.0.0.1:10911"));
         return new Registration(broker, null, 0, ActingMaster.UNSAID, null, TopicTable.EMPTY);
+    }
+
+    static Command registerWithTopics(String name, int topics) {
+        String[] names = IntStream.range(0, topics).mapToObj(i -> "topic-" + i).toArray(String[]::new);
+        return new RegisterBroker(broker(name).with(names).registration(), null, true, 0);
     }
 
     static Command register(String name) {

@@ -21,9 +21,11 @@ class RecordingListener implements StateListener {
     private final AtomicReference<AppliedPoint> applied = new AtomicReference<>(AppliedPoint.START);
     private final AtomicReference<String> failure = new AtomicReference<>();
     private final BlockingQueue<StoreSnapshot> marks = new LinkedBlockingQueue<>();
+    private volatile int priority;
 
     @Override
     public void applied(AppliedPoint point, List<RouteChange> changes) {
+        priority = Thread.currentThread().getPriority();
         changes.forEach(this::note);
         applied.set(point);
     }
@@ -56,6 +58,11 @@ class RecordingListener implements StateListener {
 
     Set<String> brokers() {
         return Set.copyOf(brokers);
+    }
+
+    /** Of the thread that told of the last batch. */
+    int priority() {
+        return priority;
     }
 
     int resets() {

@@ -135,6 +135,10 @@ final class ReplicaGroup implements AutoCloseable {
         }
     }
 
+    int linkUses(Replica from, Replica to) {
+        return links.uses(from.member(), to.member());
+    }
+
     void heal() {
         links.heal();
     }

@@ -116,6 +116,18 @@ class ReplicaGroupTest {
     }
 
     @Test
+    void followersKeepTheirConnectionsToEachOther() {
+        try (ReplicaGroup group = ReplicaGroup.started(directory)) {
+            List<Replica> followers = group.others(group.leader());
+            // more than the late votes of an election account for
+            int expected = group.linkUses(followers.get(0), followers.get(1)) + 6;
+
+            await().atMost(ReplicaGroup.STABLE)
+                    .until(() -> group.linkUses(followers.get(0), followers.get(1)) >= expected);
+        }
+    }
+
+    @Test
     void anAcceptedReportIsContactWithTheLeader() {
         try (ReplicaGroup group = ReplicaGroup.started(directory)) {
             Replica leader = group.leader();
