@@ -209,7 +209,9 @@ class ArchitectureTest {
         ARROWS.put("namesrv.node", new TreeSet<>(ARROWS.keySet())); // the composition root sees all
         TreeSet<String> product = new TreeSet<>(ARROWS.keySet());
         ARROWS.put("bench.load", product);
-        ARROWS.put("bench.micro", with(product, "bench.cluster", "bench.load", "namesrv.robustness", "rpc.testing"));
+        ARROWS.put(
+                "bench.micro",
+                with(product, "bench.cluster", "bench.load", "bench.scenario", "namesrv.robustness", "rpc.testing"));
         room("bench.cluster", "namesrv.robustness", "rpc.model", "store"); // the lab, which is shipped as a test-jar
         room("bench.scenario", "bench.cluster", "bench.load", "rpc.message", "rpc.model");
         room("bench.report", "bench.scenario");

@@ -2,14 +2,12 @@ package io.github.raftns.bench;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.github.raftns.bench.cluster.ProfiledCluster;
-import io.github.raftns.bench.report.Report;
 import io.github.raftns.bench.scenario.Calm;
 import io.github.raftns.namesrv.robustness.Lab;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.SortedMap;
+import java.util.List;
 
 /** Leaders that nobody hurts, on a machine without an idle core; {@code bin/bench calm} checks the arguments and runs it. */
 public final class CalmMain {
@@ -20,26 +18,16 @@ public final class CalmMain {
 
     private CalmMain() {}
 
-    /**
-     * Exit code 1 when the bounds were to be checked and do not hold.
-     *
-     * @param arguments {@code quick} or {@code full}; {@code check} or {@code report}; the profile of the nodes; root of
-     *     the project; its commit
-     */
+    /** @param arguments those of {@link TableRun#begin}, then the profile of the nodes */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        boolean quick = arguments[0].equals("quick");
-        boolean check = arguments[1].equals("check");
-        String profile = arguments[2];
-        SortedMap<String, String> settings = Machine.describe(arguments[4]);
+        TableRun run = TableRun.begin(arguments);
+        String profile = arguments[4];
         SYSTEM.getCpuLoad(); // the next call tells of the time since this one
-        Calm found = of(profile, quick ? Duration.ofMinutes(1) : Duration.ofHours(1));
-        settings.put("cores in use", "%.0f %%".formatted(100 * SYSTEM.getCpuLoad()));
-        String table = Calm.COLUMNS + "\n|---|---|---|---|\n" + found.row() + "\n" + Report.settings(settings);
-        System.out.println(table);
-        if (!quick) {
-            Report.writeInto(Path.of(arguments[3]).resolve("docs/performance.md"), "calm " + profile, table);
-        }
-        System.exit(check && found.elections() > 0 ? 1 : 0);
+        Calm found = of(profile, run.quick() ? Duration.ofMinutes(1) : Duration.ofHours(1));
+        run.settings().put("cores in use", "%.0f %%".formatted(100 * SYSTEM.getCpuLoad()));
+        List<String> missed =
+                found.elections() == 0 ? List.of() : List.of(found.elections() + " elections, must be none");
+        System.exit(run.report("calm " + profile, Calm.HEAD, List.of(found.row()), missed));
     }
 
     private static Calm of(String profile, Duration time) throws IOException, InterruptedException {

@@ -1,15 +1,12 @@
 package io.github.raftns.bench;
 
 import io.github.raftns.bench.cluster.ProfiledCluster;
-import io.github.raftns.bench.report.Report;
 import io.github.raftns.bench.scenario.Failover;
 import io.github.raftns.namesrv.robustness.Lab;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
 
 /** Losses of the leader, one after another; {@code bin/bench failover} checks the arguments and runs it. */
 public final class FailoverMain {
@@ -31,40 +28,24 @@ public final class FailoverMain {
 
     private FailoverMain() {}
 
-    /**
-     * Exit code 1 when the bounds were to be checked and do not hold.
-     *
-     * @param arguments {@code quick} or {@code full}; {@code check} or {@code report}; root of the project; its commit
-     */
+    /** @param arguments see {@link TableRun#begin} */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        boolean quick = arguments[0].equals("quick");
-        boolean check = arguments[1].equals("check");
-        SortedMap<String, String> settings = Machine.describe(arguments[3]);
+        TableRun run = TableRun.begin(arguments);
+        boolean quick = run.quick();
         List<String> missed = new ArrayList<>();
-        List<String> lines = new ArrayList<>(List.of(Failover.COLUMNS, "|---|---|---|---|"));
+        List<String> lines = new ArrayList<>();
         for (Promise promise : PROMISES) {
             try (Lab lab = Lab.open("failover", LIFETIME_MAX)) {
                 System.err.println("starting nodes of profile " + promise.profile() + " ...");
                 ProfiledCluster cluster = ProfiledCluster.start(lab, promise.profile(), Versus.flags("1g"));
-                System.err.println("killing leaders ...");
-                Failover kills = Failover.of(cluster.kills(), quick ? 5 : 50);
-                System.err.println("stopping leaders ...");
-                Failover pauses = Failover.of(cluster.pauses(), quick ? 2 : 20);
-                System.err.println("shutting leaders down ...");
-                Failover shutdowns = Failover.of(cluster.shutdowns(), quick ? 2 : 20);
+                Failover kills = Failover.of(cluster.kills(), quick ? 5 : 50, System.err);
+                Failover pauses = Failover.of(cluster.pauses(), quick ? 2 : 20, System.err);
+                Failover shutdowns = Failover.of(cluster.shutdowns(), quick ? 2 : 20, System.err);
                 lines.addAll(List.of(kills.row(), pauses.row(), shutdowns.row()));
                 missed.addAll(kills.missed(promise.median(), promise.longest()));
                 missed.addAll(shutdowns.missed(AFTER_SHUTDOWN, AFTER_SHUTDOWN));
             }
         }
-        String table = String.join("\n", lines) + "\n" + Report.missed(missed);
-        System.out.println(table);
-        if (!quick) {
-            Report.writeInto(
-                    Path.of(arguments[2]).resolve("docs/performance.md"),
-                    "failover",
-                    table + Report.settings(settings));
-        }
-        System.exit(check && !missed.isEmpty() ? 1 : 0);
+        System.exit(run.report("failover", Failover.HEAD, lines, missed));
     }
 }

@@ -1,18 +1,15 @@
 package io.github.raftns.bench;
 
 import io.github.raftns.bench.cluster.RaftnsServer;
-import io.github.raftns.bench.report.Report;
 import io.github.raftns.bench.scenario.Flood;
 import io.github.raftns.bench.scenario.Scenarios;
 import io.github.raftns.bench.scenario.Upkeep;
 import io.github.raftns.namesrv.robustness.Lab;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 
 /** What tables cost nodes of ours; {@code bin/bench scale} checks the arguments and runs it after the comparison. */
 public final class UpkeepMain {
@@ -24,32 +21,21 @@ public final class UpkeepMain {
 
     private UpkeepMain() {}
 
-    /**
-     * Exit code 1 when the bounds were to be checked and do not hold.
-     *
-     * @param arguments {@code quick} or {@code full}; {@code check} or {@code report}; root of the project; its commit
-     */
+    /** @param arguments see {@link TableRun#begin} */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        boolean quick = arguments[0].equals("quick");
-        boolean check = arguments[1].equals("check");
-        SortedMap<String, String> settings = Machine.describe(arguments[3]);
-        SETTINGS.forEach((name, value) -> settings.put("node setting " + name, value));
+        TableRun run = TableRun.begin(arguments);
+        boolean quick = run.quick();
+        SETTINGS.forEach((name, value) -> run.settings().put("node setting " + name, value));
         List<Upkeep> found = new ArrayList<>();
         for (Flood table : quick ? Scenarios.smallTables() : Scenarios.tables()) {
             System.err.println("what it costs to keep " + table.name() + " ...");
             found.add(of(table, quick ? "1g" : heapFor(table)));
         }
-        StringBuilder text = new StringBuilder(Upkeep.head()).append('\n');
-        found.forEach(upkeep -> text.append(upkeep.row()).append('\n'));
-        List<String> missed =
-                found.stream().flatMap(upkeep -> upkeep.missed().stream()).toList();
-        text.append(Report.missed(missed));
-        System.out.println(text);
-        if (!quick) {
-            Report.writeInto(
-                    Path.of(arguments[2]).resolve("docs/performance.md"), "upkeep", text + Report.settings(settings));
-        }
-        System.exit(check && !missed.isEmpty() ? 1 : 0);
+        System.exit(run.report(
+                "upkeep",
+                Upkeep.head(),
+                found.stream().map(Upkeep::row).toList(),
+                found.stream().flatMap(upkeep -> upkeep.missed().stream()).toList()));
     }
 
     /** As in the floods beside the stock server. */

@@ -8,7 +8,7 @@ import io.github.raftns.bench.report.Row;
 import io.github.raftns.bench.scenario.BrokerFleet;
 import io.github.raftns.bench.scenario.Curve;
 import io.github.raftns.bench.scenario.Figures;
-import io.github.raftns.bench.scenario.Pace;
+import io.github.raftns.bench.scenario.InTurn;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.namesrv.robustness.Lab;
 import io.github.raftns.namesrv.robustness.RocketmqVersion;
@@ -181,9 +181,6 @@ final class Versus {
 
     private void askForAll(Server... servers) throws InterruptedException {
         for (Scenario scenario : plan.scenarios()) {
-            if (scenario.twin().isPresent()) {
-                continue; // has the same requests as its twin
-            }
             for (Server server : servers) {
                 try (Scenario.Trial trial = scenario.on(server)) {
                     trial.warmUp(plan.pace());
@@ -210,32 +207,12 @@ final class Versus {
             List<Row> rows = new ArrayList<>();
             for (Scenario scenario : plan.scenarios()) {
                 progress.print(scenario.name() + ": ");
-                Row row = row(scenario, atStock.server(), atOurs.server());
+                InTurn both = InTurn.measure(scenario, atStock.server(), atOurs.server(), plan.pace());
+                Row row = new Row(scenario, both.first(), both.second());
                 progress.println(row.summary());
                 rows.add(row);
             }
             return new Comparison(settings, stock.name(), ours.name(), rows, curves);
         }
-    }
-
-    private Row row(Scenario scenario, Server stock, Server ours) throws InterruptedException {
-        Pace pace = plan.pace();
-        List<Figures> ofStock = new ArrayList<>();
-        List<Figures> ofOurs = new ArrayList<>();
-        try (Scenario.Trial atStock = scenario.on(stock);
-                Scenario.Trial atOurs = scenario.on(ours)) {
-            atStock.warmUp(pace);
-            atOurs.warmUp(pace);
-            for (int i = 0; i < pace.repetitions(); i++) {
-                if (i % 2 == 0) {
-                    ofStock.add(atStock.measure(pace));
-                    ofOurs.add(atOurs.measure(pace));
-                } else { // what the one leaves behind for the other, in the machine, is shared out
-                    ofOurs.add(atOurs.measure(pace));
-                    ofStock.add(atStock.measure(pace));
-                }
-            }
-        }
-        return new Row(scenario, ofStock, ofOurs);
     }
 }

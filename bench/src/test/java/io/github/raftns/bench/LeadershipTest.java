@@ -26,7 +26,7 @@ final class LeadershipTest {
                     .isPositive();
             long term = cluster.term();
             for (LeaderLoss loss : List.of(cluster.kills(), cluster.pauses(), cluster.shutdowns())) {
-                Failover found = Failover.of(loss, 1);
+                Failover found = Failover.of(loss, 1, System.out);
                 assertThat(found.writeMicros().getTotalCount()).as(loss.name()).isEqualTo(1);
                 assertThat(cluster.term()).as(loss.name()).isGreaterThan(term);
                 term = cluster.term();

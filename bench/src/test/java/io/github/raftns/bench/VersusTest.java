@@ -6,6 +6,7 @@ import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.bench.cluster.Spent;
 import io.github.raftns.bench.report.Comparison;
 import io.github.raftns.bench.report.Report;
+import io.github.raftns.bench.scenario.Growth;
 import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.bench.scenario.Scenarios;
@@ -99,6 +100,13 @@ final class VersusTest {
         assertThat(found.logBytes()).isPositive();
         assertThat(found.kept().snapshotBytes()).isPositive();
         assertThat(found.row()).startsWith("| 1 broker x 2,000 topics at once, in parts of 800 | ");
+    }
+
+    @Test
+    void growthIsFoundOnRealNodes() throws Exception {
+        assertThat(GrowthMain.measure(Pace.MOMENT))
+                .extracting(Growth::request)
+                .containsExactly("lookup, JSON, 4 brokers a topic, 16 x 32", "unchanged registration, 1,000 topics");
     }
 
     /** Says yes to everything, and that each look at its meters finds so much more spent. */

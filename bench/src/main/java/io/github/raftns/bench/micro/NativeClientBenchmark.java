@@ -2,14 +2,11 @@ package io.github.raftns.bench.micro;
 
 import io.github.raftns.bench.cluster.RaftnsServer;
 import io.github.raftns.bench.load.BrokerTable;
-import io.github.raftns.bench.load.Frames;
-import io.github.raftns.bench.load.Load;
+import io.github.raftns.bench.scenario.LiveBrokers;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.Route;
 import io.github.raftns.namesrv.robustness.Lab;
-import io.github.raftns.rpc.message.HeaderForm;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -33,19 +30,19 @@ public class NativeClientBenchmark {
     private static final String PREFIX = "orders";
     private static final String TOPIC = BrokerTable.topic(PREFIX, 0);
 
+    /** The lab starts its nodes with the quick one alone. */
+    private static final String BOTH_COMPILERS = "-XX:TieredStopAtLevel=4";
+
     private Lab lab;
     private RaftnsServer server;
-    private Load broker;
+    private LiveBrokers broker;
     private NameServerClient client;
 
     @Setup
     public void connect() throws InterruptedException {
         lab = Lab.open("native-client");
-        server = RaftnsServer.start(lab, 1, Map.of(), List.of());
-        broker = Load.connect(server.address(), 1);
-        Frames registration =
-                Frames.of(HeaderForm.JSON, List.of(BrokerTable.of(0, PREFIX, 2).registration()));
-        broker.untilAccepted(registration.sources(1), Duration.ofSeconds(1));
+        server = RaftnsServer.start(lab, 1, Map.of(), List.of(BOTH_COMPILERS));
+        broker = LiveBrokers.register(server, List.of(BrokerTable.of(0, PREFIX, 2)));
         client = NameServerClient.connect(server.address().toString());
     }
 

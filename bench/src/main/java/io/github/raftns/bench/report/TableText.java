@@ -11,7 +11,14 @@ import java.util.stream.Collectors;
 /** What was found as Markdown tables, which are as good to read on a terminal: one for requests, one for all else. */
 final class TableText {
     private static final List<Figure> OF_REQUESTS = List.of(
-            Figure.CPU, Figure.RATE, Figure.P50, Figure.P99, Figure.P999, Figure.ALLOCATED, Figure.GENERATOR_CPU);
+            Figure.CPU,
+            Figure.RATE,
+            Figure.P50,
+            Figure.P99,
+            Figure.P999,
+            Figure.ALLOCATED,
+            Figure.LOG_BYTES,
+            Figure.GENERATOR_CPU);
 
     private TableText() {}
 

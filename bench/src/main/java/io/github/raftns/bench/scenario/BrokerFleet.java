@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 /** The brokers that a server knows while it is measured. */
 public final class BrokerFleet implements AutoCloseable {
     /** Topics of each group of brokers. */
-    private static final int TOPICS = 1_000;
+    static final int TOPICS = 1_000;
 
     private static final int TOPICS_OF_THE_LARGEST = 10_000;
     private static final List<Integer> BROKERS_PER_TOPIC = List.of(1, 4, 16);
@@ -27,10 +27,17 @@ public final class BrokerFleet implements AutoCloseable {
     public static BrokerFleet at(Server server) throws InterruptedException {
         List<BrokerTable> brokers = new ArrayList<>();
         for (int each : BROKERS_PER_TOPIC) {
-            IntStream.range(0, each).forEach(i -> brokers.add(BrokerTable.of(brokers.size(), prefix(each), TOPICS)));
+            brokers.addAll(sharingTopics(brokers.size(), each));
         }
         brokers.add(BrokerTable.of(brokers.size(), "large", TOPICS_OF_THE_LARGEST));
         return new BrokerFleet(server, LiveBrokers.register(server, brokers));
+    }
+
+    /** So many brokers, numbered from the first, that all have the topics of {@link #lookups}. */
+    static List<BrokerTable> sharingTopics(int first, int brokers) {
+        return IntStream.range(first, first + brokers)
+                .mapToObj(number -> BrokerTable.of(number, prefix(brokers), TOPICS))
+                .toList();
     }
 
     /** Who knows them. */

@@ -12,7 +12,8 @@ import java.time.Duration;
  * @param lookups that were answered meanwhile
  */
 public record Calm(String profile, Duration time, long elections, long lookups) {
-    public static final String COLUMNS = "| profile | minutes | elections | lookups/s |";
+    /** The first two lines of a table of these. */
+    public static final String HEAD = "| profile | minutes | elections | lookups/s |\n|---|---|---|---|";
 
     private static final Duration STEP = Duration.ofMinutes(1);
 
@@ -32,7 +33,7 @@ public record Calm(String profile, Duration time, long elections, long lookups) 
         }
     }
 
-    /** A row of a table whose columns are {@link #COLUMNS}. */
+    /** Its row under {@link #HEAD}. */
     public String row() {
         return "| %s | %d | %d | %,d |".formatted(profile, time.toMinutes(), elections, lookups / time.toSeconds());
     }

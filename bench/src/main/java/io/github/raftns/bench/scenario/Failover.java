@@ -9,6 +9,7 @@ import io.github.raftns.bench.load.LoadResult;
 import io.github.raftns.bench.load.RequestSource;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.model.HostPort;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +27,9 @@ import org.HdrHistogram.Histogram;
  * @param worstLookupMicros of each loss, the longest wait of a lookup until then
  */
 public record Failover(String name, Histogram writeMicros, Histogram worstLookupMicros) {
-    public static final String COLUMNS =
-            "| | times | wait for a change, ms: p50 / p90 / max | worst lookup, ms: p50 / p90 / max |";
+    /** The first two lines of a table of these. */
+    public static final String HEAD =
+            "| | times | wait for a change, ms: p50 / p90 / max | worst lookup, ms: p50 / p90 / max |\n|---|---|---|---|";
 
     private static final int DIGITS = 3;
     private static final int CONNECTIONS = 4;
@@ -36,20 +38,26 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
     private static final String PREFIX = "failover";
     private static final int TOPICS = 100;
 
-    /** @param times how often the leader is lost */
-    public static Failover of(LeaderLoss loss, int times) throws InterruptedException {
+    /**
+     * @param times how often the leader is lost
+     * @param progress hears of each loss
+     */
+    public static Failover of(LeaderLoss loss, int times, PrintStream progress) throws InterruptedException {
         Histogram writes = new Histogram(DIGITS);
         Histogram lookups = new Histogram(DIGITS);
         ChangingBroker broker = new ChangingBroker(BrokerTable.of(0, PREFIX, TOPICS));
         for (int i = 0; i < times; i++) {
-            once(loss, broker, writes, lookups);
+            long micros = once(loss, broker, lookups);
+            writes.recordValue(micros);
+            progress.printf(
+                    "%s, %d of %d: a change waited for %s ms%n", loss.name(), i + 1, times, Figure.text(micros / 1e3));
             loss.heal();
         }
         return new Failover(loss.name(), writes, lookups);
     }
 
-    private static void once(LeaderLoss loss, ChangingBroker broker, Histogram writes, Histogram lookups)
-            throws InterruptedException {
+    /** Returns the wait of a change, in microseconds. */
+    private static long once(LeaderLoss loss, ChangingBroker broker, Histogram lookups) throws InterruptedException {
         List<RequestSource> topics = Frames.of(
                         HeaderForm.JSON, List.of(BrokerTable.lookup(BrokerTable.topic(PREFIX, 0))))
                 .sources(CONNECTIONS);
@@ -57,7 +65,7 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
         try (Load registering = Load.connect(survivor, 1);
                 Load looking = Load.connect(survivor, CONNECTIONS)) {
             registering.untilAccepted(List.of(broker), AFTER_REFUSAL);
-            CompletableFuture<Void> accepted = CompletableFuture.runAsync(() -> {
+            CompletableFuture<Long> accepted = CompletableFuture.supplyAsync(() -> {
                 try {
                     long longest = 0;
                     long begun = System.nanoTime();
@@ -70,18 +78,19 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
                         longest = Math.max(longest, now - begun);
                         begun = now;
                     } while (!over);
-                    writes.recordValue(longest / 1_000);
+                    return longest / 1_000;
                 } catch (InterruptedException interrupted) {
                     Thread.currentThread().interrupt();
                     throw new CompletionException(interrupted);
                 }
             });
             LoadResult meanwhile = looking.openUntil(accepted, topics, LOOKUPS_PER_SECOND);
-            accepted.join();
+            long waited = accepted.join();
             if (meanwhile.failures() > 0) {
                 throw new IllegalStateException(meanwhile.failures() + " lookups failed while the leader was lost");
             }
             lookups.recordValue(meanwhile.micros().getMaxValue());
+            return waited;
         }
     }
 
@@ -101,7 +110,7 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
                         .formatted(name, what, Figure.text(micros / 1e3), limit.toMillis()));
     }
 
-    /** A row of a table whose columns are {@link #COLUMNS}. */
+    /** Its row under {@link #HEAD}. */
     public String row() {
         return "| %s | %d | %s | %s |"
                 .formatted(name, writeMicros.getTotalCount(), spread(writeMicros), spread(worstLookupMicros));

@@ -19,7 +19,7 @@ import java.util.function.Function;
  * Brokers that a server knows as long as this is open. Stock forgets one whose connection ends, and ends connections on
  * which nothing is said for two minutes, so each says a word every half minute, by a thread of its own.
  */
-final class LiveBrokers implements AutoCloseable {
+public final class LiveBrokers implements AutoCloseable {
     /** Of a registration, before it is repeated. */
     static final Duration AFTER_REFUSAL = Duration.ofSeconds(1);
 
@@ -36,7 +36,7 @@ final class LiveBrokers implements AutoCloseable {
     }
 
     /** Registers them all, and waits for it. */
-    static LiveBrokers register(Server server, List<BrokerTable> brokers) throws InterruptedException {
+    public static LiveBrokers register(Server server, List<BrokerTable> brokers) throws InterruptedException {
         LiveBrokers live = new LiveBrokers(Load.connect(server.address(), brokers.size()), brokers);
         boolean registered = false;
         try {

@@ -31,8 +31,6 @@ public record LoadScenario(
     private static final double NANOS_PER_MICRO = 1e3;
     private static final int WARM_ANSWERS = 10_000;
     private static final int WARM_UPS_MAX = 6;
-    /** Of fewer it would be the slowest alone. */
-    private static final int ANSWERS_FOR_P999 = 5_000;
 
     @Override
     public Trial on(Server server) throws InterruptedException {
@@ -79,9 +77,7 @@ public record LoadScenario(
             values.put(Figure.GENERATOR_CPU, generator / NANOS_PER_MICRO / operations);
             values.put(Figure.P50, (double) open.micros().getValueAtPercentile(50));
             values.put(Figure.P99, (double) open.micros().getValueAtPercentile(99));
-            if (open.answers() >= ANSWERS_FOR_P999) {
-                values.put(Figure.P999, (double) open.micros().getValueAtPercentile(99.9));
-            }
+            values.put(Figure.P999, (double) open.micros().getValueAtPercentile(99.9));
             return new Figures(values);
         }
 

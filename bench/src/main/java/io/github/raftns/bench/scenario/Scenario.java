@@ -2,7 +2,6 @@ package io.github.raftns.bench.scenario;
 
 import io.github.raftns.bench.cluster.Server;
 import java.util.List;
-import java.util.Optional;
 
 /** One row of the comparison. */
 public interface Scenario {
@@ -11,11 +10,6 @@ public interface Scenario {
 
     /** What must hold. */
     List<Bound> bounds();
-
-    /** Name of another one whose requests must cost ours about as much; empty when there is none. */
-    default Optional<String> twin() {
-        return Optional.empty();
-    }
 
     /** Gets ready on that server, which holds the tables of {@link BrokerFleet}. */
     Trial on(Server server) throws InterruptedException;

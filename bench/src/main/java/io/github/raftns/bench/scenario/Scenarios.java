@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /** The rows of the comparison with the stock NameServer, in the order of its table. */
 public final class Scenarios {
-    private static final int PIPELINED = 32;
+    static final int PIPELINED = 32;
     private static final double LOOKUPS_PER_SECOND = 10_000;
     private static final int TOPICS = 10_000;
     /** Topics in each part of a split registration, as stock brokers are set. */
@@ -54,8 +54,6 @@ public final class Scenarios {
                 new AmongManyBrokers(listing("cluster info (106)", RequestCode.CLUSTER_INFO, 500)),
                 listing("all topics (206)", RequestCode.ALL_TOPICS, 100),
                 new LiveHeap(),
-                new InLargeTable(lookup(HeaderForm.JSON, 4, 16, PIPELINED)),
-                new InLargeTable(unchangedRegistration()),
                 new Steady(
                         1_000, List.of(Bound.absolute(Figure.CORE_SHARE, 10), Bound.absolute(Figure.LOG_ENTRIES, 0))),
                 new Restart());
@@ -95,7 +93,7 @@ public final class Scenarios {
         return List.of(new Flood(20, 1_000, List.of()));
     }
 
-    private static Scenario lookup(HeaderForm form, int brokers, int connections, int pipelined, Bound... bounds) {
+    static Scenario lookup(HeaderForm form, int brokers, int connections, int pipelined, Bound... bounds) {
         Frames frames = Frames.of(form, BrokerFleet.lookups(brokers));
         return new LoadScenario(
                 "lookup, %s, %d broker%s a topic, %d x %d"
@@ -113,18 +111,23 @@ public final class Scenarios {
     }
 
     private static Scenario unchangedRegistration() {
-        Frames frames =
-                frames(BrokerTable.of(UNCHANGED_BROKER, "unchanged", TOPICS).registration());
+        return repeats(
+                TOPICS,
+                BrokerTable.of(UNCHANGED_BROKER, "unchanged", TOPICS),
+                Bound.share(Figure.CPU, 1 / 25.0),
+                Bound.absolute(Figure.LOG_ENTRIES, 0),
+                Bound.absolute(Figure.ALLOCATED, FIXED_SIZE));
+    }
+
+    static Scenario repeats(int topics, BrokerTable broker, Bound... bounds) {
+        Frames frames = frames(broker.registration());
         return new LoadScenario(
-                "unchanged registration, 10,000 topics",
+                "unchanged registration, %,d topics".formatted(topics),
                 1,
                 1,
                 50,
                 () -> frames.sources(1),
-                List.of(
-                        Bound.share(Figure.CPU, 1 / 25.0),
-                        Bound.absolute(Figure.LOG_ENTRIES, 0),
-                        Bound.absolute(Figure.ALLOCATED, FIXED_SIZE)));
+                List.of(bounds));
     }
 
     private static Scenario changedRegistration() {

@@ -9,17 +9,15 @@ import io.github.raftns.bench.scenario.Scenario;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** What is said of figures: every verdict here is a hair's breadth from the other one. */
 final class ComparisonTest {
-    private static final Named SMALL = new Named(
-            "small", Optional.empty(), List.of(Bound.share(Figure.CPU, 0.2), Bound.absolute(Figure.LOG_ENTRIES, 0)));
-    private static final Named LARGE = new Named("large", Optional.of("small"), List.of());
+    private static final Named SMALL =
+            new Named("small", List.of(Bound.share(Figure.CPU, 0.2), Bound.absolute(Figure.LOG_ENTRIES, 0)));
 
-    private record Named(String name, Optional<String> twin, List<Bound> bounds) implements Scenario {
+    private record Named(String name, List<Bound> bounds) implements Scenario {
         @Override
         public Trial on(io.github.raftns.bench.cluster.Server server) {
             throw new UnsupportedOperationException("is not measured here");
@@ -52,7 +50,7 @@ final class ComparisonTest {
 
     @Test
     void ofACountEachRepetitionCounts() {
-        Named silent = new Named("silent", Optional.empty(), List.of(Bound.absolute(Figure.LOG_ENTRIES, 0)));
+        Named silent = new Named("silent", List.of(Bound.absolute(Figure.LOG_ENTRIES, 0)));
         List<Figures> none = figures(Figure.LOG_ENTRIES, 0, 0, 0);
 
         assertThat(missed(new Row(silent, none, none))).isEmpty();
@@ -61,18 +59,8 @@ final class ComparisonTest {
     }
 
     @Test
-    void aLargeTableMayCostAFifthMore() {
-        Row small = new Row(SMALL, costs(50), costs(10));
-
-        assertThat(missed(small, new Row(LARGE, costs(50), costs(11.9)))).isEmpty();
-        assertThat(missed(small, new Row(LARGE, costs(50), costs(12.1))))
-                .containsExactly(
-                        "large: server CPU 12.1 µs/op, must be at most 12.0 (1.2 times that of the small table)");
-    }
-
-    @Test
     void requestsAndAllElseHaveTablesOfTheirOwn() {
-        Named memory = new Named("memory", Optional.empty(), List.of());
+        Named memory = new Named("memory", List.of());
         Comparison found = new Comparison(
                 new TreeMap<>(),
                 "stock",

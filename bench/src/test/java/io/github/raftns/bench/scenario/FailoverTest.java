@@ -58,7 +58,7 @@ final class FailoverTest {
 
     @Test
     void eachLossIsMeasuredUntilAChangeIsAcceptedAgain() throws Exception {
-        Failover found = Failover.of(new Pretended(), 2);
+        Failover found = Failover.of(new Pretended(), 2, System.out);
 
         assertThat(told)
                 .containsExactly(
