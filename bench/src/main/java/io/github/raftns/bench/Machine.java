@@ -25,6 +25,9 @@ final class Machine {
         words.put("memory", "%.1f GiB".formatted(system.getTotalMemorySize() / GIBIBYTE));
         words.put("kernel", system.getName() + " " + system.getVersion());
         words.put("JDK", System.getProperty("java.vm.name") + " " + System.getProperty("java.vm.version"));
+        words.put(
+                "as root, who may raise the priority of threads",
+                "root".equals(System.getProperty("user.name")) ? "yes" : "no");
         words.put("commit", commit);
         words.put("begun", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
         return words;

@@ -2,6 +2,7 @@ package io.github.raftns.bench;
 
 import io.github.raftns.bench.cluster.RaftnsServer;
 import io.github.raftns.bench.scenario.Flood;
+import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.bench.scenario.Scenarios;
 import io.github.raftns.bench.scenario.Upkeep;
 import io.github.raftns.namesrv.robustness.Lab;
@@ -29,7 +30,7 @@ public final class UpkeepMain {
         List<Upkeep> found = new ArrayList<>();
         for (Flood table : quick ? Scenarios.smallTables() : Scenarios.tables()) {
             System.err.println("what it costs to keep " + table.name() + " ...");
-            found.add(of(table, quick ? "1g" : heapFor(table)));
+            found.add(quick ? of(table, "1g", Pace.ONCE) : inFull(table));
         }
         System.exit(run.report(
                 "upkeep",
@@ -38,15 +39,15 @@ public final class UpkeepMain {
                 found.stream().flatMap(upkeep -> upkeep.missed().stream()).toList()));
     }
 
-    /** As in the floods beside the stock server. */
-    private static String heapFor(Flood table) {
-        return table.allTopics() < 1_000_000 ? "2g" : "4g";
+    /** With the heaps and repetitions of the floods beside the stock server. */
+    private static Upkeep inFull(Flood table) throws IOException, InterruptedException {
+        return table.allTopics() < 1_000_000 ? of(table, "2g", Pace.FULL) : of(table, "4g", Pace.ONCE);
     }
 
-    static Upkeep of(Flood table, String heap) throws IOException, InterruptedException {
+    static Upkeep of(Flood table, String heap, Pace pace) throws IOException, InterruptedException {
         try (Lab lab = Lab.open("upkeep", LIFETIME_MAX);
                 RaftnsServer server = RaftnsServer.start(lab, NODES, SETTINGS, Versus.flags(heap))) {
-            return Upkeep.of(table, server);
+            return Upkeep.of(table, server, pace);
         }
     }
 }

@@ -70,7 +70,9 @@ final class VersusTest {
                 .anySatisfy(line ->
                         assertThat(line).contains("unchanged registration").contains("server CPU"))
                 .anySatisfy(line ->
-                        assertThat(line).contains("lookup, JSON, 4 brokers").contains("allocated"));
+                        assertThat(line).contains("lookup, JSON, 4 brokers").contains("allocated"))
+                .anySatisfy(
+                        line -> assertThat(line).contains("10,000 changed: log entries 0.0 per op, must be at least"));
         assertThat(Report.text(found)).contains("of stock / ours").contains("Not as it must be");
         Report.writeResults(found, directory, "versus");
         assertThat(directory.resolve("versus.json"))
@@ -95,7 +97,7 @@ final class VersusTest {
 
     @Test
     void whatATableCostsIsFoundOnRealNodes() throws Exception {
-        Upkeep found = UpkeepMain.of(Scenarios.smallTables().get(0), "512m");
+        Upkeep found = UpkeepMain.of(Scenarios.smallTables().get(0), "512m", Pace.MOMENT);
 
         assertThat(found.logBytes()).isPositive();
         assertThat(found.kept().snapshotBytes()).isPositive();
@@ -146,6 +148,11 @@ final class VersusTest {
         @Override
         public Duration restart(String topic) {
             return Duration.ofSeconds(1);
+        }
+
+        @Override
+        public long residentBytes() {
+            return 2 << 20;
         }
 
         @Override

@@ -1,6 +1,11 @@
 package io.github.raftns.bench.cluster;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** The meters of a process that may be started again. Main thread. */
 final class ProcessMeters implements AutoCloseable {
@@ -18,6 +23,17 @@ final class ProcessMeters implements AutoCloseable {
             current = JvmMeters.of(pid.getAsLong());
         }
         return current;
+    }
+
+    /** As Linux tells it, see proc(5). */
+    long residentBytes() {
+        try (Stream<String> status = Files.lines(Path.of("/proc/" + pid.getAsLong() + "/status"))) {
+            String kibibytes =
+                    status.filter(line -> line.startsWith("VmRSS:")).findFirst().orElseThrow();
+            return Long.parseLong(kibibytes.replaceAll("\\D", "")) << 10;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     /** To be called before the process ends; its successor can be asked again. */

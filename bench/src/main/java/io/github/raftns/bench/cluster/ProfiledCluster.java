@@ -3,7 +3,6 @@ package io.github.raftns.bench.cluster;
 import io.github.raftns.namesrv.robustness.Lab;
 import io.github.raftns.namesrv.robustness.RaftnsCluster;
 import io.github.raftns.namesrv.robustness.RaftnsNode;
-import io.github.raftns.namesrv.robustness.ReadyzLeaderSight;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
 import java.util.List;
@@ -28,9 +27,7 @@ public final class ProfiledCluster {
      * @param profile as {@code raft.profile} has it
      */
     public static ProfiledCluster start(Lab lab, String profile, List<String> flags) throws InterruptedException {
-        RaftnsCluster cluster =
-                RaftnsCluster.start(lab, NODES, new ReadyzLeaderSight(), Map.of("raft.profile", profile), flags);
-        cluster.awaitReady(READY_TIMEOUT);
+        RaftnsCluster cluster = RaftnsServer.readyCluster(lab, NODES, Map.of("raft.profile", profile), flags);
         return new ProfiledCluster(cluster, profile);
     }
 

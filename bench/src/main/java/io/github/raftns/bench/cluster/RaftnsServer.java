@@ -36,11 +36,17 @@ public final class RaftnsServer implements Server {
     /** Started, all nodes ready, with a leader. */
     public static RaftnsServer start(Lab lab, int nodes, Map<String, String> settings, List<String> flags)
             throws InterruptedException {
+        RaftnsCluster cluster = readyCluster(lab, nodes, settings, flags);
+        return new RaftnsServer(lab, cluster, cluster.awaitLeader(READY_TIMEOUT));
+    }
+
+    static RaftnsCluster readyCluster(Lab lab, int nodes, Map<String, String> settings, List<String> flags)
+            throws InterruptedException {
         List<String> all = new ArrayList<>(flags);
         all.add(AS_SHIPPED);
         RaftnsCluster cluster = RaftnsCluster.start(lab, nodes, new ReadyzLeaderSight(), settings, all);
         cluster.awaitReady(READY_TIMEOUT);
-        return new RaftnsServer(lab, cluster, cluster.awaitLeader(READY_TIMEOUT));
+        return cluster;
     }
 
     @Override
@@ -95,6 +101,11 @@ public final class RaftnsServer implements Server {
     @Override
     public void verify() throws InterruptedException {
         cluster.verify(lab);
+    }
+
+    @Override
+    public long residentBytes() {
+        return meters.get(asked).residentBytes();
     }
 
     @Override

@@ -44,6 +44,9 @@ public interface Server extends AutoCloseable {
     /** Bytes on the heap of the asked process that are in use after a full collection. */
     long liveHeapBytes();
 
+    /** Bytes of memory that the asked process has, on its heap and off it. */
+    long residentBytes();
+
     /**
      * SIGKILL to one of its processes, and a new start of it. Of a cluster that is one that does not lead.
      *

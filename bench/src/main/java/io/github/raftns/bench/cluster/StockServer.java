@@ -45,6 +45,11 @@ public final class StockServer implements Server {
     }
 
     @Override
+    public long residentBytes() {
+        return meters.residentBytes();
+    }
+
+    @Override
     public long liveHeapBytes() {
         return meters.current().liveHeapBytes();
     }

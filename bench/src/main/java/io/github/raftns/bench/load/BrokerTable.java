@@ -20,6 +20,7 @@ import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicTable;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -32,11 +33,14 @@ import java.util.zip.CRC32;
  * topics. Immutable.
  */
 public final class BrokerTable {
+    /** Longer than a benchmark: nobody needs to repeat a registration to stay alive. */
+    public static final Duration LONG_LEASE = Duration.ofHours(1);
+
+    /** What a stock broker gets. */
+    public static final Duration STOCK_LEASE = Duration.ofMinutes(2);
+
     private static final long STAMP = 1_796_072_919_020L;
     private static final String CLUSTER = "bench";
-    /** Longer than a benchmark: nobody repeats a registration to stay alive. */
-    private static final long TIMEOUT_MILLIS = 3_600_000;
-
     private static final int QUEUES = 8;
     private static final int CRC_MASK = 0x7FFF_FFFF;
     /** In documentation alone, so whoever dials it reaches nobody. */
@@ -48,13 +52,16 @@ public final class BrokerTable {
     private final int number;
     private final String prefix;
     private final int topics;
+    private final Duration lease;
     private final int changes;
     private final EncodedBody afterFirstTopic;
 
-    private BrokerTable(int number, String prefix, int topics, int changes, EncodedBody afterFirstTopic) {
+    private BrokerTable(
+            int number, String prefix, int topics, Duration lease, int changes, EncodedBody afterFirstTopic) {
         this.number = number;
         this.prefix = prefix;
         this.topics = topics;
+        this.lease = lease;
         this.changes = changes;
         this.afterFirstTopic = afterFirstTopic;
     }
@@ -65,10 +72,10 @@ public final class BrokerTable {
      * @param topics at least one
      */
     public static BrokerTable of(int number, String prefix, int topics) {
-        BrokerTable bare = new BrokerTable(number, prefix, topics, 0, EncodedBody.EMPTY);
+        BrokerTable bare = new BrokerTable(number, prefix, topics, LONG_LEASE, 0, EncodedBody.EMPTY);
         String all = bare.text(topics);
         String rest = all.substring(bare.text(1).indexOf(TABLE_END));
-        return new BrokerTable(number, prefix, topics, 0, EncodedBody.utf8(rest));
+        return new BrokerTable(number, prefix, topics, LONG_LEASE, 0, EncodedBody.utf8(rest));
     }
 
     public static String topic(String prefix, int number) {
@@ -82,7 +89,12 @@ public final class BrokerTable {
 
     /** The same after another change of its first topic, which its version counts. */
     public BrokerTable changed() {
-        return new BrokerTable(number, prefix, topics, changes + 1, afterFirstTopic);
+        return new BrokerTable(number, prefix, topics, lease, changes + 1, afterFirstTopic);
+    }
+
+    /** The same, asking for another lease than {@link #LONG_LEASE}. */
+    public BrokerTable withLease(Duration other) {
+        return new BrokerTable(number, prefix, topics, other, changes, afterFirstTopic);
     }
 
     /** 103 with the whole table. */
@@ -106,7 +118,7 @@ public final class BrokerTable {
         crc.update(body.buffer());
         SortedMap<String, String> fields = identity();
         fields.put("haServerAddr", haAddress());
-        fields.put("heartbeatTimeoutMillis", Long.toString(TIMEOUT_MILLIS));
+        fields.put("heartbeatTimeoutMillis", Long.toString(lease.toMillis()));
         fields.put("enableActingMaster", "false");
         fields.put("compressed", "false");
         fields.put("bodyCrc32", Long.toString(crc.getValue() & CRC_MASK));
@@ -117,7 +129,7 @@ public final class BrokerTable {
     public Registration said() {
         BrokerIdentity broker = new BrokerIdentity(
                 new ClusterName(CLUSTER), new BrokerName(name()), new BrokerId(0), new BrokerAddress(address()));
-        return new Registration(broker, haAddress(), TIMEOUT_MILLIS, ActingMaster.DISABLED, null, table(0, topics));
+        return new Registration(broker, haAddress(), lease.toMillis(), ActingMaster.DISABLED, null, table(0, topics));
     }
 
     /** 322. */

@@ -21,6 +21,9 @@ import java.util.concurrent.TimeoutException;
  * is done by one event loop, whose share of the machine is the same for every server.
  */
 public final class Load implements AutoCloseable {
+    /** At which a stock broker registers, whether it was accepted or not. */
+    public static final Duration BROKER_PERIOD = Duration.ofSeconds(30);
+
     /** Longer than any server takes for the answers that are outstanding at the end. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -103,10 +106,10 @@ public final class Load implements AutoCloseable {
      * Each connection sends one request, and again when it is refused or half a minute has passed, as brokers do. Returns
      * when all are accepted; the latency of all answers counts from the begin.
      *
-     * @param pause after a refusal
+     * @param retry period at which one that is refused comes again, counted from the begin
      */
-    public LoadResult untilAccepted(List<RequestSource> sources, Duration pause) throws InterruptedException {
-        return run(new UntilAccepted(loop, connections, sources, pause, LONGEST));
+    public LoadResult untilAccepted(List<RequestSource> sources, Duration retry) throws InterruptedException {
+        return run(new UntilAccepted(loop, connections, sources, retry, LONGEST));
     }
 
     private LoadResult run(LoadRun run) throws InterruptedException {

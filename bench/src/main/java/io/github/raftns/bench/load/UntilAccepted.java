@@ -7,23 +7,22 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One request on each connection, which is repeated after a pause until it is accepted, and then every half minute until
+ * One request on each connection, which is repeated at a fixed rate until it is accepted, and then every half minute until
  * all are: as brokers register.
  */
 final class UntilAccepted extends LoadRun {
-    private static final Duration PERIOD = Duration.ofSeconds(30);
 
-    private final Duration pause;
+    private final Duration retry;
     private final Set<LoadConnection> accepted = new HashSet<>();
 
     UntilAccepted(
             EventLoop loop,
             List<LoadConnection> connections,
             List<RequestSource> sources,
-            Duration pause,
+            Duration retry,
             Duration time) {
         super(loop, connections, sources, time);
-        this.pause = pause;
+        this.retry = retry;
     }
 
     @Override
@@ -39,13 +38,13 @@ final class UntilAccepted extends LoadRun {
 
     @Override
     void refused(LoadConnection connection) {
-        later(pause.toNanos(), () -> ask(connection));
+        later(retry.toNanos() - now() % retry.toNanos(), () -> ask(connection));
     }
 
     @Override
     void accepted(LoadConnection connection) {
         accepted.add(connection);
-        later(PERIOD.toNanos(), () -> ask(connection));
+        later(Load.BROKER_PERIOD.toNanos(), () -> ask(connection));
     }
 
     @Override

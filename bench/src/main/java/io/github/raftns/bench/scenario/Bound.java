@@ -5,19 +5,25 @@ package io.github.raftns.bench.scenario;
  *
  * @param limit the share, or the number in the figure's unit
  * @param ofStock whether it is a share
+ * @param lower whether the figure must be at least so much, else at most
  */
-public record Bound(Figure figure, double limit, boolean ofStock) {
+public record Bound(Figure figure, double limit, boolean ofStock, boolean lower) {
     public static Bound share(Figure figure, double limit) {
-        return new Bound(figure, limit, true);
+        return new Bound(figure, limit, true, figure.moreIsBetter());
     }
 
     public static Bound absolute(Figure figure, double limit) {
-        return new Bound(figure, limit, false);
+        return new Bound(figure, limit, false, figure.moreIsBetter());
+    }
+
+    /** Of a cost that shows that the work was done. */
+    public static Bound atLeast(Figure figure, double limit) {
+        return new Bound(figure, limit, false, true);
     }
 
     public boolean holds(Figures stock, Figures ours) {
         double found = ours.of(figure).orElseThrow();
-        return figure.moreIsBetter() ? found >= limit(stock) : found <= limit(stock);
+        return lower ? found >= limit(stock) : found <= limit(stock);
     }
 
     private double limit(Figures stock) {
@@ -31,7 +37,7 @@ public record Bound(Figure figure, double limit, boolean ofStock) {
                         figure.title(),
                         Figure.text(ours.of(figure).orElseThrow()),
                         figure.unit(),
-                        figure.moreIsBetter() ? "at least" : "at most",
+                        lower ? "at least" : "at most",
                         Figure.text(limit(stock)),
                         ofStock ? " (%.2f of stock's)".formatted(limit) : "");
     }

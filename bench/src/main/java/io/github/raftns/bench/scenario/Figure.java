@@ -17,9 +17,12 @@ public enum Figure {
     /** Of the process that needs most, while there is next to nothing to do. */
     CORE_SHARE("share of a core", "%"),
     LIVE_HEAP("live heap", "MiB"),
+    /** Of one process; all of its heap is, since that is touched at the start. */
+    RESIDENT("resident", "MiB"),
     UNTIL_REGISTERED("until all are registered", "s"),
     CPU_OF_ALL("server CPU until then", "s"),
     REMOVALS("brokers fenced or removed until then", ""),
+    REFUSALS("registrations told \"busy\" until then", ""),
     LOOKUP_P50("lookups until then, p50", "ms"),
     LOOKUP_P99("lookups until then, p99", "ms"),
     LOOKUP_P999("lookups until then, p99.9", "ms"),

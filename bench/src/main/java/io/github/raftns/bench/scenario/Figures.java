@@ -19,6 +19,12 @@ public record Figures(Map<Figure, Double> values) {
         return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
     }
 
+    Figures with(Figure figure, double value) {
+        Map<Figure, Double> more = new EnumMap<>(values);
+        more.put(figure, value);
+        return new Figures(more);
+    }
+
     /**
      * What counts of several measurements, for each figure by itself: the middle one, or the most of a count.
      *

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
@@ -25,8 +26,9 @@ import org.HdrHistogram.Histogram;
  *
  * @param topics of each broker, which no other has
  * @param atOnce of them in one registration
+ * @param lease of each broker; none is renewed once all are registered
  */
-public record Flood(int brokers, int topics, int atOnce, List<Bound> bounds) implements Scenario {
+public record Flood(int brokers, int topics, int atOnce, Duration lease, List<Bound> bounds) implements Scenario {
     private static final int FIRST_BROKER = 1_000;
     private static final int LOOKUP_CONNECTIONS = 16;
     private static final double LOOKUPS_PER_SECOND = 1_000;
@@ -35,8 +37,8 @@ public record Flood(int brokers, int topics, int atOnce, List<Bound> bounds) imp
     private static final double MEBIBYTE = 1 << 20;
 
     /** Each broker registers all its topics with one request. */
-    Flood(int brokers, int topics, List<Bound> bounds) {
-        this(brokers, topics, topics, bounds);
+    Flood(int brokers, int topics, Duration lease, List<Bound> bounds) {
+        this(brokers, topics, topics, lease, bounds);
     }
 
     @Override
@@ -48,7 +50,8 @@ public record Flood(int brokers, int topics, int atOnce, List<Bound> bounds) imp
     @Override
     public Trial on(Server server) throws InterruptedException {
         List<List<Frames>> registrations = IntStream.range(0, brokers)
-                .mapToObj(i -> BrokerTable.of(FIRST_BROKER + i, prefix(i), topics))
+                .mapToObj(
+                        i -> BrokerTable.of(FIRST_BROKER + i, prefix(i), topics).withLease(lease))
                 .map(broker -> broker.parts(atOnce).stream()
                         .map(part -> Frames.of(HeaderForm.JSON, List.of(part)))
                         .toList())
@@ -85,6 +88,7 @@ public record Flood(int brokers, int topics, int atOnce, List<Bound> bounds) imp
 
         private final EveryNode connections;
         private final Load lookups;
+        private final LongAdder refusals = new LongAdder();
         private final List<RequestSource> asked =
                 Frames.of(HeaderForm.JSON, BrokerFleet.lookups(4)).sources(LOOKUP_CONNECTIONS);
 
@@ -120,6 +124,7 @@ public record Flood(int brokers, int topics, int atOnce, List<Bound> bounds) imp
             values.put(Figure.UNTIL_REGISTERED, took);
             values.put(Figure.CPU_OF_ALL, spent.cpuNanos() / NANOS_PER_SECOND);
             values.put(Figure.REMOVALS, (double) server.removals() - removalsBefore);
+            values.put(Figure.REFUSALS, (double) refusals.sumThenReset());
             values.put(Figure.LOOKUP_P50, millis(meanwhile.micros(), 50));
             values.put(Figure.LOOKUP_P99, millis(meanwhile.micros(), 99));
             values.put(Figure.LOOKUP_P999, millis(meanwhile.micros(), 99.9));
@@ -162,11 +167,12 @@ public record Flood(int brokers, int topics, int atOnce, List<Bound> bounds) imp
         private void register(Load node) throws InterruptedException {
             for (int i = 0; i < registrations.get(0).size(); i++) {
                 int part = i;
-                node.untilAccepted(
+                LoadResult tries = node.untilAccepted(
                         registrations.stream()
                                 .map(parts -> parts.get(part).sources(1).get(0))
                                 .toList(),
-                        LiveBrokers.AFTER_REFUSAL);
+                        Load.BROKER_PERIOD);
+                refusals.add(tries.failures());
             }
         }
 

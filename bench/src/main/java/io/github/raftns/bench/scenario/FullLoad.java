@@ -45,7 +45,7 @@ final class FullLoad implements AutoCloseable {
      * Returns when the time is over.
      *
      * @return lookups that were answered
-     * @throws IllegalStateException when one failed; changes may, while there is no leader
+     * @throws IllegalStateException when one failed, or most changes; some of those may, while there is no leader
      */
     long press(Duration time) throws InterruptedException {
         LongAdder answered = new LongAdder();
@@ -56,8 +56,12 @@ final class FullLoad implements AutoCloseable {
             }
             answered.add(found.answers());
         });
-        changes.open(broker, CHANGES_PER_SECOND, time);
+        LoadResult changed = changes.open(broker, CHANGES_PER_SECOND, time);
         asked.join();
+        if (changed.failures() > changed.answers() / 2) {
+            throw new IllegalStateException(
+                    changed.failures() + " of " + changed.answers() + " changes failed under full load");
+        }
         return answered.sum();
     }
 

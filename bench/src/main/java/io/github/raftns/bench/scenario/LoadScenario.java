@@ -1,14 +1,10 @@
 package io.github.raftns.bench.scenario;
 
 import io.github.raftns.bench.cluster.Server;
-import io.github.raftns.bench.cluster.Spent;
 import io.github.raftns.bench.load.Load;
 import io.github.raftns.bench.load.LoadResult;
 import io.github.raftns.bench.load.RequestSource;
-import java.lang.management.ManagementFactory;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -28,7 +24,6 @@ public record LoadScenario(
         Supplier<List<RequestSource>> sources,
         List<Bound> bounds)
         implements Scenario {
-    private static final double NANOS_PER_MICRO = 1e3;
     private static final int WARM_ANSWERS = 10_000;
     private static final int WARM_UPS_MAX = 6;
 
@@ -60,25 +55,8 @@ public record LoadScenario(
 
         @Override
         public Figures measure(Pace pace) throws InterruptedException {
-            Spent before = server.spent();
-            long ownBefore = ownCpuNanos();
-            LoadResult closed = checked(load.closed(own, pipelined, pace.each()));
-            long generator = ownCpuNanos() - ownBefore;
-            Spent spent = server.spent().since(before);
-            LoadResult open = checked(load.open(own, perSecond, pace.each()));
-
-            Map<Figure, Double> values = new EnumMap<>(Figure.class);
-            double operations = closed.answers();
-            values.put(Figure.RATE, closed.perSecond());
-            values.put(Figure.CPU, spent.cpuNanos() / NANOS_PER_MICRO / operations);
-            values.put(Figure.ALLOCATED, spent.allocatedBytes() / operations);
-            values.put(Figure.LOG_ENTRIES, spent.log().entries() / operations);
-            values.put(Figure.LOG_BYTES, spent.log().bytes() / operations);
-            values.put(Figure.GENERATOR_CPU, generator / NANOS_PER_MICRO / operations);
-            values.put(Figure.P50, (double) open.micros().getValueAtPercentile(50));
-            values.put(Figure.P99, (double) open.micros().getValueAtPercentile(99));
-            values.put(Figure.P999, (double) open.micros().getValueAtPercentile(99.9));
-            return new Figures(values);
+            Costs costs = Costs.of(server, () -> checked(load.closed(own, pipelined, pace.each())));
+            return costs.withLatencyOf(checked(load.open(own, perSecond, pace.each())));
         }
 
         private LoadResult checked(LoadResult result) {
@@ -93,10 +71,5 @@ public record LoadScenario(
         public void close() {
             load.close();
         }
-    }
-
-    private static long ownCpuNanos() {
-        return ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class)
-                .getProcessCpuTime();
     }
 }

@@ -1,5 +1,8 @@
 package io.github.raftns.bench.scenario;
 
+import static io.github.raftns.bench.load.BrokerTable.LONG_LEASE;
+import static io.github.raftns.bench.load.BrokerTable.STOCK_LEASE;
+
 import io.github.raftns.bench.load.BrokerTable;
 import io.github.raftns.bench.load.ChangingBroker;
 import io.github.raftns.bench.load.Frames;
@@ -22,14 +25,17 @@ public final class Scenarios {
     private static final int UNCHANGED_BROKER = 100;
 
     private static final int CHANGING_BROKER = 101;
+    private static final int BROKER_OF_EVERY_NODE = 102;
     /** The first of as many as are registered at once. */
-    private static final int SMALL_BROKER = 102;
+    private static final int SMALL_BROKER = 103;
 
     private static final int SMALL_BROKERS = 16;
     /** Large enough to be read as large ones are. */
     private static final int SMALL_TABLE = 200;
     /** Less than a byte for each topic of a table, and for each hundred of its bytes. */
     private static final int FIXED_SIZE = 10_000;
+
+    private static final Bound NO_REMOVALS = Bound.absolute(Figure.REMOVALS, 0);
 
     private Scenarios() {}
 
@@ -50,10 +56,11 @@ public final class Scenarios {
                 lookup(HeaderForm.JSON, 4, 1_000, 1),
                 unchangedRegistration(),
                 changedRegistration(),
+                new ChangeAtEveryNode(BROKER_OF_EVERY_NODE, TOPICS),
                 dataVersion(),
                 new AmongManyBrokers(listing("cluster info (106)", RequestCode.CLUSTER_INFO, 500)),
                 listing("all topics (206)", RequestCode.ALL_TOPICS, 100),
-                new LiveHeap(),
+                new Memory(),
                 new Steady(
                         1_000, List.of(Bound.absolute(Figure.CORE_SHARE, 10), Bound.absolute(Figure.LOG_ENTRIES, 0))),
                 new Restart());
@@ -64,33 +71,34 @@ public final class Scenarios {
         return List.of(new Flood(
                 100,
                 3_000,
+                STOCK_LEASE,
                 List.of(
                         Bound.absolute(Figure.UNTIL_REGISTERED, 30),
                         Bound.absolute(Figure.LOOKUP_P99, 20),
-                        Bound.absolute(Figure.REMOVALS, 0))));
+                        NO_REMOVALS)));
     }
 
     /** As many as anybody has, in a heap of no more than 4 GB. */
     public static List<Scenario> greatFlood() {
-        return List.of(new Flood(300, 10_000, List.of(Bound.absolute(Figure.REMOVALS, 0))));
+        return List.of(new Flood(300, 10_000, STOCK_LEASE, List.of(NO_REMOVALS)));
     }
 
     /** Tables whose {@link Upkeep} is of interest. */
     public static List<Flood> tables() {
         return List.of(
-                new Flood(50, 2_000, List.of(Bound.absolute(Figure.FIRST_ANSWER, 5))),
-                new Flood(1, 250_000, PART, List.of()),
-                new Flood(300, 10_000, List.of()));
+                new Flood(50, 2_000, LONG_LEASE, List.of(NO_REMOVALS, Bound.absolute(Figure.FIRST_ANSWER, 5))),
+                new Flood(1, 250_000, PART, LONG_LEASE, List.of(NO_REMOVALS)),
+                new Flood(300, 10_000, LONG_LEASE, List.of(NO_REMOVALS)));
     }
 
     /** Likewise, for a look. */
     public static List<Flood> smallTables() {
-        return List.of(new Flood(1, 2_000, PART, List.of()));
+        return List.of(new Flood(1, 2_000, PART, LONG_LEASE, List.of(NO_REMOVALS)));
     }
 
     /** One that takes no more than a look. */
     public static List<Scenario> smallFlood() {
-        return List.of(new Flood(20, 1_000, List.of()));
+        return List.of(new Flood(20, 1_000, STOCK_LEASE, List.of(NO_REMOVALS)));
     }
 
     static Scenario lookup(HeaderForm form, int brokers, int connections, int pipelined, Bound... bounds) {
@@ -141,6 +149,7 @@ public final class Scenarios {
                         List.of(BrokerTable.of(CHANGING_BROKER, "changing", TOPICS)),
                         Bound.share(Figure.RATE, 1),
                         Bound.absolute(Figure.P99, 50_000),
+                        Bound.atLeast(Figure.LOG_ENTRIES, 1),
                         Bound.absolute(Figure.LOG_BYTES, 1_024)));
     }
 

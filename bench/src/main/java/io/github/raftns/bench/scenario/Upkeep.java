@@ -8,8 +8,8 @@ import io.github.raftns.bench.load.Frames;
 import io.github.raftns.bench.load.Load;
 import io.github.raftns.rpc.message.HeaderForm;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param taken what was measured while its brokers registered
  * @param logBytes on a node's disk after that
  * @param kept on the same disk after another snapshot
- * @param restarted from the new start of a killed node to its first answer, which it gives when it is ready
+ * @param restarted from the new start of a killed node to its first answer, which it gives when it is ready; the median
  * @param installed the same where the disk is empty, so that the node gets a snapshot from another
  * @param missed bounds of the table that do not hold, in words
  */
@@ -47,34 +47,42 @@ public record Upkeep(
     private static final double MEBIBYTE = 1 << 20;
 
     /**
-     * Lets the brokers come, and hurts a node twice.
+     * Lets the brokers come, and hurts a node.
      *
-     * @param flood whose bounds are those of the first answer
      * @param server whose nodes take snapshots within minutes by themselves
+     * @param pace of which the repetitions are those of the restart
      */
-    public static Upkeep of(Flood flood, RaftnsServer server) throws InterruptedException {
+    public static Upkeep of(Flood flood, RaftnsServer server, Pace pace) throws InterruptedException {
         try (BrokerFleet fleet = BrokerFleet.at(server);
                 Scenario.Trial trial = flood.on(server)) {
-            trial.warmUp(Pace.ONCE);
-            Figures taken = trial.measure(Pace.ONCE);
+            trial.warmUp(pace);
+            Figures taken = trial.measure(pace);
             long logBytes = server.kept().logBytes();
             // the log goes back to the last snapshot but one: after two, a new node cannot begin with it
             server.awaitSnapshots();
             change(fleet.server());
             server.awaitSnapshots();
             Kept kept = server.kept();
-            Duration restarted = server.restart(flood.lastTopic());
-            server.awaitReady();
+            Duration restarted = medianRestart(server, flood.lastTopic(), pace.repetitions());
             Duration installed = server.restartEmpty(flood.lastTopic());
             server.awaitReady();
             server.verify();
-            Figures first = new Figures(Map.of(Figure.FIRST_ANSWER, restarted.toMillis() / MILLIS_PER_SECOND));
+            Figures all = taken.with(Figure.FIRST_ANSWER, restarted.toMillis() / MILLIS_PER_SECOND);
             List<String> missed = flood.bounds().stream()
-                    .filter(bound -> !bound.holds(first, first))
-                    .map(bound -> flood.name() + ": " + bound.describe(first, first))
+                    .filter(bound -> !bound.holds(all, all))
+                    .map(bound -> flood.name() + ": " + bound.describe(all, all))
                     .toList();
             return new Upkeep(flood.name(), taken, logBytes, kept, restarted, installed, missed);
         }
+    }
+
+    private static Duration medianRestart(RaftnsServer server, String topic, int times) throws InterruptedException {
+        List<Duration> restarts = new ArrayList<>();
+        for (int i = 0; i < times; i++) {
+            restarts.add(server.restart(topic));
+            server.awaitReady();
+        }
+        return restarts.stream().sorted().toList().get(times / 2);
     }
 
     private static void change(Server server) throws InterruptedException {

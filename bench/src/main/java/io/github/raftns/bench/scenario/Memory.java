@@ -4,8 +4,8 @@ import io.github.raftns.bench.cluster.Server;
 import java.util.List;
 import java.util.Map;
 
-/** What the tables take on the heap after all that load. */
-record LiveHeap() implements Scenario {
+/** What the tables take on the heap, and the process altogether, after all that load. */
+record Memory() implements Scenario {
     private static final double MEBIBYTE = 1 << 20;
 
     @Override
@@ -20,6 +20,10 @@ record LiveHeap() implements Scenario {
 
     @Override
     public Trial on(Server server) {
-        return (ColdTrial) pace -> new Figures(Map.of(Figure.LIVE_HEAP, server.liveHeapBytes() / MEBIBYTE));
+        return (ColdTrial) pace -> new Figures(Map.of(
+                Figure.LIVE_HEAP,
+                server.liveHeapBytes() / MEBIBYTE,
+                Figure.RESIDENT,
+                server.residentBytes() / MEBIBYTE));
     }
 }
