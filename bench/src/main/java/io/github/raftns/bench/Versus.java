@@ -80,8 +80,9 @@ final class Versus {
         }
     }
 
+    /** As much direct memory as heap, which is a JVM's default: in the lab's 512 MiB a stock server fails in a flood. */
     private static List<String> stockFlags(String heap) {
-        return Stream.concat(Stream.of("-Xms" + heap, "-Xmx" + heap), FLAGS.stream())
+        return Stream.concat(Stream.of("-Xms" + heap, "-Xmx" + heap, "-XX:MaxDirectMemorySize=" + heap), FLAGS.stream())
                 .toList();
     }
 

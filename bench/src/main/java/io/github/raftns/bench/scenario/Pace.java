@@ -18,7 +18,7 @@ public record Pace(int repetitions, Duration rehearsal, Duration warmUp, Duratio
     public static final Pace ONCE = new Pace(1, Duration.ZERO, Duration.ofSeconds(5), Duration.ofSeconds(3));
 
     /** For a look, in less than three minutes altogether. */
-    public static final Pace QUICK = new Pace(3, Duration.ZERO, Duration.ofMillis(1_500), Duration.ofMillis(400));
+    public static final Pace QUICK = new Pace(3, Duration.ZERO, Duration.ofMillis(600), Duration.ofMillis(300));
 
     /** For a test that everything works; its figures say nothing. */
     public static final Pace MOMENT = new Pace(1, Duration.ofNanos(1), Duration.ofMillis(10), Duration.ofMillis(50));
