@@ -28,9 +28,14 @@ final class Exchange {
     private WriteNumber number; // null unless the request is a write in a session
 
     Exchange(Call call, Door door) {
+        this(call, door, door.window().view());
+    }
+
+    /** @param view by which the call was judged already */
+    Exchange(Call call, Door door, RouteView view) {
         this.call = call;
         this.door = door;
-        this.view = door.window().view();
+        this.view = view;
         keepsAnswer(Connection.known(call.peer()));
     }
 

@@ -27,6 +27,7 @@ import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.time.BulkWork;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -57,6 +58,8 @@ import org.slf4j.LoggerFactory;
  * leader       applied, and shown here too ----------------> heard, answered             CHANGED
  *              refused, or no word in time ----------------> as {@link OutcomeReply}     REFUSED, FAILED
  * </pre>
+ *
+ * <p>A large repeat is recognised by its beginning, and the rest of it is never read (decision 61).
  *
  * <p>Of a large table that the state has whole but for a few topics, only those are read ({@link TableReader}).
  *
@@ -140,6 +143,36 @@ final class RegisterBrokerHandler {
             exchange.connection().registrationEnds(request.broker());
             fail(exchange, OldWords.obsolete(exchange));
         });
+    }
+
+    /**
+     * Answers a stock broker's renewal that {@link #handle} would recognise. Any other leaves no trace, not even as a sign
+     * of life, which would take the doubt from it. On the event loop of the call's peer.
+     *
+     * @return whether it was answered
+     */
+    boolean renewByBeginning(Call call, RegisterBrokerRequest request, int missingBytes) {
+        RouteView view = door.window().view();
+        BrokerIdentity broker = request.broker();
+        Connection connection = Connection.known(call.peer());
+        if (connection == null
+                || !isRegistered(view, broker)
+                || renewals.areDoubtful(connection, view.member(broker.key()))) {
+            return false;
+        }
+        Optional<RegistrationFingerprint> repeat = RegistrationFingerprint.ofBeginning(
+                        request, call.header().version(), missingBytes)
+                .filter(fingerprint -> isKnown(view, broker.key(), fingerprint))
+                .filter(fingerprint ->
+                        !dropsTopics(view) || proven(view, request, fingerprint).isEmpty());
+        if (repeat.isEmpty()) {
+            return false;
+        }
+        if (dropsTopics(view)) {
+            connection.repeats(broker, repeat.get()); // it stands between the one before and the next
+        }
+        recognised(new Exchange(call, door, view), request);
+        return true;
     }
 
     /** On the event loop of the call's peer. */

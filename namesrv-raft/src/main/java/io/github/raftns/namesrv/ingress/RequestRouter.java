@@ -98,6 +98,14 @@ public final class RequestRouter implements RequestHandler {
         }
     }
 
+    @Override
+    public boolean handleBeginning(Call call, int missingBytes) {
+        // native brokers do not repeat their tables
+        return !call.header().marked()
+                && call.request() instanceof RegisterBrokerRequest request
+                && registerBroker.renewByBeginning(call, request, missingBytes);
+    }
+
     private boolean isForAnotherCluster(Call call) {
         String named = call.header().marked() ? call.header().marks().cluster() : null;
         return named != null && !named.equals(door.facts().clusterId());

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.ingress;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.raftns.namesrv.admission.Gate;
 import io.github.raftns.namesrv.admission.GateLimits;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
@@ -149,6 +151,15 @@ final class TestNode {
                 new RecordedCall(new RequestHeader(0, version, 1, false, HeaderForm.JSON, marks), request, from);
         router.handle(call);
         time.advance(Duration.ZERO); // liveness has a thread of its own
+        return call;
+    }
+
+    RecordedCall askBeginning(Request request, int missingBytes, TestPeer from) {
+        RecordedCall call =
+                new RecordedCall(new RequestHeader(0, VERSION, 1, false, HeaderForm.JSON, null), request, from);
+        boolean taken = router.handleBeginning(call, missingBytes);
+        time.advance(Duration.ZERO);
+        assertThat(call.isAnswered()).as("answered if taken, and only then").isEqualTo(taken);
         return call;
     }
 

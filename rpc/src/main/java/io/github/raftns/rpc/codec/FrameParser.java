@@ -83,7 +83,8 @@ public final class FrameParser {
         return new Frame(header, bodyBytes == 0 ? Unpooled.EMPTY_BUFFER : in.readRetainedSlice(bodyBytes));
     }
 
-    private static int headerBytes(int typeAndLength) {
+    /** @param typeAndLength the four bytes after the length field */
+    public static int headerBytes(int typeAndLength) {
         return typeAndLength & 0xFF_FFFF;
     }
 }

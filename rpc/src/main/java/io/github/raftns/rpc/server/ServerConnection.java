@@ -7,6 +7,7 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.transport.FrameBeginning;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -298,17 +299,31 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
             questions.answered(frame.header().opaque());
             return;
         }
+        serve(frame, 0);
+    }
+
+    private void begins(FrameBeginning beginning) {
+        Frame frame = beginning.frame();
+        if (phase == Phase.SERVING && !frame.header().isResponse() && serve(frame, beginning.missingBytes())) {
+            beginning.skipRest();
+        }
+    }
+
+    /** Whether the handler took the request, as it does each of which no bytes are missing. */
+    private boolean serve(Frame frame, int missingBytes) {
         outbox.readingBegins();
         questions.peerSpoke();
         ServerCall call = new ServerCall(this, frame);
-        if (!call.header().oneway()) {
-            inFlight++;
-        }
-        dispatch(call);
+        int answers = call.header().oneway() ? 0 : 1;
+        inFlight += answers;
+        boolean taken = dispatch(call, missingBytes);
         call.letGoOfFrame();
-        if (inFlight >= limits.inFlightMax()) {
+        if (!taken) {
+            inFlight -= answers;
+        } else if (inFlight >= limits.inFlightMax()) {
             regulateReading();
         }
+        return taken;
     }
 
     @Override
@@ -319,8 +334,11 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     @SuppressWarnings(
             "IllegalCatch") // the edge of the event loop: a fault in one request is answered, not the channel's end
-    private void dispatch(ServerCall call) {
+    private boolean dispatch(ServerCall call, int missingBytes) {
         try {
+            if (missingBytes > 0) {
+                return handler.handleBeginning(call, missingBytes);
+            }
             handler.handle(call);
         } catch (RuntimeException fault) {
             LOG.error("the handler failed on {} from {}", call.header(), remoteAddress, fault);
@@ -328,6 +346,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
                 answer(call.header(), FrameworkReplies.failed(fault));
             }
         }
+        return true;
     }
 
     @SuppressWarnings("IllegalCatch") // the edge of the event loop: the handler's bookkeeping must not stop ours
@@ -375,7 +394,9 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof IdleStateEvent) {
+        if (event instanceof FrameBeginning beginning) {
+            begins(beginning);
+        } else if (event instanceof IdleStateEvent) {
             if (tells(ClosingLog.Kind.IDLE)) {
                 LOG.info(
                         "closing connection from {}: {} for {}", remoteAddress, ClosingLog.Kind.IDLE, limits.idleMax());

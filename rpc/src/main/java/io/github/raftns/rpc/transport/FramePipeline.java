@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * <p>The handler that an end puts behind it gets {@link io.github.raftns.rpc.codec.Frame}s to release, one
  * {@link io.github.raftns.rpc.codec.FrameException} at most, and an {@code IdleStateEvent} when nothing was read or
  * written for the idle time; on both of the latter it must close. While it has turned auto-read off it gets no frame,
- * not even one that was already received.
+ * not even one that was already received. It may ignore each {@link FrameBeginning}.
  */
 public final class FramePipeline {
     private FramePipeline() {}

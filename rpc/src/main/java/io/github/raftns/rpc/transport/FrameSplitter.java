@@ -3,11 +3,14 @@ package io.github.raftns.rpc.transport;
 import io.github.raftns.rpc.codec.Frame;
 import io.github.raftns.rpc.codec.FrameException;
 import io.github.raftns.rpc.codec.FrameParser;
+import io.github.raftns.rpc.codec.RegistrationFingerprint;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +20,8 @@ import java.util.concurrent.TimeUnit;
  * The first bad frame goes up once, as a {@link FrameException}; every byte after it is thrown away, as nothing after
  * it can be trusted. While auto-read is off no frame goes up, not even one that has arrived; those that wait follow,
  * with an end of their own, when it is on again. Large frames wait for {@linkplain LargeFrameTurns their turn}, in the
- * socket. One channel's event loop.
+ * socket. Of one that is no longer than an earlier one {@linkplain FrameBeginning the beginning} is shown first. One
+ * channel's event loop.
  */
 final class FrameSplitter extends ChannelDuplexHandler {
     private static final int HEAD_BYTES = 8;
@@ -45,6 +49,8 @@ final class FrameSplitter extends ChannelDuplexHandler {
     private ByteBuf received; // what no frame was made of yet; null when there is nothing
     private long bytesTaken;
     private int longestBytes; // of the frames that came whole
+    private int unwantedBytes; // still to come of a frame whose beginning was enough
+    private boolean shown; // the beginning of the unfinished frame
     private boolean splitting;
     private boolean paused; // frames may wait for auto-read
     private boolean broken;
@@ -70,7 +76,12 @@ final class FrameSplitter extends ChannelDuplexHandler {
             bytes.release();
             return;
         }
-        if (bytes == received) {
+        int unwanted = Math.min(unwantedBytes, bytes.readableBytes());
+        unwantedBytes -= unwanted;
+        bytes.skipBytes(unwanted);
+        if (!bytes.isReadable()) {
+            bytes.release();
+        } else if (bytes == received) {
             bytes.release(); // the count of whoever read into it
         } else {
             received = received == null ? bytes : joined(context.alloc(), received, bytes);
@@ -80,11 +91,13 @@ final class FrameSplitter extends ChannelDuplexHandler {
 
     /**
      * The buffer of a large frame that is not there whole, with a count for whoever reads into it; null when there is
-     * none with room, or when what is read is not yet what is received. It grows when more has come, and never because
-     * more may: whoever sends nothing else would have memory that nobody counts.
+     * none with room, when its beginning may be enough, or when what is read is not yet what is received. It grows when
+     * more has come, and never because more may: whoever sends nothing else would have memory that nobody counts.
      */
     ByteBuf unfinished() {
-        return received != null && received.isWritable() && missingOfLarge() > 0 ? received.retain() : null;
+        return received != null && received.isWritable() && missingOfLarge() > 0 && !isToBeShown()
+                ? received.retain()
+                : null;
     }
 
     /**
@@ -96,14 +109,18 @@ final class FrameSplitter extends ChannelDuplexHandler {
             return 0;
         }
         int frameBytes = received.getInt(received.readerIndex());
-        return frameBytes < LARGE_FRAME_BYTES || own.pipeline().get(SslHandler.class) != null
+        return frameBytes < LARGE_FRAME_BYTES || isEncrypted()
                 ? 0
                 : frameBytes + Integer.BYTES - received.readableBytes();
     }
 
+    private boolean isEncrypted() {
+        return own.pipeline().get(SslHandler.class) != null;
+    }
+
     /** Of a large frame like one that came before, while it is timed; else 1, as nobody knows whether more will come. */
     private int expectedBytes() {
-        int missing = deadline == null ? 0 : missingOfLarge();
+        int missing = deadline == null || !shown ? 0 : missingOfLarge();
         return missing > 0 && received.getInt(received.readerIndex()) <= longestBytes ? missing : 1;
     }
 
@@ -157,6 +174,9 @@ final class FrameSplitter extends ChannelDuplexHandler {
                 }
                 Frame frame = next();
                 if (frame == null) {
+                    if (endsWithItsBeginning(context)) {
+                        break;
+                    }
                     hold(received.capacity()); // a few bytes can keep a big buffer
                     timeFrame(context, another);
                     wakeMark.set(context.channel(), expectedBytes());
@@ -168,12 +188,54 @@ final class FrameSplitter extends ChannelDuplexHandler {
             }
             hold(0);
             timeFrame(context, true);
-            wakeMark.set(context.channel(), 1);
-        } catch (FrameException bad) {
+            discardUnwanted(context.channel());
+        } catch (FrameException | IOException bad) {
             refuse(context, bad);
         } finally {
             splitting = false;
         }
+    }
+
+    /** Only what may be a repeat: of anything else all is needed. */
+    private boolean isToBeShown() {
+        if (shown || received.readableBytes() < HEAD_BYTES) {
+            return false;
+        }
+        int frameBytes = received.getInt(received.readerIndex());
+        return frameBytes >= LARGE_FRAME_BYTES && frameBytes <= longestBytes;
+    }
+
+    /** Shows the beginning of the unfinished frame, once; true when nothing of it is kept any more. */
+    private boolean endsWithItsBeginning(ChannelHandlerContext context) throws FrameException {
+        if (!isToBeShown()) {
+            return false;
+        }
+        ByteBuf there = received.slice();
+        int missing = there.readInt() - there.readableBytes();
+        int bodyBytes = received.readableBytes() - HEAD_BYTES - FrameParser.headerBytes(there.getInt(Integer.BYTES));
+        if (bodyBytes < RegistrationFingerprint.BEGINNING_BYTES) {
+            return false;
+        }
+        FrameBeginning beginning = new FrameBeginning(parser.parse(there), missing);
+        context.fireUserEventTriggered(beginning);
+        beginning.frame().release();
+        if (beginning.isEnough()) {
+            unwantedBytes = missing;
+            drop();
+        } else {
+            shown = true;
+        }
+        return received == null; // also when the channel has ended meanwhile
+    }
+
+    /** Those that wait in the socket, which is then left alone until the others have come. */
+    private void discardUnwanted(Channel channel) throws IOException {
+        int expected = 1;
+        if (unwantedBytes > 0 && !isEncrypted()) {
+            unwantedBytes -= SocketDrain.discard(channel, unwantedBytes);
+            expected = Math.max(1, unwantedBytes);
+        }
+        wakeMark.set(channel, expected);
     }
 
     /** Not for a frame like one that came before: a broker's table that is repeated costs little but to read it. */
@@ -209,7 +271,7 @@ final class FrameSplitter extends ChannelDuplexHandler {
         }
     }
 
-    private void refuse(ChannelHandlerContext context, FrameException bad) {
+    private void refuse(ChannelHandlerContext context, Exception bad) {
         broken = true;
         drop();
         context.fireExceptionCaught(bad);
@@ -258,6 +320,7 @@ final class FrameSplitter extends ChannelDuplexHandler {
             return null;
         }
         endTurn();
+        shown = false;
         received.skipBytes(Integer.BYTES);
         longestBytes = Math.max(longestBytes, frameBytes);
         Frame frame = parser.parse(received, frameBytes);

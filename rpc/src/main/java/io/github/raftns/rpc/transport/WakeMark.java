@@ -38,10 +38,15 @@ final class WakeMark {
     /** @param expectedBytes that are sure to come; 1 when none are */
     void set(Channel channel, int expectedBytes) {
         int wanted = Math.min(expectedBytes, BYTES_MAX);
-        if (wanted != mark && channel instanceof EpollSocketChannel && Kernel.RELIABLE && channel.isOpen()) {
+        if (wanted != mark && isOpenOnRecentLinux(channel)) {
             channel.config().setOption(RECEIVE_LOW_WATER, wanted);
             mark = wanted;
         }
+    }
+
+    /** Whether it has a socket of which more than reads and writes may be asked. */
+    static boolean isOpenOnRecentLinux(Channel channel) {
+        return channel instanceof EpollSocketChannel && Kernel.RELIABLE && channel.isOpen();
     }
 
     /** @param kernel its release, as {@code uname -r} has it */

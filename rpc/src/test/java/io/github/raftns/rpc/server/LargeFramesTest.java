@@ -100,15 +100,19 @@ class LargeFramesTest {
     }
 
     private static RpcServer server(TlsMode mode) throws Exception {
+        return server(mode, call -> call.reply(Response.ok(EncodedBody.utf8(sum(text(call))))), loops);
+    }
+
+    static RpcServer server(TlsMode mode, RequestHandler handler, EventLoops threads) throws Exception {
         return RpcServer.bind(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                call -> call.reply(Response.ok(EncodedBody.utf8(sum(text(call))))),
+                handler,
                 ServerLimits.defaults(),
-                loops,
+                threads,
                 mode == TlsMode.DISABLED ? ServerTls.disabled() : ServerTls.load(TlsSettings.selfSigned(mode)));
     }
 
-    private static RawPeer peer(RpcServer server, TlsMode mode) throws Exception {
+    static RawPeer peer(RpcServer server, TlsMode mode) throws Exception {
         return mode == TlsMode.DISABLED ? RawPeer.connect(server.port()) : new RawPeer(TlsPeer.connect(server.port()));
     }
 
