@@ -28,6 +28,7 @@ final class BenchScriptTest {
                 "versus --stock 5.0.0   | --stock wants 5.5.0 or 4.9.7",
                 "versus --nodes 2       | --nodes wants 1, 3 or 5",
                 "micro --check          | --check goes with all but micro",
+                "--check versus         | name the benchmark before --check",
                 "micro Lookup Header    | there is no benchmark 'Header'",
                 "versus --fast          | unknown option --fast"
             })
