@@ -83,7 +83,7 @@ final class VersusTest {
 
         Path document = directory.resolve("performance.md");
         Files.writeString(
-                document, "before\n<!-- bin/bench versus: begin -->\nold\n<!-- bin/bench versus: end -->\nafter\n");
+                document, "before\n<!-- bin/bench versus: begin -->\nstale\n<!-- bin/bench versus: end -->\nafter\n");
         Report.writeInto(document, "versus", found, "versus.svg");
         Report.writeInto(document, "versus", found, "versus.svg");
         assertThat(document)
@@ -91,7 +91,7 @@ final class VersusTest {
                 .startsWith("before\n")
                 .endsWith("after\n")
                 .contains("| commit | c0ffee |")
-                .doesNotContain("old")
+                .doesNotContain("stale")
                 .containsOnlyOnce("| memory after load: live heap, MiB");
     }
 
