@@ -29,13 +29,14 @@ public final class ListeningBroker implements AutoCloseable {
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     private final Queue<Unanswered> unanswered = new ConcurrentLinkedQueue<>();
     private final AtomicInteger open = new AtomicInteger();
+    private final Thread acceptor;
     private volatile boolean answering;
     private volatile boolean deafToProbes;
 
     private record Unanswered(Socket socket, String header) {}
 
     public ListeningBroker() throws IOException {
-        daemon(this::accept);
+        acceptor = daemon(this::accept);
     }
 
     /** From now on the question whether it lives is not counted among what was said. */
@@ -152,15 +153,23 @@ public final class ListeningBroker implements AutoCloseable {
         }
     }
 
-    private static void daemon(Runnable task) {
+    private static Thread daemon(Runnable task) {
         Thread thread = new Thread(task, "listening-broker");
         thread.setDaemon(true);
         thread.start();
+        return thread;
     }
 
+    /** Once it has returned the port refuses connections, and nobody is answered. */
     @Override
     public void close() throws IOException {
         door.close();
+        try {
+            acceptor.join(); // the kernel listens on for as long as a thread is in accept(2)
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError(interrupted);
+        }
         hangUp();
     }
 }
