@@ -30,8 +30,7 @@ final class FrameSplitter extends ChannelDuplexHandler {
     /**
      * The buffer of an unfinished frame has at most so many times the room that its bytes need: it seldom has to grow,
      * and the length field alone takes no memory from anybody. A channel that has sent as long a frame before is believed
-     * while there is plenty for all: a broker repeats its table for ever, and to move what is there costs as much as to
-     * read it.
+     * while there is plenty for all, once its beginning was not enough: to move what is there costs as much as to read it.
      */
     private static final int ROOM_AHEAD = 4;
     /** From here on a frame is read into its own buffer; about what a socket gives at once. */
@@ -121,7 +120,7 @@ final class FrameSplitter extends ChannelDuplexHandler {
     /** Of a large frame like one that came before, while it is timed; else 1, as nobody knows whether more will come. */
     private int expectedBytes() {
         int missing = deadline == null || !shown ? 0 : missingOfLarge();
-        return missing > 0 && received.getInt(received.readerIndex()) <= longestBytes ? missing : 1;
+        return Math.max(1, missing);
     }
 
     /** Asked for by the channel after each batch of reads, and when auto-read is turned on. */
@@ -357,7 +356,7 @@ final class FrameSplitter extends ChannelDuplexHandler {
         }
         int frameBytes = first.getInt(first.readerIndex());
         int room = frameBytes + Integer.BYTES;
-        boolean believed = frameBytes <= longestBytes && budget.isPlenty();
+        boolean believed = frameBytes <= longestBytes && budget.isPlenty() && !isToBeShown();
         while (!believed && room / ROOM_AHEAD >= bytesThere) {
             room /= ROOM_AHEAD;
         }

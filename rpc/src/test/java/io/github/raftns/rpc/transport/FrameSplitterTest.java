@@ -168,9 +168,9 @@ class FrameSplitterTest {
         assertThat(budget.bytesHeld()).isZero();
     }
 
-    /** As a broker does that repeats its table. */
+    /** As a broker does that has changed its table. */
     @Test
-    void aChannelThatHasSentAsLargeAFrameGetsTheWholeBufferAtOnce() {
+    void aChannelThatHasSentAsLargeAFrameGetsTheWholeBufferOnceItsBeginningWasDeclined() {
         EmbeddedChannel channel = channel();
         byte[] large = frame(1, 1_000_000);
         channel.writeInbound(Unpooled.copiedBuffer(large));
@@ -179,6 +179,8 @@ class FrameSplitterTest {
         channel.writeInbound(Unpooled.copiedBuffer(large, 0, 10_000));
         assertThat(budget.bytesHeld()).isEqualTo(10_000);
         channel.writeInbound(Unpooled.copiedBuffer(large, 10_000, 10_000));
+        assertThat(budget.bytesHeld()).isLessThanOrEqualTo(4 * 20_000);
+        channel.writeInbound(Unpooled.copiedBuffer(large, 20_000, 70_000));
         assertThat(budget.bytesHeld()).isEqualTo(large.length);
 
         channel.finish();
