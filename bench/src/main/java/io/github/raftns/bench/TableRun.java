@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * A run of a benchmark of our nodes alone, whose result is one table.
+ * A run of a benchmark whose result is one table.
  *
  * @param check whether a missed bound is a failure
  * @param settings what the figures depend on; the benchmark adds its own
@@ -35,6 +35,11 @@ record TableRun(boolean quick, boolean check, Path root, SortedMap<String, Strin
         if (!quick) {
             Report.writeInto(root.resolve("docs/performance.md"), section, text);
         }
+        return exitCode(missed);
+    }
+
+    /** 1 when bounds were to be checked and some are missed. */
+    int exitCode(List<String> missed) {
         return check && !missed.isEmpty() ? 1 : 0;
     }
 }

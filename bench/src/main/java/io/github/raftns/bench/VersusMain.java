@@ -4,7 +4,6 @@ import io.github.raftns.bench.report.Comparison;
 import io.github.raftns.bench.report.Report;
 import io.github.raftns.namesrv.robustness.RocketmqVersion;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
@@ -17,35 +16,34 @@ public final class VersusMain {
     /**
      * Exit code 1 when bounds were to be checked and one does not hold.
      *
-     * @param arguments name of the plan; release of the stock server; how many nodes of ours; {@code quick} or {@code full}; {@code check}
-     *     or {@code report}; root of the project; its commit; a pattern when only rows that match it are wanted, which
-     *     are printed and written nowhere
+     * @param arguments those of {@link TableRun#begin}; name of the plan; release of the stock server; how many nodes of ours; a
+     *     pattern when only rows that match it are wanted, which are printed and written nowhere
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        String name = arguments[0];
+        TableRun run = TableRun.begin(arguments);
+        String name = arguments[4];
         RocketmqVersion version = Arrays.stream(RocketmqVersion.values())
-                .filter(release -> release.number().equals(arguments[1]))
+                .filter(release -> release.number().equals(arguments[5]))
                 .findFirst()
                 .orElseThrow();
-        boolean quick = arguments[3].equals("quick");
-        boolean check = arguments[4].equals("check");
-        Path root = Path.of(arguments[5]);
-        SortedMap<String, String> settings = Machine.describe(arguments[6]);
+        boolean quick = run.quick();
+        SortedMap<String, String> settings = run.settings();
         settings.put("stock NameServer", version.number());
         settings.put("pace", quick ? "quick" : "full");
 
         boolean whole = arguments.length == 7;
         Plan plan = whole ? Plan.of(name, quick) : part(Plan.of(name, quick), arguments[7]);
-        Comparison found = new Versus(plan, System.err).run(version, Integer.parseInt(arguments[2]), settings);
+        Comparison found = new Versus(plan, System.err).run(version, Integer.parseInt(arguments[6]), settings);
         System.out.println(Report.text(found));
         String file = name + "-" + version.number() + (quick ? "-quick" : "");
         if (whole) {
-            Report.writeResults(found, root.resolve("bench/results"), file);
+            Report.writeResults(found, run.root().resolve("bench/results"), file);
         }
         if (whole && !quick) {
-            Report.writeInto(root.resolve("docs/performance.md"), name, found, "../bench/results/" + file + ".svg");
+            Report.writeInto(
+                    run.root().resolve("docs/performance.md"), name, found, "../bench/results/" + file + ".svg");
         }
-        System.exit(check && !found.missed().isEmpty() ? 1 : 0);
+        System.exit(run.exitCode(found.missed()));
     }
 
     /** Ends the process when there is none. */

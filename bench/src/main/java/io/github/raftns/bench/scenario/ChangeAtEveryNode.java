@@ -3,6 +3,7 @@ package io.github.raftns.bench.scenario;
 import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.bench.load.BrokerTable;
 import io.github.raftns.bench.load.Frames;
+import io.github.raftns.bench.load.Load;
 import io.github.raftns.bench.load.LoadResult;
 import io.github.raftns.rpc.message.HeaderForm;
 import java.time.Duration;
@@ -71,16 +72,14 @@ record ChangeAtEveryNode(int broker, int topics) implements Scenario {
             table = table.changed();
             Frames registration = Frames.of(HeaderForm.JSON, List.of(table.registration()));
             long sent = System.nanoTime();
-            connections
-                    .say(node -> {
-                        if (node.closed(registration.sources(1), 1, Duration.ZERO)
-                                        .failures()
-                                > 0) {
-                            throw new IllegalStateException(name() + ": refused by " + server.name());
-                        }
-                    })
-                    .join();
+            connections.say(node -> tell(node, registration)).join();
             return System.nanoTime() - sent;
+        }
+
+        private void tell(Load node, Frames registration) throws InterruptedException {
+            if (node.closed(registration.sources(1), 1, Duration.ZERO).failures() > 0) {
+                throw new IllegalStateException(name() + ": refused by " + server.name());
+            }
         }
 
         @Override
