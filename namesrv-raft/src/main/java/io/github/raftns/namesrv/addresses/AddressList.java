@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The members that clients should be sent to. Every member, this one too, is asked each second how it is; what it
- * said holds for {@link #FRESH}, so one that hangs, is cut off or has shut its door is off the list within that time.
+ * said holds for {@link #FRESH}, so one that hangs, is cut off or has shut its door is off the list within that time;
+ * one that only takes no new connections, {@link StatusProbe#REDIAL} later.
  *
  * <p>Few well members may mean that the others are ill, or that this node is the one that is cut off. So only more than
  * half of the cluster make a list, of the first kind that has so many:

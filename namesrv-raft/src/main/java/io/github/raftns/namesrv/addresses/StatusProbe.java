@@ -11,19 +11,27 @@ import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Asks for a member's status on its remoting port, over a new connection each time: what is asked is whether a client
- * that comes there now would be served. Any thread.
+ * Asks for a member's status on its remoting port. What is asked is whether a client that comes there would be served, so a
+ * connection is used only while it brings answers, and for no longer than {@link #REDIAL}. Any thread.
  */
 public final class StatusProbe implements MemberProbe {
+    /** Not each time: to dial all members holds the event loops of all for milliseconds (decision 62). */
+    static final Duration REDIAL = Duration.ofSeconds(10);
+
     private final RpcClient client;
     private final MonotonicClock clock;
+    private final Map<Member, Line> idle = new ConcurrentHashMap<>(); // a question takes its line out
 
-    /** @param client borrowed */
+    private record Line(RpcConnection connection, long dialledNanos) {}
+
+    /** @param client borrowed; whoever closes it ends the connections */
     public StatusProbe(RpcClient client, MonotonicClock clock) {
         this.client = client;
         this.clock = clock;
@@ -32,15 +40,33 @@ public final class StatusProbe implements MemberProbe {
     @Override
     public CompletionStage<Optional<MemberWord>> ask(Member member, Duration timeout) {
         long deadline = clock.nanoTime() + timeout.toNanos();
-        return client.connect(member.remoting(), timeout)
-                .thenCompose(connection -> status(connection, Duration.ofNanos(deadline - clock.nanoTime())))
-                .handle((answer, fault) -> fault == null ? word(member, answer) : Optional.empty());
+        return lineTo(member, timeout)
+                .thenCompose(line -> askOver(line, member, Duration.ofNanos(deadline - clock.nanoTime())))
+                .exceptionally(notConnected -> Optional.empty());
     }
 
-    private static CompletableFuture<IncomingResponse> status(RpcConnection connection, Duration timeout) {
-        return connection
+    private CompletableFuture<Line> lineTo(Member member, Duration timeout) {
+        long now = clock.nanoTime();
+        Line line = idle.remove(member);
+        if (line != null) {
+            if (line.connection().isOpen() && now - line.dialledNanos() < REDIAL.toNanos()) {
+                return CompletableFuture.completedFuture(line);
+            }
+            line.connection().close();
+        }
+        return client.connect(member.remoting(), timeout).thenApply(connection -> new Line(connection, now));
+    }
+
+    private CompletableFuture<Optional<MemberWord>> askOver(Line line, Member member, Duration timeout) {
+        return line.connection()
                 .send(OutgoingRequest.of(RequestCode.NODE_STATUS, Collections.emptySortedMap()), timeout)
-                .whenComplete((answer, fault) -> connection.close());
+                .handle((answer, fault) -> {
+                    Optional<MemberWord> word = fault == null ? word(member, answer) : Optional.empty();
+                    if (word.isEmpty() || idle.putIfAbsent(member, line) != null) {
+                        line.connection().close();
+                    }
+                    return word;
+                });
     }
 
     /** Empty also when another node answers there, or none of ours. */

@@ -10,15 +10,18 @@ import java.util.function.Supplier;
 /**
  * Marks the writes of JRaft's log. They all come from the log manager's one disk thread
  * (<a href="https://github.com/sofastack/sofa-jraft/blob/1.3.14/jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/LogManagerImpl.java">
- * {@code LogManagerImpl.StableClosureEventHandler}</a>); reads come from any.
+ * {@code LogManagerImpl.StableClosureEventHandler}</a>); reads come from any, and {@linkplain LastReadEntry the last one} is
+ * kept until the next write.
  */
 final class WatchedLog implements LogStorage {
     private final LogStorage log;
     private final Section writes;
+    private final LastReadEntry lastRead;
 
     WatchedLog(LogStorage log, Section writes) {
         this.log = log;
         this.writes = writes;
+        this.lastRead = new LastReadEntry(log::getEntry);
     }
 
     @Override
@@ -43,7 +46,7 @@ final class WatchedLog implements LogStorage {
 
     @Override
     public LogEntry getEntry(long index) {
-        return log.getEntry(index);
+        return lastRead.at(index);
     }
 
     @Override
@@ -83,6 +86,7 @@ final class WatchedLog implements LogStorage {
         try {
             return write.get();
         } finally {
+            lastRead.forget();
             writes.leave();
         }
     }

@@ -71,9 +71,10 @@ class IsolatedNodeTest {
         assertThat(cluster.counter(node, ISOLATIONS)).isEqualTo(before + 1);
         double closed = cluster.counter(node, CLOSED);
         assertThat(closed)
-                .as("and what members ask each other for their status by, a moment twice a second")
+                .as("and those by which members ask for its status: one each, two while it dials anew")
                 .isBetween(
-                        closedBefore + 2, closedBefore + 2 + cluster.numbers().size());
+                        closedBefore + 2,
+                        closedBefore + 2 + 2 * cluster.numbers().size());
 
         try (StockConnection back = new StockConnection(cluster.member(node).remoting())) {
             assertThat(lookup(back, "Known").code()).isZero();

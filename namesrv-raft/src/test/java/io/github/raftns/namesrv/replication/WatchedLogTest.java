@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import io.github.raftns.namesrv.observe.Section;
@@ -42,6 +43,11 @@ class WatchedLogTest {
         if (type == int.class) {
             return 3;
         }
+        if (type == LogEntry.class) {
+            LogEntry entry = new LogEntry();
+            entry.setId(new LogId(1, 1));
+            return entry;
+        }
         return type == long.class ? (Object) 4L : null;
     }
 
@@ -71,6 +77,16 @@ class WatchedLogTest {
                         "truncateSuffix",
                         "reset",
                         "shutdown");
+    }
+
+    @Test
+    void anEntryIsReadAgainAfterAWriteAndNotBefore() {
+        log.getEntry(1);
+        log.getEntry(1);
+        log.truncateSuffix(0);
+        log.getEntry(1);
+
+        assertThat(called).containsExactly("getEntry", "truncateSuffix", "getEntry");
     }
 
     @Test
