@@ -240,6 +240,7 @@ class ArchitectureTest {
         library("com.fasterxml.jackson..", "rpc.codec", "client.cli", "bench.report");
         library("org.HdrHistogram..", "bench.load", "bench.scenario");
         library("org.openjdk.jmh..", "bench.micro");
+        library("com.sun.jna..", "namesrv.node");
         library("picocli..", "client.cli", "namesrv.node");
         library("io.micrometer..", "namesrv.observe", "client.observe");
         library("io.prometheus..", "namesrv.observe");

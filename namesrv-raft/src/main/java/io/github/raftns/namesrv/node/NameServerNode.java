@@ -566,6 +566,7 @@ public final class NameServerNode implements AutoCloseable {
             return;
         }
         serving.complete(null);
+        TimeSlice.shorten(loops.threads()); // only now: the first answer need not wait for it
     }
 
     /** @return false when the door is open already, or the node is closed */

@@ -1,0 +1,71 @@
+package io.github.raftns.namesrv.node;
+
+import com.sun.jna.Function;
+import com.sun.jna.LastErrorException;
+import com.sun.jna.Memory;
+import com.sun.jna.Platform;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks Linux for the shortest time slice. Since 6.12 a thread that wakes with a shorter one need not wait until the running
+ * thread has used its own up, a millisecond or more; its share of the core stays as it is (<a
+ * href="https://docs.kernel.org/scheduler/sched-eevdf.html">EEVDF</a>, decision 62). It takes no privilege, and older kernels
+ * pass it over.
+ */
+final class TimeSlice {
+    /** The least that the kernel grants. */
+    static final long NANOS = 100_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(TimeSlice.class);
+
+    /** By architecture; the C library has no functions for them before glibc 2.41. */
+    private static final Map<String, SystemCalls> CALLS =
+            Map.of("x86-64", new SystemCalls(314, 315), "aarch64", new SystemCalls(274, 275));
+
+    // struct sched_attr, see sched_setattr(2)
+    private static final long ATTRIBUTES_BYTES = 48;
+    private static final long FLAGS_OFFSET = 8;
+    private static final long RUNTIME_OFFSET = 24;
+    private static final long SCHED_FLAG_RESET_ON_FORK = 1;
+    private static final long THIS_THREAD = 0;
+
+    private record SystemCalls(long setAttributes, long getAttributes) {}
+
+    private TimeSlice() {}
+
+    /** For the one thread of each, and not for threads that it starts. Loads a native library, so not on an event loop. */
+    static void shorten(Iterable<? extends Executor> threads) {
+        SystemCalls calls = CALLS.get(Platform.ARCH);
+        if (!Platform.isLinux() || calls == null) {
+            return;
+        }
+        // as the other native libraries, and not below the user's home
+        System.getProperties().putIfAbsent("jna.tmpdir", System.getProperty("java.io.tmpdir"));
+        try {
+            Function syscall = Function.getFunction(Platform.C_LIBRARY_NAME, "syscall", Function.THROW_LAST_ERROR);
+            threads.forEach(thread -> thread.execute(() -> shortenOwn(syscall, calls)));
+        } catch (LinkageError | RejectedExecutionException impossible) {
+            goWithout(impossible);
+        }
+    }
+
+    private static void shortenOwn(Function syscall, SystemCalls calls) {
+        try (Memory attributes = new Memory(ATTRIBUTES_BYTES)) {
+            attributes.clear();
+            syscall.invokeLong(new Object[] {calls.getAttributes(), THIS_THREAD, attributes, ATTRIBUTES_BYTES, 0L});
+            attributes.setLong(FLAGS_OFFSET, SCHED_FLAG_RESET_ON_FORK);
+            attributes.setLong(RUNTIME_OFFSET, NANOS);
+            syscall.invokeLong(new Object[] {calls.setAttributes(), THIS_THREAD, attributes, 0L});
+        } catch (LastErrorException refused) {
+            goWithout(refused);
+        }
+    }
+
+    private static void goWithout(Throwable why) {
+        LOG.info("event=usual-time-slice reason=\"{}\"", why.toString());
+    }
+}
