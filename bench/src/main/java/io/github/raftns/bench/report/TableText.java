@@ -16,6 +16,7 @@ final class TableText {
             Figure.P50,
             Figure.P99,
             Figure.P999,
+            Figure.LATE,
             Figure.ALLOCATED,
             Figure.LOG_BYTES,
             Figure.GENERATOR_CPU);

@@ -10,6 +10,8 @@ public enum Figure {
     P50("p50", "µs"),
     P99("p99", "µs"),
     P999("p99.9", "µs"),
+    /** From the time at which a request was due until the generator sent it; a part of the latencies. */
+    LATE("sent late, p99", "µs"),
     LOG_ENTRIES("log entries", "per op"),
     LOG_BYTES("log", "B/op"),
     /** Of the machine that both share; more where answers come in smaller pieces. */

@@ -47,8 +47,9 @@ public final class Scenarios {
                         16,
                         PIPELINED,
                         Bound.share(Figure.CPU, 1 / 5.0),
-                        Bound.share(Figure.P99, 1 / 3.0),
                         Bound.absolute(Figure.ALLOCATED, 1_024)),
+                lookup(HeaderForm.JSON, 4, 16, PIPELINED, Bound.share(Figure.P99, 1 / 3.0))
+                        .sentOnTime(),
                 lookup(HeaderForm.BINARY, 4, 16, PIPELINED),
                 lookup(HeaderForm.JSON, 1, 16, PIPELINED),
                 lookup(HeaderForm.JSON, 16, 16, PIPELINED, Bound.absolute(Figure.ALLOCATED, 1_024)),
@@ -101,7 +102,7 @@ public final class Scenarios {
         return List.of(new Flood(20, 1_000, STOCK_LEASE, List.of(NO_REMOVALS)));
     }
 
-    static Scenario lookup(HeaderForm form, int brokers, int connections, int pipelined, Bound... bounds) {
+    static LoadScenario lookup(HeaderForm form, int brokers, int connections, int pipelined, Bound... bounds) {
         Frames frames = Frames.of(form, BrokerFleet.lookups(brokers));
         return new LoadScenario(
                 "lookup, %s, %d broker%s a topic, %d x %d"

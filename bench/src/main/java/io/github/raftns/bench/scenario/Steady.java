@@ -23,6 +23,11 @@ record Steady(int brokers, List<Bound> bounds) implements Scenario {
     /** Stock takes the first registration of a broker with a single topic for a part of one, and refuses it. */
     private static final int TOPICS = 2;
 
+    /** Beats a second at first: at one, the servers' compilers would take minutes, and more CPU than the beats. */
+    private static final int HASTE = 10;
+    /** In warm-ups; our nodes dial a new broker three times in its first 13 s, which is no steady state. */
+    private static final int SETTLING = 3;
+
     private static final double PERCENT = 100;
     private static final double MILLIS_PER_SECOND = 1e3;
 
@@ -57,14 +62,15 @@ record Steady(int brokers, List<Bound> bounds) implements Scenario {
         @Override
         public void warmUp(Pace pace) {
             ask(BrokerTable::registration);
-            beat(pace.warmUp());
+            beat(HASTE, pace.warmUp());
+            beat(1, pace.warmUp().multipliedBy(SETTLING));
         }
 
         @Override
         public Figures measure(Pace pace) {
             List<Spent> before = server.spentByEach();
             long begun = System.nanoTime();
-            beat(pace.each());
+            beat(1, pace.each());
             double took = System.nanoTime() - begun;
             List<Spent> after = server.spentByEach();
             List<Spent> spent = IntStream.range(0, before.size())
@@ -83,9 +89,9 @@ record Steady(int brokers, List<Bound> bounds) implements Scenario {
                     .join();
         }
 
-        private void beat(Duration time) {
+        private void beat(int perSecond, Duration time) {
             connections
-                    .say(node -> node.tell(words(BrokerTable::heartbeat), brokers, time))
+                    .say(node -> node.tell(words(BrokerTable::heartbeat), (double) brokers * perSecond, time))
                     .join();
         }
 
