@@ -566,7 +566,11 @@ public final class NameServerNode implements AutoCloseable {
             return;
         }
         serving.complete(null);
-        TimeSlice.shorten(loops.threads()); // only now: the first answer need not wait for it
+        // only now: the first answer need not wait for it
+        serving.thenRunAsync(() -> TimeSlice.shorten(loops.threads()), workers).exceptionally(impossible -> {
+            TimeSlice.goWithout(impossible);
+            return null;
+        });
     }
 
     /** @return false when the door is open already, or the node is closed */

@@ -6,7 +6,6 @@ import com.sun.jna.Memory;
 import com.sun.jna.Platform;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,11 +32,11 @@ final class TimeSlice {
     private static final long SCHED_FLAG_RESET_ON_FORK = 1;
     private static final long THIS_THREAD = 0;
 
-    private record SystemCalls(long setAttributes, long getAttributes) {}
+    private record SystemCalls(long write, long read) {}
 
     private TimeSlice() {}
 
-    /** For the one thread of each, and not for threads that it starts. Loads a native library, so not on an event loop. */
+    /** For the one thread of each, and not for threads that it starts. Loads a native library, which may fail; not on an event loop. */
     static void shorten(Iterable<? extends Executor> threads) {
         SystemCalls calls = CALLS.get(Platform.ARCH);
         if (!Platform.isLinux() || calls == null) {
@@ -45,27 +44,24 @@ final class TimeSlice {
         }
         // as the other native libraries, and not below the user's home
         System.getProperties().putIfAbsent("jna.tmpdir", System.getProperty("java.io.tmpdir"));
-        try {
-            Function syscall = Function.getFunction(Platform.C_LIBRARY_NAME, "syscall", Function.THROW_LAST_ERROR);
-            threads.forEach(thread -> thread.execute(() -> shortenOwn(syscall, calls)));
-        } catch (LinkageError | RejectedExecutionException impossible) {
-            goWithout(impossible);
-        }
+        Function syscall = Function.getFunction(Platform.C_LIBRARY_NAME, "syscall", Function.THROW_LAST_ERROR);
+        threads.forEach(thread -> thread.execute(() -> shortenOwn(syscall, calls)));
     }
 
     private static void shortenOwn(Function syscall, SystemCalls calls) {
         try (Memory attributes = new Memory(ATTRIBUTES_BYTES)) {
             attributes.clear();
-            syscall.invokeLong(new Object[] {calls.getAttributes(), THIS_THREAD, attributes, ATTRIBUTES_BYTES, 0L});
+            syscall.invokeLong(new Object[] {calls.read(), THIS_THREAD, attributes, ATTRIBUTES_BYTES, 0L});
             attributes.setLong(FLAGS_OFFSET, SCHED_FLAG_RESET_ON_FORK);
             attributes.setLong(RUNTIME_OFFSET, NANOS);
-            syscall.invokeLong(new Object[] {calls.setAttributes(), THIS_THREAD, attributes, 0L});
+            syscall.invokeLong(new Object[] {calls.write(), THIS_THREAD, attributes, 0L});
         } catch (LastErrorException refused) {
             goWithout(refused);
         }
     }
 
-    private static void goWithout(Throwable why) {
+    /** A node serves all the same. */
+    static void goWithout(Throwable why) {
         LOG.info("event=usual-time-slice reason=\"{}\"", why.toString());
     }
 }
