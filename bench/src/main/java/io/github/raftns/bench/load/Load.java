@@ -88,18 +88,6 @@ public final class Load implements AutoCloseable {
         return run(new OpenLoop(loop, connections, sources, perSecond, false, time));
     }
 
-    /** The same at real-time priority, so that the generator's own wait for a core is no part of the latency (decision 50). */
-    public LoadResult openOnTime(List<RequestSource> sources, double perSecond, Duration time)
-            throws InterruptedException {
-        RealTime priority = new RealTime(loop);
-        priority.begin();
-        try {
-            return open(sources, perSecond, time);
-        } finally {
-            priority.end();
-        }
-    }
-
     /** The same as {@link #open} with requests that want no answer. */
     public void tell(List<RequestSource> sources, double perSecond, Duration time) throws InterruptedException {
         run(new OpenLoop(loop, connections, sources, perSecond, true, time));

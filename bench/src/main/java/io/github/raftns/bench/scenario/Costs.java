@@ -46,7 +46,9 @@ record Costs(LoadResult run, Spent spent, long generatorNanos) {
         values.put(Figure.P50, (double) timed.micros().getValueAtPercentile(50));
         values.put(Figure.P99, (double) timed.micros().getValueAtPercentile(99));
         values.put(Figure.P999, (double) timed.micros().getValueAtPercentile(99.9));
-        values.put(Figure.LATE, (double) timed.late().getValueAtPercentile(99));
+        if (timed.late().getTotalCount() > 0) { // where one request follows the answer to another, none is ever due
+            values.put(Figure.LATE, (double) timed.late().getValueAtPercentile(99));
+        }
         return new Figures(values);
     }
 }

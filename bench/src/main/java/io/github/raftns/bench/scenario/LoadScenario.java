@@ -15,7 +15,6 @@ import java.util.function.Supplier;
  * @param connections over which they go
  * @param pipelined requests under way on each, of the first part
  * @param perSecond all together, of the second part
- * @param onTime whether the second part is {@linkplain Load#openOnTime sent at real-time priority}
  * @param sources one for each connection, fresh ones at each call
  */
 public record LoadScenario(
@@ -23,29 +22,11 @@ public record LoadScenario(
         int connections,
         int pipelined,
         double perSecond,
-        boolean onTime,
         Supplier<List<RequestSource>> sources,
         List<Bound> bounds)
         implements Scenario {
     private static final int WARM_ANSWERS = 10_000;
     private static final int WARM_UPS_MAX = 6;
-
-    /** With a generator of normal priority. */
-    public LoadScenario(
-            String name,
-            int connections,
-            int pipelined,
-            double perSecond,
-            Supplier<List<RequestSource>> sources,
-            List<Bound> bounds) {
-        this(name, connections, pipelined, perSecond, false, sources, bounds);
-    }
-
-    /** The same from a generator that waits for no core. */
-    LoadScenario sentOnTime() {
-        return new LoadScenario(
-                name + ", real-time generator", connections, pipelined, perSecond, true, sources, bounds);
-    }
 
     @Override
     public Trial on(Server server) throws InterruptedException {
@@ -80,7 +61,7 @@ public record LoadScenario(
         }
 
         private LoadResult timed(Duration time) throws InterruptedException {
-            return checked(onTime ? load.openOnTime(own, perSecond, time) : load.open(own, perSecond, time));
+            return checked(load.open(own, perSecond, time));
         }
 
         private LoadResult checked(LoadResult result) {

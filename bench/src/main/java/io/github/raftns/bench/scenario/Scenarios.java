@@ -49,7 +49,6 @@ public final class Scenarios {
                         Bound.share(Figure.CPU, 1 / 5.0),
                         Bound.share(Figure.P99, 1 / 3.0),
                         Bound.absolute(Figure.ALLOCATED, 1_024)),
-                lookup(HeaderForm.JSON, 4, 16, PIPELINED).sentOnTime(),
                 lookup(HeaderForm.BINARY, 4, 16, PIPELINED),
                 lookup(HeaderForm.JSON, 1, 16, PIPELINED),
                 lookup(HeaderForm.JSON, 16, 16, PIPELINED, Bound.absolute(Figure.ALLOCATED, 1_024)),
