@@ -386,8 +386,8 @@ final class RegisterBrokerHandler {
         }
 
         @Override
-        public long askedNanos() {
-            return arrival.exchange().askedNanos();
+        public long endNanos() {
+            return arrival.endNanos(door.submitter().limits());
         }
 
         @Override

@@ -60,8 +60,8 @@ final class RegistrationCourier {
          */
         Registration whole();
 
-        /** When its broker sent it, which waits no longer than the hold. */
-        long askedNanos();
+        /** When it must have been answered, as its broker gives up soon after. */
+        long endNanos();
 
         /** Of a registration that other nodes may offer to the leader; null of any other. */
         Wording wording();
@@ -79,16 +79,15 @@ final class RegistrationCourier {
     private record Way(Errand errand, long deadlineNanos) {}
 
     /**
-     * Completes within the hold of registrations, counted from its coming, or a second, and never exceptionally but by a
-     * fault.
+     * Completes within the hold of registrations, by {@link Errand#endNanos} unless that is less than a second away, and
+     * never exceptionally but by a fault.
      *
      * @param difference of the changes from what this node shows
      */
     CompletionStage<Outcome> bring(Errand errand, RegistrationDifference difference) {
         long now = door.clock().nanoTime();
-        long left = errand.askedNanos()
-                + door.submitter().limits().registrationHold().toNanos()
-                - now;
+        long hold = door.submitter().limits().registrationHold().toNanos();
+        long left = Math.min(hold, errand.endNanos() - now);
         long deadline = now + Math.max(left, LEFT_MIN.toNanos());
         return send(new Way(errand, deadline), difference, 1).exceptionally(RegistrationCourier::overloaded);
     }

@@ -74,7 +74,7 @@ class RegistrationOffersTest {
 
     @Test
     void whatIsSentAfterAllHasNoMoreTimeThanItsBroker() {
-        RecordedCall call = node.register(BROKER);
+        RecordedCall call = node.ask(TestNode.request(BROKER, 0), node.peer, null, 412);
         for (int asked = 0; asked < 5; asked++) {
             say(UNHEARD);
             node.time.advance(Duration.ofMillis(200));
@@ -83,6 +83,28 @@ class RegistrationOffersTest {
         assertThat(intents()).last().isInstanceOf(Intent.Register.class);
 
         node.time.advance(Duration.ofMillis(3_900));
+        assertThat(call.isAnswered()).isFalse();
+        node.time.advance(Duration.ofMillis(100));
+        assertThat(call.isAnswered()).isTrue();
+    }
+
+    /** Else it is told of a failure while it is applied, and its broker comes again after half a minute. */
+    @ParameterizedTest
+    @CsvSource({"0, 5", "10, 5", "16, 3"})
+    void whatHasWaitedForItsTurnHasTheWholeHoldAsFarAsItsBrokerWaits(int queuedSeconds, int leftSeconds) {
+        RecordedCall call = node.ask(TestNode.request(BROKER, 0), node.peer, null, 413);
+        for (int asked = 0; asked < queuedSeconds; asked++) {
+            say(QUEUED);
+            node.time.advance(Duration.ofSeconds(1));
+        }
+        for (int asked = 0; asked < 5; asked++) {
+            say(UNHEARD);
+            node.time.advance(Duration.ofMillis(200));
+        }
+        say(UNHEARD);
+        assertThat(intents()).last().isInstanceOf(Intent.Register.class);
+
+        node.time.advance(Duration.ofSeconds(leftSeconds).minusMillis(100));
         assertThat(call.isAnswered()).isFalse();
         node.time.advance(Duration.ofMillis(100));
         assertThat(call.isAnswered()).isTrue();
@@ -104,6 +126,27 @@ class RegistrationOffersTest {
         assertThat(Duration.ofNanos(node.time.nanoTime() - asked))
                 .isBetween(Duration.ofSeconds(seconds - 1), Duration.ofMillis(seconds * 1_000L + 200));
         assertThat(intents()).as("a second between them").hasSizeBetween(seconds - 1, seconds + 1);
+    }
+
+    @Test
+    void whatTheLeaderSaysOfItsQueueHoldsForAllThatWaitHere() {
+        RecordedCall first = node.ask(TestNode.request(BROKER, 0), node.peer, null, 413);
+        say(QUEUED);
+        node.time.advance(Duration.ofMillis(100));
+        RecordedCall second = node.ask(TestNode.request(SECOND, 0), node.peer, null, 413);
+        say(QUEUED);
+        for (int step = 0; step < 100; step++) {
+            node.time.advance(Duration.ofMillis(100));
+            say(QUEUED);
+        }
+
+        assertThat(intents()).as("a question a second, not two").hasSizeBetween(10, 12);
+        assertThat(List.of(first, second)).noneMatch(RecordedCall::isAnswered);
+
+        node.time.advance(Duration.ofMillis(1_200));
+        assertThat(intents().subList(intents().size() - 2, intents().size()))
+                .as("without that word each asks for itself")
+                .doesNotHaveDuplicates();
     }
 
     @Test
