@@ -16,6 +16,8 @@ final class TopicParts {
     /** UTF-8 bytes of one character, at most. */
     private static final int CHARACTER_BYTES = 3;
 
+    private static final char ASCII_MAX = 0x7F;
+
     private TopicParts() {}
 
     /** How many topics from the first on fit; at least one, so that every part gets on. */
@@ -43,7 +45,15 @@ final class TopicParts {
     }
 
     private static long bytesAtMost(TopicName name) {
-        return TOPIC_BYTES + (long) CHARACTER_BYTES * name.value().length();
+        return TOPIC_BYTES + bytesAtMost(name.value());
+    }
+
+    private static long bytesAtMost(String text) {
+        long bytes = 0;
+        for (int i = 0; i < text.length(); i++) {
+            bytes += text.charAt(i) <= ASCII_MAX ? 1 : CHARACTER_BYTES;
+        }
+        return bytes;
     }
 
     private static long bytesAtMost(ReportedTopic topic) {
@@ -52,10 +62,9 @@ final class TopicParts {
         if (mapping != null) {
             bytes += MAPPING_BYTES
                     + (long) QUEUE_BYTES * mapping.logicalToPhysical().size();
-            bytes += (long) CHARACTER_BYTES
-                    * (mapping.topic().value().length()
-                            + mapping.broker().value().length()
-                            + (mapping.scope() == null ? 0 : mapping.scope().length()));
+            bytes += bytesAtMost(mapping.topic().value())
+                    + bytesAtMost(mapping.broker().value())
+                    + (mapping.scope() == null ? 0 : bytesAtMost(mapping.scope()));
         }
         return bytes;
     }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TopicPartsTest {
@@ -26,6 +27,15 @@ class TopicPartsTest {
     void whatFitsGoesInOnePart() {
         assertThat(TopicParts.fitting(topics("t1", "t2"), 1_000)).isEqualTo(2);
         assertThat(TopicParts.fitting(List.of(), 1)).isZero();
+    }
+
+    /** Each part more is another entry, and has the rows of its topics read first. */
+    @Test
+    void threeThousandUsualNamesAreOnePart() {
+        String[] names =
+                IntStream.range(0, 3_000).mapToObj(i -> "orders-of-region-" + i).toArray(String[]::new);
+        assertThat(TopicParts.fitting(topics(names), DeskLimits.DEFAULT.partBytes()))
+                .isEqualTo(names.length);
     }
 
     @Test
