@@ -245,6 +245,7 @@ node_command() {
     "${NODE_FLAGS[@]}"
     -XX:+ExitOnOutOfMemoryError
     "@$RAFTNS_HOME/bin/lib/collector.jvm"
+    "@$RAFTNS_HOME/bin/lib/compiler.jvm"
     "-Xms$heap" "-Xmx$heap"
     ${more[@]+"${more[@]}"}
     -cp "$classpath"

@@ -42,8 +42,9 @@ final class Versus {
             "-XX:CompilerThreadPriority=4");
 
     private static final Path ROOT = Path.of(System.getProperty("raftns.basedir", ""));
-    /** As our start script has it. A server that leaves much garbage and keeps little fares better without. */
-    private static final Path OUR_COLLECTOR = ROOT.resolve("bin/lib/collector.jvm");
+    /** As our start script has them. A server that leaves much garbage and keeps little fares better without. */
+    private static final List<Path> OUR_OPTIONS =
+            List.of(ROOT.resolve("bin/lib/collector.jvm"), ROOT.resolve("bin/lib/compiler.jvm"));
     /** Likewise, once a start script has made it; the JVM passes over one that does not fit the class path. */
     private static final Path OUR_CLASSES = ROOT.resolve("namesrv-raft/target/classes.jsa");
 
@@ -59,7 +60,7 @@ final class Versus {
     static List<String> flags(String heap) {
         return Stream.of(
                         stockFlags(heap).stream(),
-                        Stream.of("@" + OUR_COLLECTOR.toAbsolutePath()),
+                        OUR_OPTIONS.stream().map(file -> "@" + file.toAbsolutePath()),
                         classFlags().stream())
                 .flatMap(flags -> flags)
                 .toList();
@@ -74,10 +75,12 @@ final class Versus {
                         "-Xlog:cds+dynamic=off");
     }
 
-    private static String collectorFlags() throws IOException {
-        try (Stream<String> lines = Files.lines(OUR_COLLECTOR)) {
-            return lines.filter(line -> line.startsWith("-")).collect(Collectors.joining(" "));
+    private static String ourOptions() throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (Path file : OUR_OPTIONS) {
+            lines.addAll(Files.readAllLines(file));
         }
+        return lines.stream().filter(line -> line.startsWith("-")).collect(Collectors.joining(" "));
     }
 
     /** As much direct memory as heap, which is a JVM's default: in the lab's 512 MiB a stock server fails in a flood. */
@@ -98,7 +101,7 @@ final class Versus {
         List<String> flags = flags(plan.heap());
         SortedMap<String, String> all = new TreeMap<>(settings);
         all.put("JVM flags of every server", String.join(" ", stockFlags));
-        all.put("JVM flags of our nodes besides", collectorFlags());
+        all.put("JVM flags of our nodes besides", ourOptions());
         all.put("class archive of our nodes", classFlags().isEmpty() ? "none" : "as the start scripts make it");
         plan.settings().forEach((name, value) -> all.put("node setting " + name, value));
         if (!plan.together()) {
