@@ -25,10 +25,10 @@ final class LargeFrameTurns {
     static final Duration TURN = Duration.ofMillis(20);
 
     /** The longest between two turns; less than a new table of a megabyte takes to be read and applied anyway. */
-    static final Duration REST = Duration.ofMillis(60);
+    static final Duration REST = Duration.ofMillis(20);
 
-    /** Of all that wait together, however many they are: brokers of 4.9 are patient for 6 s. */
-    static final Duration RESTS = Duration.ofSeconds(3);
+    /** Shared by all that wait, so that five hundred on one loop rest for 3.3 s in all: brokers of 4.9 are patient for 6 s. */
+    private static final Duration RESTS = Duration.ofSeconds(1);
 
     private final Map<EventExecutor, Line> lines = new ConcurrentHashMap<>();
 
@@ -53,7 +53,6 @@ final class LargeFrameTurns {
         private final EventExecutor loop;
         private final Deque<Turn> waiting = new ArrayDeque<>();
         private Turn current;
-        private int longest; // of the line, since nobody waited
 
         Line(EventExecutor loop) {
             this.loop = loop;
@@ -65,8 +64,7 @@ final class LargeFrameTurns {
         }
 
         void rest() {
-            longest = waiting.isEmpty() ? 0 : Math.max(longest, waiting.size());
-            long each = RESTS.toNanos() / Math.max(1, longest);
+            long each = RESTS.toNanos() / Math.max(1, waiting.size());
             loop.schedule(this::beginNext, Math.min(REST.toNanos(), each), TimeUnit.NANOSECONDS);
         }
 

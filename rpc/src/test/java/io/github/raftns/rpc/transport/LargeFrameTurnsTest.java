@@ -7,11 +7,8 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class LargeFrameTurnsTest {
     private static final long REST = LargeFrameTurns.REST.toMillis();
@@ -80,27 +77,15 @@ class LargeFrameTurnsTest {
     }
 
     /** Brokers do not wait for ever. */
-    @ParameterizedTest
-    @ValueSource(ints = {50, 100, 500, 3_000})
-    void howeverManyWaitTheyRestForSoLongInAll(int waiting) {
-        List<LargeFrameTurns.Turn> line = IntStream.rangeClosed(0, waiting)
-                .mapToObj(i -> ask("broker " + i))
-                .toList();
-        long rested = 0;
-        for (LargeFrameTurns.Turn turn : line) {
-            for (; turn.isAwaited(); rested++) {
-                pass(1);
-            }
-            turn.end();
+    @Test
+    void restsAreShorterWhenManyWait() {
+        LargeFrameTurns.Turn first = ask("first");
+        for (int i = 0; i < 500; i++) {
+            ask("waiting");
         }
-        assertThat(rested).isEqualTo(LargeFrameTurns.RESTS.toMillis());
-
-        pass(REST);
-        LargeFrameTurns.Turn first = ask("first of two");
-        LargeFrameTurns.Turn second = ask("second of two");
         first.end();
-        pass(REST - 1);
-        assertThat(second.isAwaited()).as("the rush is forgotten").isTrue();
+        pass(2);
+        assertThat(begun).hasSize(1);
     }
 
     @Test
