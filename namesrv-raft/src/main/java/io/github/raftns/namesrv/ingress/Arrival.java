@@ -7,7 +7,6 @@ import io.github.raftns.rpc.codec.RegistrationFingerprint;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.model.BrokerKey;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -42,12 +41,6 @@ record Arrival(
     /** Its broker may have said goodbye since, or hung up to do so on another connection (L5). */
     boolean isWanted() {
         return exchange.connection().wants(request.broker());
-    }
-
-    /** When it must have been answered. Only a large one may have to wait for others before it. */
-    long endNanos(SubmitLimits limits) {
-        Duration patience = isLarge() ? limits.patience(exchange.header().version()) : limits.registrationHold();
-        return exchange.askedNanos() + patience.toNanos();
     }
 
     /** Whether its body is of a size to be {@linkplain RegistrationOffers offered}. */

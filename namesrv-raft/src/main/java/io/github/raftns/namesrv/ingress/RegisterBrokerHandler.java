@@ -387,7 +387,7 @@ final class RegisterBrokerHandler {
 
         @Override
         public long endNanos() {
-            return arrival.endNanos(door.submitter().limits());
+            return offers.endNanos(arrival);
         }
 
         @Override

@@ -115,7 +115,11 @@ public final class RegistrationDesk implements LeaderDesk {
 
     private static final Outcome UNHEARD = new Outcome.Refused(Refusal.UNHEARD, "it was not told otherwise");
 
+    /** Of an offer whose table is being read here. */
     private static final Outcome LATER = new Outcome.Overloaded("registrations before it");
+
+    /** What any offer of a table that has not been read would be told now. */
+    static final Outcome BUSY = new Outcome.Overloaded("large registrations");
 
     private final Ports ports;
     private final DeskLimits limits;
@@ -168,7 +172,10 @@ public final class RegistrationDesk implements LeaderDesk {
     private CompletionStage<Outcome> offered(Intent.Offer offer, Term term) {
         Optional<HeardRegistrations.Heard> found = heard.find(offer, term);
         if (found.isEmpty()) {
-            return CompletableFuture.completedStage(heard.isExpected(offer) || isBusy() ? LATER : UNHEARD);
+            if (isBusy()) {
+                return CompletableFuture.completedStage(BUSY);
+            }
+            return CompletableFuture.completedStage(heard.isExpected(offer) ? LATER : UNHEARD);
         }
         return found.get().outcome().thenCompose(outcome -> {
             if (outcome.holds()) {

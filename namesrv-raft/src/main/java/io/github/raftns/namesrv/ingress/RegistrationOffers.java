@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionStage;
  * </pre>
  *
  * <p>Time is up when there has been no word from a leader for the hold of registrations, or before its broker gives up:
- * one of 5.0 or later waits {@linkplain SubmitLimits#patience longer}.
+ * one of 5.0 or later waits {@linkplain SubmitLimits#queueHold() longer}.
  */
 final class RegistrationOffers {
     /** Its broker sends it to all nodes at once, but the leader may have much to receive. */
@@ -35,25 +35,26 @@ final class RegistrationOffers {
 
     private static final Duration AGAIN = Duration.ofMillis(200);
 
-    /**
-     * When the leader has others before it, which it would say of every offer. A follower hears of the end by itself, and
-     * hundreds that ask cost more than they learn.
-     */
+    /** When the leader has others before it. A follower hears of the end by itself; hundreds that ask cost more than they learn. */
     private static final Duration AGAIN_QUEUED = Duration.ofSeconds(1);
 
     private static final Outcome QUEUED = new Outcome.Overloaded("registrations");
+
+    /** Ordinal of V5_0_0 in stock's list of versions. */
+    private static final int PATIENT_VERSION = 413;
 
     /** With less time left it would be read in vain. */
     private static final Duration TO_BE_SENT = Duration.ofSeconds(1);
 
     private final Door door;
     private final int bytesMin;
-    private volatile long queuedNanos; // when a leader last said of any offer that it has others before
+    /** When a leader last said that it {@linkplain RegistrationDesk#BUSY reads no more}, which holds for all that wait here. */
+    private volatile long busyNanos;
 
     RegistrationOffers(Door door, int bytesMin) {
         this.door = door;
         this.bytesMin = bytesMin;
-        this.queuedNanos = door.clock().nanoTime();
+        this.busyNanos = door.clock().nanoTime();
     }
 
     boolean isWorthwhile(Arrival arrival) {
@@ -77,7 +78,14 @@ final class RegistrationOffers {
         return body.remaining() >= bytesMin ? new Wording(fingerprint.high(), fingerprint.low()) : null;
     }
 
-    /** What became of it, unless it {@link #mustBeSent}. Completes within the hold of registrations. */
+    /** When it must have been answered. Only one that is offered may have to wait for others before it. */
+    long endNanos(Arrival arrival) {
+        SubmitLimits limits = door.submitter().limits();
+        boolean patient = arrival.exchange().header().version() >= PATIENT_VERSION && isWorthwhile(arrival);
+        return arrival.exchange().askedNanos() + (patient ? limits.queueHold() : limits.registrationHold()).toNanos();
+    }
+
+    /** What became of it, unless it {@link #mustBeSent}. Completes by {@link #endNanos}. */
     CompletionStage<Outcome> offer(Arrival arrival) {
         return new Question(arrival).ask();
     }
@@ -86,13 +94,15 @@ final class RegistrationOffers {
     private final class Question {
         private final Arrival arrival;
         private final long endNanos;
+        private long wordNanos; // when a leader last said that it has others before; at first, when the broker asked
         private long askedNanos;
         private boolean unheard; // by a leader that could have heard it
         private long unheardNanos; // since when
 
         Question(Arrival arrival) {
             this.arrival = arrival;
-            this.endNanos = arrival.endNanos(door.submitter().limits());
+            this.wordNanos = arrival.exchange().askedNanos();
+            this.endNanos = endNanos(arrival);
         }
 
         CompletionStage<Outcome> ask() {
@@ -108,7 +118,10 @@ final class RegistrationOffers {
         private CompletionStage<Outcome> judge(Outcome outcome) {
             boolean unheardNow = mustBeSent(outcome);
             if (outcome instanceof Outcome.Overloaded) {
-                queuedNanos = door.clock().nanoTime();
+                wordNanos = door.clock().nanoTime();
+            }
+            if (outcome.equals(RegistrationDesk.BUSY)) {
+                busyNanos = wordNanos;
             }
             // what is not known of an offer does no harm: it changes nothing
             boolean later = unheardNow || outcome instanceof Outcome.Overloaded || outcome instanceof Outcome.Unknown;
@@ -134,7 +147,7 @@ final class RegistrationOffers {
             return unheard
                     || door.leadership().current().isLeader()
                     || !isNew(door.window().view().member(arrival.broker()))
-                    || door.clock().nanoTime() - lastWordSince(askedNanos) >= AGAIN_QUEUED.toNanos();
+                    || door.clock().nanoTime() - orWhenBusySince(askedNanos) >= AGAIN_QUEUED.toNanos();
         }
 
         /** What the leader was told itself, nobody else need tell it. */
@@ -144,16 +157,16 @@ final class RegistrationOffers {
         }
 
         private long left() {
-            long silent = lastWordSince(arrival.exchange().askedNanos())
+            long silent = orWhenBusySince(wordNanos)
                     + door.submitter().limits().registrationHold().toNanos();
             return (silent - endNanos < 0 ? silent : endNanos) - door.clock().nanoTime();
         }
     }
 
-    /** When a leader last said that it has others before; that very time when none has since. */
-    private long lastWordSince(long nanos) {
-        long word = queuedNanos;
-        return word - nanos > 0 ? word : nanos;
+    /** The later of the two. */
+    private long orWhenBusySince(long nanos) {
+        long busy = busyNanos;
+        return busy - nanos > 0 ? busy : nanos;
     }
 
     private CompletionStage<Void> pause() {

@@ -28,12 +28,4 @@ public record SubmitLimits(
             Duration.ofSeconds(5),
             Duration.ofSeconds(2),
             Duration.ofMillis(100));
-
-    /** Ordinal of V5_0_0 in stock's list of versions. */
-    private static final int PATIENT_VERSION = 413;
-
-    /** The longest that a large registration is kept unanswered, by the version in its header. */
-    Duration patience(int version) {
-        return version >= PATIENT_VERSION ? queueHold : registrationHold;
-    }
 }

@@ -129,24 +129,52 @@ class RegistrationOffersTest {
     }
 
     @Test
-    void whatTheLeaderSaysOfItsQueueHoldsForAllThatWaitHere() {
-        RecordedCall first = node.ask(TestNode.request(BROKER, 0), node.peer, null, 413);
-        say(QUEUED);
-        node.time.advance(Duration.ofMillis(100));
-        RecordedCall second = node.ask(TestNode.request(SECOND, 0), node.peer, null, 413);
-        say(QUEUED);
-        for (int step = 0; step < 100; step++) {
-            node.time.advance(Duration.ofMillis(100));
-            say(QUEUED);
-        }
+    void thatTheLeaderIsBusyHoldsForAllThatWaitHere() {
+        List<RecordedCall> calls = twoAreToldForTenSeconds(RegistrationDesk.BUSY);
 
         assertThat(intents()).as("a question a second, not two").hasSizeBetween(10, 12);
-        assertThat(List.of(first, second)).noneMatch(RecordedCall::isAnswered);
+        assertThat(calls).noneMatch(RecordedCall::isAnswered);
 
+        int before = intents().size();
         node.time.advance(Duration.ofMillis(1_200));
-        assertThat(intents().subList(intents().size() - 2, intents().size()))
+        assertThat(intents().subList(before, intents().size()))
                 .as("without that word each asks for itself")
+                .hasSize(2)
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void whatIsSaidOfOneOfferHoldsForNoOther() {
+        twoAreToldForTenSeconds(QUEUED);
+
+        assertThat(intents()).hasSizeBetween(20, 22);
+    }
+
+    private List<RecordedCall> twoAreToldForTenSeconds(Outcome word) {
+        RecordedCall first = node.ask(TestNode.request(BROKER, 0), node.peer, null, 413);
+        say(word);
+        node.time.advance(Duration.ofMillis(100));
+        RecordedCall second = node.ask(TestNode.request(SECOND, 0), node.peer, null, 413);
+        say(word);
+        for (int step = 0; step < 100; step++) {
+            node.time.advance(Duration.ofMillis(100));
+            say(word);
+        }
+        return List.of(first, second);
+    }
+
+    @Test
+    void oneOfAKnownBrokerHasTheHoldFromItsComingHoweverLateItIsRead() {
+        node.log.append(new RegisterBroker(BROKER.with("t").registration(), null, true, 0));
+        node.workers.hold();
+        RecordedCall call = node.ask(TestNode.request(BROKER.versioned(2), 0), node.peer, null, 413);
+        node.time.advance(Duration.ofSeconds(2));
+        node.workers.release();
+
+        node.time.advance(Duration.ofMillis(2_900));
+        assertThat(call.isAnswered()).isFalse();
+        node.time.advance(Duration.ofMillis(100));
+        assertThat(call.isAnswered()).isTrue();
     }
 
     @Test

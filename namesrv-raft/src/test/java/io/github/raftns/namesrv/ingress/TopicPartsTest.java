@@ -18,6 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicPartsTest {
     /** What an entry has beside its topics, generously. */
@@ -43,10 +45,11 @@ class TopicPartsTest {
         assertThat(TopicParts.fitting(topics("t1", "t2"), 1)).isEqualTo(1);
     }
 
-    @Test
-    void noEncodedPartIsBiggerThanWasAllowed() {
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "\u00E9", "\u4E2D"})
+    void noEncodedPartIsBiggerThanWasAllowed(String character) {
         int allowed = 16 << 10;
-        List<ReportedTopic> left = worstTopics();
+        List<ReportedTopic> left = worstTopics(character);
         int parts = 0;
         while (!left.isEmpty()) {
             int part = TopicParts.fitting(left, allowed);
@@ -60,11 +63,11 @@ class TopicPartsTest {
         assertThat(parts).isGreaterThan(5);
     }
 
-    /** The longest encodings: three bytes a character, negative numbers, mappings. */
-    private static List<ReportedTopic> worstTopics() {
+    /** The longest encodings: long names, negative numbers, mappings. */
+    private static List<ReportedTopic> worstTopics(String character) {
         List<ReportedTopic> topics = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
-            TopicName name = new TopicName("\u4E2D".repeat(20) + (char) ('\u4E00' + i));
+            TopicName name = new TopicName(character.repeat(120) + i);
             SortedMap<Integer, Integer> queues = new TreeMap<>();
             for (int queue = 1; queue <= 8; queue++) {
                 queues.put(-queue, Integer.MIN_VALUE);
