@@ -140,15 +140,16 @@ public final class RequestRouter implements RequestHandler {
 
     /**
      * Whether the end of the connection may mean the end of its brokers (design D11). It does not where they had reason
-     * to give this node up: no answer for too long, a late or bad one shortly before, a standstill, or a node that
-     * hears no leader and may be the one that is cut off. Nor does it ever of native brokers, which change nodes as they see
-     * fit: one that ends without a goodbye is found by its silence.
+     * to give this node up: no answer for too long, a late or bad one shortly before, a standstill, an event loop that
+     * is seconds behind, or a node that hears no leader and may be the one that is cut off. Nor does it ever of native
+     * brokers, which change nodes as they see fit: one that ends without a goodbye is found by its silence.
      */
     private boolean counts(Connection connection, Ending ending) {
         return ending.byPeer()
                 && !connection.isNative()
                 && !connection.answers().isBad(door.clock().nanoTime())
                 && !door.standstill().isRecent()
+                && !door.loopDelays().wasLateLately()
                 && !door.isolation().isUnheard();
     }
 

@@ -112,7 +112,13 @@ final class Examiner {
                 () -> prober.ask(vitals.registered().address(), QUESTION),
                 ProbeResult.UNREACHABLE,
                 owner,
-                result -> results.examined(vitals, Path.ADDRESS, result));
+                result -> {
+                    if (result == ProbeResult.INCONCLUSIVE) {
+                        vitals.notAsked();
+                    } else {
+                        results.examined(vitals, Path.ADDRESS, result);
+                    }
+                });
     }
 
     private void askOnChannels(Vitals vitals) {

@@ -54,7 +54,7 @@ import org.slf4j.LoggerFactory;
  * heartbeat waits for nobody; whatever completes elsewhere comes back to the owner as a task.
  *
  * <p>Whenever the owner runs it looks how long it did not: a node that was paused heard nobody (design A7), so all
- * leases are pushed back before anything is judged.
+ * leases are pushed back before anything is judged. Nor does one hear that is behind with its sockets ({@link Backlog}).
  */
 public final class LivenessDesk implements BrokerSigns, LeaderLiveness, Witness {
     private static final Logger LOG = LoggerFactory.getLogger(LivenessDesk.class);
@@ -73,6 +73,7 @@ public final class LivenessDesk implements BrokerSigns, LeaderLiveness, Witness 
             Proposer proposer,
             ReadBarrier barrier,
             Prober prober,
+            Backlog backlog,
             PathKeeper paths,
             MonotonicClock clock,
             WallClock wallClock,
@@ -88,6 +89,7 @@ public final class LivenessDesk implements BrokerSigns, LeaderLiveness, Witness 
     private final Ports ports;
     private final LivenessLimits limits;
     private final Executor owner;
+    private final FairQuestions questions;
     private final Channels channels = new Channels();
     private final HeardBuffer buffer = new HeardBuffer();
     private final Doubts doubts = new Doubts();
@@ -117,8 +119,9 @@ public final class LivenessDesk implements BrokerSigns, LeaderLiveness, Witness 
         this.ports = ports;
         this.limits = limits;
         this.owner = task -> ports.timers().after(Duration.ZERO, () -> run(task));
+        this.questions = new FairQuestions(ports.prober(), ports.backlog(), ports.clock());
         this.paths = new PathBook(
-                ports.prober(), channels, ports.paths(), owner, ports.clock().nanoTime());
+                questions, channels, ports.paths(), owner, ports.clock().nanoTime());
         this.lastRunNanos = ports.clock().nanoTime();
         this.awakeNanos = lastRunNanos - limits.tick().toNanos();
     }
@@ -150,7 +153,7 @@ public final class LivenessDesk implements BrokerSigns, LeaderLiveness, Witness 
 
     @Override
     public void opened(BrokerKey broker, Epoch epoch, long connection, ChannelLine line) {
-        channels.opened(broker, epoch, connection, line);
+        channels.opened(broker, epoch, connection, questions.on(line));
     }
 
     @Override
@@ -213,7 +216,7 @@ public final class LivenessDesk implements BrokerSigns, LeaderLiveness, Witness 
     @Override
     public CompletionStage<Testimony> testify(Inquiry inquiry) {
         long now = ports.clock().nanoTime();
-        Map<Inquiry.Suspect, CompletableFuture<Boolean>> answers = new LinkedHashMap<>();
+        Map<Inquiry.Suspect, CompletableFuture<ProbeResult>> answers = new LinkedHashMap<>();
         for (Inquiry.Suspect suspect : inquiry.suspects()) {
             doubts.note(suspect.broker(), suspect.epoch(), now + Office.DOUBT.toNanos());
             Optional<Roll.Registered> known = ports.roll()
@@ -222,8 +225,8 @@ public final class LivenessDesk implements BrokerSigns, LeaderLiveness, Witness 
             if (suspect.dial() && known.isEmpty()) {
                 continue; // not applied here yet, or no more: this node can say nothing of it
             }
-            CompletionStage<Boolean> answer =
-                    suspect.dial() ? answers(known.get()) : CompletableFuture.completedStage(false);
+            CompletionStage<ProbeResult> answer =
+                    suspect.dial() ? askOnAllPaths(known.get()) : CompletableFuture.completedStage(ProbeResult.SILENT);
             answers.put(suspect, answer.toCompletableFuture());
         }
         // all are made when the last broker has answered or not: an age told before that would have grown meanwhile
@@ -231,25 +234,26 @@ public final class LivenessDesk implements BrokerSigns, LeaderLiveness, Witness 
                 .thenApply(all -> new Testimony(
                         ports.self(),
                         answers.entrySet().stream()
+                                .filter(each -> each.getValue().join() != ProbeResult.INCONCLUSIVE)
                                 .map(each ->
-                                        statement(each.getKey(), each.getValue().join()))
+                                        statement(each.getKey(), each.getValue().join() == ProbeResult.ANSWERED))
                                 .toList()));
     }
 
-    /** Whether the broker answers this node, at its address or on a channel of its own. */
-    private CompletionStage<Boolean> answers(Roll.Registered broker) {
+    /** What came of a dial, unless the broker answers on a channel of its own. */
+    private CompletionStage<ProbeResult> askOnAllPaths(Roll.Registered broker) {
         Duration within = limits.dial();
         return dial(broker.address(), within)
                 .thenCombine(
                         channels.ask(broker.broker(), broker.epoch(), within),
-                        (dialled, asked) -> dialled == ProbeResult.ANSWERED || asked == ChannelLine.Word.ANSWERED);
+                        (dialled, asked) -> asked == ChannelLine.Word.ANSWERED ? ProbeResult.ANSWERED : dialled);
     }
 
     /** For a testimony; no line is hung up on meanwhile, or a broker that lives would be said not to answer. */
     private CompletionStage<ProbeResult> dial(BrokerAddress address, Duration within) {
         testimonyDials.incrementAndGet();
         return CompletableFuture.completedStage(address)
-                .thenCompose(dialled -> ports.prober().ask(dialled, within))
+                .thenCompose(dialled -> questions.ask(dialled, within))
                 .whenComplete((result, fault) -> testimonyDials.decrementAndGet());
     }
 
@@ -375,6 +379,7 @@ public final class LivenessDesk implements BrokerSigns, LeaderLiveness, Witness 
                 term,
                 ports,
                 limits,
+                questions,
                 buffer,
                 channels,
                 paths,
@@ -404,7 +409,7 @@ public final class LivenessDesk implements BrokerSigns, LeaderLiveness, Witness 
             reportedHangUps.removeIf(each -> each.in().compareTo(leadership.term()) <= 0); // members tell the next one
         }
         if (!paths.isDialling() && testimonyDials.get() == 0) {
-            ports.prober().keepOnly(Set.of());
+            questions.keepOnly(Set.of());
         }
         // without a leader the buffer keeps: whoever leads next hears of it, and grants full leases anyway
         // (elected but not yet in office, this node is its own leader: then it waits for the office)

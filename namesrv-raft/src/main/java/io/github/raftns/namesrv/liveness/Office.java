@@ -85,6 +85,7 @@ final class Office implements Docket.Bench {
             Term term,
             LivenessDesk.Ports ports,
             LivenessLimits limits,
+            FairQuestions questions,
             HeardBuffer buffer,
             Channels channels,
             PathBook paths,
@@ -102,7 +103,7 @@ final class Office implements Docket.Bench {
         this.owner = owner;
         this.originNanos = nowNanos;
         this.leases = new LeaseTable(nowNanos, limits.timeout());
-        this.examiner = new Examiner(ports.prober(), channels, paths, limits, owner, this::examined);
+        this.examiner = new Examiner(questions, channels, paths, limits, owner, this::examined);
         this.guard = new MassGuard(ports.meters());
         this.confirmations = new Confirmations(ports.barrier(), owner);
         this.docket = new Docket(term, ports, witness, limits.hearing(), owner, confirmations, this);
@@ -205,6 +206,11 @@ final class Office implements Docket.Bench {
 
     private long now() {
         return ports.clock().nanoTime() - originNanos;
+    }
+
+    /** A lease ends by this time: what renews it may be waiting in a socket. */
+    private long readUntil(long now) {
+        return now - ports.backlog().behindNanos();
     }
 
     /** The registrations as they are now; the first time, whoever is there gets a full lease. */
@@ -369,7 +375,7 @@ final class Office implements Docket.Bench {
         }
         guard.look(registered, endangered, ports.clock().nanoTime());
         List<Case> due = new ArrayList<>();
-        for (Lease lease : leases.expiredAt(now + originNanos)) {
+        for (Lease lease : leases.expiredAt(readUntil(now) + originNanos)) {
             BrokerKey broker = lease.broker();
             if (!docket.has(broker) && !isHeldBack(broker, Cause.EXPIRED)) {
                 due.add(new Case(vitals.get(broker).registered(), Cause.EXPIRED));
@@ -410,7 +416,7 @@ final class Office implements Docket.Bench {
         Roll.Registered registered = each.registered();
         return switch (cause) {
             case EXPIRED -> leases.find(registered.broker())
-                    .map(lease -> lease.deadlineNanos() <= now)
+                    .map(lease -> lease.deadlineNanos() <= readUntil(now))
                     .orElse(false);
                 // the node by which it has just come back may not know yet of the channel that it has there
             case HUNG_UP -> each.hungUp()

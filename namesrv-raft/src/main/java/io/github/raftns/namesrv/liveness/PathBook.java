@@ -178,6 +178,9 @@ final class PathBook {
         if (attempts.get(attempt.registered.broker()) != attempt) {
             return; // gone meanwhile, or proven by a probe
         }
+        if (result == ProbeResult.INCONCLUSIVE) {
+            return; // still due
+        }
         if (result == ProbeResult.ANSWERED) {
             prove(attempt.registered, attempt.dueNanos);
         } else if (isProven(attempt.registered) && !proven.get(attempt.registered.broker()).contradicted) {

@@ -87,7 +87,7 @@ final class Vitals {
         return judgedNanos;
     }
 
-    /** The question could not be put. */
+    /** The question could not be put, or its answer not be heard. */
     void notAsked() {
         asking = false;
     }

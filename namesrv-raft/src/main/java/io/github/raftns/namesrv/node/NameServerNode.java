@@ -189,6 +189,7 @@ public final class NameServerNode implements AutoCloseable {
         addresses = new AddressList(config::members, new StatusProbe(memberClient, time), time);
         probe = new BrokerProbe(probeClient, time, time, PROBE_REDIAL);
         marked = new MarkedStates(replication.digests(), time);
+        loopDelays = new LoopDelays(loops.threads(), time);
         liveness = new LivenessDesk(
                 new LivenessDesk.Ports(
                         config.self().id(),
@@ -199,6 +200,7 @@ public final class NameServerNode implements AutoCloseable {
                         replication.proposer(),
                         replication.barrier(),
                         probe,
+                        loopDelays,
                         new ProvenPathFile(directory, diskTime),
                         livenessTime,
                         time,
@@ -254,7 +256,6 @@ public final class NameServerNode implements AutoCloseable {
                                 ::routesChanged,
                         meters),
                 WatchLimits.forHeap(Runtime.getRuntime().maxMemory()));
-        loopDelays = new LoopDelays(loops.threads(), time);
         routers = counting -> new RequestRouter(
                 new Door(
                         new NodeFacts(

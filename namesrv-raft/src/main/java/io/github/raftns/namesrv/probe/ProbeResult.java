@@ -9,5 +9,7 @@ public enum ProbeResult {
     /** The host says that nobody listens there: the process is gone. */
     REFUSED,
     /** No connection, and not for a refusal: the host is off or cut off, or the address is none that can be dialled from here. */
-    UNREACHABLE
+    UNREACHABLE,
+    /** Nothing came in time, and the reason may be that the asking node was behind with its own sockets. */
+    INCONCLUSIVE
 }

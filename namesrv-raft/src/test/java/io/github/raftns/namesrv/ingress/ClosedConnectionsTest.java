@@ -125,6 +125,26 @@ class ClosedConnectionsTest {
         assertThat(countsWhenEnded(BY_PEER)).isTrue();
     }
 
+    /** Its sender's last request and its end are read in one turn, and it seems to have been answered at once. */
+    @Test
+    void onAnEventLoopThatKeptItWaitingItDoesNot() {
+        register();
+        node.loopDelays.look();
+        node.loop.hold();
+        node.loopDelays.look();
+        beats(AnswerRecord.LATE);
+        assertThat(countsWhenEnded(BY_PEER)).isTrue();
+        beats(Duration.ofMillis(1));
+        assertThat(countsWhenEnded(BY_PEER)).as("while it is behind").isFalse();
+
+        node.loop.release();
+        node.loopDelays.look();
+        beats(AnswerRecord.MEMORY.minusMillis(1));
+        assertThat(countsWhenEnded(BY_PEER)).as("soon after").isFalse();
+        beats(Duration.ofMillis(1));
+        assertThat(countsWhenEnded(BY_PEER)).isTrue();
+    }
+
     @Test
     void theBeatNeedNotHaveNoticedAStandstillYet() {
         register();

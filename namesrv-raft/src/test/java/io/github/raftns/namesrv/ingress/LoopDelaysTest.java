@@ -54,6 +54,51 @@ class LoopDelaysTest {
         assertThat(delays.isLong()).isFalse();
     }
 
+    @Test
+    void loopsThatKeepUpAreNotBehind() {
+        long begun = time.nanoTime();
+        time.every(LoopDelays.LOOK, delays::look);
+
+        for (int step = 0; step < 100; step++) {
+            time.advance(Duration.ofMillis(70));
+            assertThat(delays.behindNanos()).isZero();
+        }
+        assertThat(delays.wasBehindSince(begun)).isFalse();
+    }
+
+    @Test
+    void theSlowestLoopSaysHowFarTheNodeIsBehindAndThatItWas() {
+        LoopDelays two = new LoopDelays(List.of(new ManualWorkers(), loop), time);
+        time.every(LoopDelays.LOOK, two::look);
+        time.advance(LoopDelays.LOOK);
+        long begun = time.nanoTime();
+        loop.hold();
+
+        time.advance(LoopDelays.LOOK.plus(LoopDelays.BEHIND));
+        assertThat(two.wasBehindSince(begun)).isFalse();
+        time.advance(Duration.ofSeconds(1));
+        assertThat(two.behindNanos()).isEqualTo(LoopDelays.BEHIND.plusSeconds(1).toNanos());
+        assertThat(two.wasBehindSince(time.nanoTime())).isTrue();
+
+        loop.release();
+        time.advance(Duration.ofSeconds(1));
+        assertThat(two.behindNanos()).isZero();
+        assertThat(two.wasBehindSince(begun)).isTrue();
+        assertThat(two.wasBehindSince(time.nanoTime())).isFalse();
+    }
+
+    /** As in a collection: no task waits, for none was given. */
+    @Test
+    void aProcessThatStoodStillWasBehindWhetherALookHasFollowedOrNot() {
+        delays.look();
+        long begun = time.nanoTime();
+
+        time.advance(Duration.ofSeconds(1));
+        assertThat(delays.wasBehindSince(begun)).isTrue();
+        delays.look();
+        assertThat(delays.wasBehindSince(begun)).isTrue();
+    }
+
     private void waitFor(Duration delay) {
         loop.hold();
         delays.look();

@@ -16,6 +16,7 @@ import io.github.raftns.namesrv.testing.ManualWorkers;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RegistrationRequests;
 import io.github.raftns.namesrv.testing.RememberedPaths;
+import io.github.raftns.namesrv.testing.ScriptedBacklog;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
 import io.github.raftns.namesrv.testing.ScriptedForwarder;
 import io.github.raftns.namesrv.testing.ScriptedProber;
@@ -79,6 +80,7 @@ final class TestNode {
                         log,
                         barrier,
                         new ScriptedProber(),
+ new ScriptedBacklog(time),
                         new RememberedPaths(),
                         time,
                         time,

@@ -15,6 +15,7 @@ import io.github.raftns.namesrv.observe.NodeMeters;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RememberedPaths;
+import io.github.raftns.namesrv.testing.ScriptedBacklog;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
 import io.github.raftns.namesrv.testing.ScriptedForwarder;
 import io.github.raftns.namesrv.testing.ScriptedProber;
@@ -85,6 +86,7 @@ class LivenessDeskTest {
                         verdicts,
                         new ScriptedBarrier(),
                         new ScriptedProber(),
+ new ScriptedBacklog(time),
                         new RememberedPaths(),
                         time,
                         time,

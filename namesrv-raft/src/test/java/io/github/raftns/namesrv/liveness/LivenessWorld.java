@@ -19,6 +19,7 @@ import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RememberedPaths;
+import io.github.raftns.namesrv.testing.ScriptedBacklog;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
 import io.github.raftns.namesrv.testing.ScriptedForwarder;
 import io.github.raftns.rpc.model.Epoch;
@@ -44,6 +45,7 @@ final class LivenessWorld {
     final ScriptedForwarder forwarder = new ScriptedForwarder();
     final ScriptedBarrier barrier = new ScriptedBarrier();
     final Addresses addresses = new Addresses(time);
+    final ScriptedBacklog backlog = new ScriptedBacklog(time);
     final RememberedPaths paths = new RememberedPaths();
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     final LivenessDesk desk;
@@ -63,6 +65,7 @@ final class LivenessWorld {
                         log,
                         barrier,
                         addresses,
+                        backlog,
                         paths,
                         time,
                         time,

@@ -23,8 +23,7 @@ import java.util.regex.Pattern;
 /**
  * A child program: many brokers that are nothing but their connections. Each is registered with every NameServer over a
  * connection of its own and then gives each of them a sign of life once a second: a third of them by registering again
- * (103), a third by asking for its data version (322), a third by a heartbeat (904). Whoever was refused registers next,
- * as brokers do. Each has an address of its own; a question there or on a connection to a NameServer is answered as by a
+ * (103), a third by asking for its data version (322), a third by a heartbeat (904). As brokers do, each waits for its answer before it says more, and whoever was refused registers next. Each has an address of its own; a question there or on a connection to a NameServer is answered as by a
  * broker that does not know its code.
  *
  * <p>Says {@code READY} once every registration is acknowledged by everybody, and every second {@code BEATS sent
@@ -35,7 +34,6 @@ final class BrokerHerd {
     private static final int REGISTER = 103;
     private static final int DATA_VERSION = 322;
     private static final int HEARTBEAT = 904;
-    private static final int UNSENT_MAX = 2;
     private static final int FIRST_BEATS_PER_SECOND = 100;
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Pattern CODE = Pattern.compile("\"code\":(-?\\d+)");
@@ -196,6 +194,7 @@ final class BrokerHerd {
         private long due;
         private boolean wasRegistered;
         private boolean greeted;
+        private boolean waiting; // for an answer
         private SocketChannel channel;
         private Frames frames;
         private final Deque<ByteBuffer> unsent = new ArrayDeque<>();
@@ -219,12 +218,14 @@ final class BrokerHerd {
                 frames = new Frames();
                 unsent.clear();
                 greeted = false;
+                waiting = false;
                 channel.register(selector, SelectionKey.OP_CONNECT, this);
                 if (channel.connect(nameServer)) {
                     channel.keyFor(selector).interestOps(SelectionKey.OP_READ);
                 }
             }
-            if (unsent.size() < UNSENT_MAX) {
+            if (!waiting) {
+                waiting = true;
                 unsent.add(ByteBuffer.wrap(greeted ? beat : first));
                 greeted = true;
                 sent++;
@@ -275,6 +276,7 @@ final class BrokerHerd {
 
         private void answered(String frame) {
             answered++;
+            waiting = false;
             Matcher code = CODE.matcher(frame);
             boolean good = code.find() && code.group(1).equals("0") && !frame.contains("\"changed\":\"true\"");
             if (!good) {

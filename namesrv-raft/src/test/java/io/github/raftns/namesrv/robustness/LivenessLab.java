@@ -327,13 +327,14 @@ final class LivenessLab implements AutoCloseable {
         List<String> allowed = addresses(mayGo);
         long since = checkedUntil;
         checkedUntil = System.nanoTime();
+        // first what names the cause
+        assertThat(events(since))
+                .as("fenced or removed")
+                .filteredOn(event -> Set.of("fence", "expiry", "left").contains(event.name()))
+                .allMatch(event -> allowed.stream().anyMatch(event::isAbout));
         assertThat(Stream.of(near, distant).flatMap(watch -> watch.since(since).stream()))
                 .as("left a route")
                 .noneMatch(change -> !change.in() && !allowed.contains(change.broker()));
-        assertThat(events(since))
-                .as("fenced or removed")
-                .noneMatch(event -> Set.of("fence", "expiry", "left").contains(event.name())
-                        && allowed.stream().noneMatch(event::isAbout));
     }
 
     /** What happened before now is no matter of the rounds to come. */

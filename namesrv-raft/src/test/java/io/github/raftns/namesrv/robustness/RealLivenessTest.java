@@ -112,8 +112,16 @@ final class RealLivenessTest {
     @Order(1)
     @Timeout(1_200)
     void steadyHeartbeatsOfAThousandBrokersAndEveryFormOfRegistrationWriteNothing() throws Exception {
-        Duration steady = TestJvm.isFullForm() ? Duration.ofMinutes(10) : Duration.ofSeconds(10);
         ChildProcess herd = lab.startHerd(HERD, HERD_CLUSTER);
+        try {
+            nothingIsWrittenFor(herd);
+        } finally {
+            theThousandAreKilledAndGo(herd); // or they would weigh on every scenario to come
+        }
+    }
+
+    private void nothingIsWrittenFor(ChildProcess herd) throws Exception {
+        Duration steady = TestJvm.isFullForm() ? Duration.ofMinutes(10) : Duration.ofSeconds(10);
         herd.awaitLine(HERD + " registered brokers", "READY"::equals, Duration.ofMinutes(2));
         // brokers, slaves above all, have news to tell for a while after their start
         awaitQuiet(QUIET);
@@ -153,7 +161,9 @@ final class RealLivenessTest {
         assertThat(beats[3] - beatsBefore[3]).as(said).isZero();
         assertThat(lines).as(said).isZero();
         lab.nobodyElseWent(Set.of());
-        // a process of a thousand brokers is killed; they leave before the next scenario begins
+    }
+
+    private void theThousandAreKilledAndGo(ChildProcess herd) throws InterruptedException {
         long killed = System.nanoTime();
         herd.kill();
         await("the thousand to go")

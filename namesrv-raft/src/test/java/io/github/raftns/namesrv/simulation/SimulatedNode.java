@@ -275,6 +275,7 @@ final class SimulatedNode {
         Proposer proposer = fittings.proposer(raft.proposer(this));
         ReadBarrier barrier = fittings.barrier(raft.barrier(this));
         Forwarder forwarder = fittings.forwarder(new Wire(this, nodes, links, ear));
+        LoopDelays noLoops = new LoopDelays(List.of(), time);
         liveness = new LivenessDesk(
                 new LivenessDesk.Ports(
                         member().id(),
@@ -285,6 +286,7 @@ final class SimulatedNode {
                         proposer,
                         barrier,
                         fittings.prober(new FromHere()),
+ noLoops,
                         paths,
                         fittings.livenessClock(this, time),
                         time,
@@ -317,7 +319,7 @@ final class SimulatedNode {
                         liveness,
                         isolation,
                         standstill,
-                        new LoopDelays(List.of(), time),
+                        noLoops,
                         new NoAudit(),
                         nobodyWatches(meters),
                         new RegistrationBodyDecoder(BodyLimits.defaults()),

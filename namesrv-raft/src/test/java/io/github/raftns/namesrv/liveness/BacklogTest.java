@@ -1,0 +1,181 @@
+package io.github.raftns.namesrv.liveness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.leadership.Inquiry;
+import io.github.raftns.namesrv.leadership.Testimony;
+import io.github.raftns.namesrv.probe.ProbeResult;
+import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Epoch;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A node that is behind with its sockets takes nobody for silent, by any of the ways to a verdict (decision 64). */
+class BacklogTest {
+    private final LivenessWorld world = new LivenessWorld();
+    private final BrokerKey a = LivenessWorld.of("a").identity().key();
+    private ChannelLine.Word line = ChannelLine.Word.ANSWERED;
+
+    @ParameterizedTest
+    @EnumSource(names = {"SILENT", "UNREACHABLE"})
+    void whoHungUpIsNotRemovedUntilItIsListenedFor(ProbeResult seemingly) {
+        connect(world.proven("a"));
+        world.backlog.fallBehind();
+        world.behaves("a", seemingly);
+        world.desk.closed(1, true);
+
+        world.pass(30_000);
+        assertThat(world.verdicts()).isEmpty();
+
+        world.backlog.catchUp();
+        world.pass(4_000);
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void norIsOneWhoseAddressHasNeverAnswered() {
+        connect(world.registered("a"));
+        world.backlog.fallBehind();
+        world.desk.closed(1, true);
+
+        world.pass(30_000);
+        assertThat(world.verdicts()).isEmpty();
+
+        world.backlog.catchUp();
+        world.pass(4_000);
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void aRefusalCountsAllTheSame() {
+        connect(world.proven("a"));
+        world.backlog.fallBehind();
+        world.behaves("a", ProbeResult.REFUSED);
+        world.desk.closed(1, true);
+
+        world.pass(3_000);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void noAddressIsTakenForSilent() {
+        world.proven("a");
+        world.backlog.fallBehind();
+        world.behaves("a", ProbeResult.SILENT);
+
+        isFencedOnlyAfterCatchingUp();
+    }
+
+    @Test
+    void noChannelIsTakenForSilent() {
+        connect(world.registered("a"));
+        world.pass(5_000);
+        world.backlog.fallBehind();
+        line = ChannelLine.Word.SILENT;
+
+        isFencedOnlyAfterCatchingUp();
+    }
+
+    @Test
+    void noLeaseEndsWhileItsRenewalMayBeWaitingToBeRead() {
+        Epoch epoch = world.registered("a");
+        world.pass(100_000);
+        world.backlog.fallBehind();
+
+        world.pass(60_000);
+        assertThat(world.verdicts()).isEmpty();
+
+        world.heard("a", epoch);
+        world.backlog.catchUp();
+        world.pass(119_000);
+        assertThat(world.verdicts()).isEmpty();
+        world.pass(3_000);
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void aLeaseThatHadEndedByThenIsOver() {
+        world.registered("a");
+        world.barrier.hold(); // no verdict yet
+        world.pass(125_000);
+        world.backlog.fallBehind();
+        world.barrier.release();
+
+        world.pass(10_000);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void noPathIsLost() {
+        Epoch epoch = world.proven("a");
+        world.behaves("a", ProbeResult.SILENT);
+        world.pass(6_000);
+        world.backlog.fallBehind();
+
+        for (int beat = 0; beat < 10; beat++) {
+            world.heard("a", epoch);
+            world.pass(2_000);
+        }
+
+        assertThat(world.paths.read()).hasSize(1);
+    }
+
+    @Test
+    void aFirstDialIsNotPutOff() {
+        world.backlog.fallBehind();
+        world.registered("a");
+        world.pass(100_000);
+
+        world.behaves("a", ProbeResult.ANSWERED);
+        world.pass(1_000);
+
+        assertThat(world.paths.read()).hasSize(1);
+    }
+
+    @Test
+    void aWitnessTellsOfAnAnswerAndSaysNothingOfSilence() {
+        Epoch epoch = world.proven("a");
+        world.follows();
+        world.backlog.fallBehind();
+        assertThat(testimony(epoch)).singleElement().matches(Testimony.Statement::answers);
+
+        world.behaves("a", ProbeResult.SILENT);
+        assertThat(testimony(epoch)).isEmpty();
+
+        world.backlog.catchUp();
+        assertThat(testimony(epoch)).singleElement().matches(statement -> !statement.answers());
+    }
+
+    private void connect(Epoch epoch) {
+        world.desk.opened(a, epoch, 1, timeout -> {
+            CompletableFuture<ChannelLine.Word> word = new CompletableFuture<>();
+            world.time.after(timeout, () -> word.complete(line));
+            return word;
+        });
+        world.heard("a", epoch);
+        world.pass(500);
+    }
+
+    private void isFencedOnlyAfterCatchingUp() {
+        world.pass(30_000);
+        assertThat(world.verdicts()).isEmpty();
+
+        world.backlog.catchUp();
+        world.pass(5_000);
+        assertThat(world.isFenced("a")).isTrue();
+    }
+
+    private List<Testimony.Statement> testimony(Epoch epoch) {
+        CompletableFuture<Testimony> given = world.desk
+                .testify(new Inquiry(Nodes.N2.id(), world.log.term(), List.of(new Inquiry.Suspect(a, epoch, true))))
+                .toCompletableFuture();
+        world.pass(1_000);
+        return given.join().statements();
+    }
+}
