@@ -13,6 +13,7 @@ import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.FilterServers;
+import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
@@ -44,12 +45,13 @@ public final class BrokerTable {
     private static final int QUEUES = 8;
     private static final int CRC_MASK = 0x7FFF_FFFF;
     /** In documentation alone, so whoever dials it reaches nobody. */
-    private static final String HOST = "192.0.2.1:";
+    private static final String HOST = "192.0.2.1";
 
     /** What follows the first topic in the body of a registration with others. */
     private static final String TABLE_END = "},\"topicQueueMappingDetailMap\"";
 
     private final int number;
+    private final HostPort address;
     private final String prefix;
     private final int topics;
     private final Duration lease;
@@ -57,8 +59,15 @@ public final class BrokerTable {
     private final EncodedBody afterFirstTopic;
 
     private BrokerTable(
-            int number, String prefix, int topics, Duration lease, int changes, EncodedBody afterFirstTopic) {
+            int number,
+            HostPort address,
+            String prefix,
+            int topics,
+            Duration lease,
+            int changes,
+            EncodedBody afterFirstTopic) {
         this.number = number;
+        this.address = address;
         this.prefix = prefix;
         this.topics = topics;
         this.lease = lease;
@@ -72,10 +81,11 @@ public final class BrokerTable {
      * @param topics at least one
      */
     public static BrokerTable of(int number, String prefix, int topics) {
-        BrokerTable bare = new BrokerTable(number, prefix, topics, LONG_LEASE, 0, EncodedBody.EMPTY);
+        HostPort address = new HostPort(HOST, 10_000 + number);
+        BrokerTable bare = new BrokerTable(number, address, prefix, topics, LONG_LEASE, 0, EncodedBody.EMPTY);
         String all = bare.text(topics);
         String rest = all.substring(bare.text(1).indexOf(TABLE_END));
-        return new BrokerTable(number, prefix, topics, LONG_LEASE, 0, EncodedBody.utf8(rest));
+        return new BrokerTable(number, address, prefix, topics, LONG_LEASE, 0, EncodedBody.utf8(rest));
     }
 
     public static String topic(String prefix, int number) {
@@ -89,12 +99,17 @@ public final class BrokerTable {
 
     /** The same after another change of its first topic, which its version counts. */
     public BrokerTable changed() {
-        return new BrokerTable(number, prefix, topics, lease, changes + 1, afterFirstTopic);
+        return new BrokerTable(number, address, prefix, topics, lease, changes + 1, afterFirstTopic);
     }
 
     /** The same, asking for another lease than {@link #LONG_LEASE}. */
     public BrokerTable withLease(Duration other) {
-        return new BrokerTable(number, prefix, topics, other, changes, afterFirstTopic);
+        return new BrokerTable(number, address, prefix, topics, other, changes, afterFirstTopic);
+    }
+
+    /** The same at an address of the caller's, where somebody may answer. */
+    public BrokerTable at(HostPort other) {
+        return new BrokerTable(number, other, prefix, topics, lease, changes, afterFirstTopic);
     }
 
     /** 103 with the whole table. */
@@ -128,7 +143,10 @@ public final class BrokerTable {
     /** What it says with a registration. */
     public Registration said() {
         BrokerIdentity broker = new BrokerIdentity(
-                new ClusterName(CLUSTER), new BrokerName(name()), new BrokerId(0), new BrokerAddress(address()));
+                new ClusterName(CLUSTER),
+                new BrokerName(name()),
+                new BrokerId(0),
+                new BrokerAddress(address.toString()));
         return new Registration(broker, haAddress(), lease.toMillis(), ActingMaster.DISABLED, null, table(0, topics));
     }
 
@@ -154,7 +172,7 @@ public final class BrokerTable {
         fields.put("clusterName", CLUSTER);
         fields.put("brokerName", name());
         fields.put("brokerId", "0");
-        fields.put("brokerAddr", address());
+        fields.put("brokerAddr", address.toString());
         return fields;
     }
 
@@ -162,12 +180,8 @@ public final class BrokerTable {
         return "broker-" + number;
     }
 
-    private String address() {
-        return HOST + (10_000 + number);
-    }
-
     private String haAddress() {
-        return HOST + (30_000 + number);
+        return HOST + ":" + (30_000 + number);
     }
 
     private DataVersion version() {

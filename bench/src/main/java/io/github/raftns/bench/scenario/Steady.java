@@ -2,6 +2,7 @@ package io.github.raftns.bench.scenario;
 
 import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.bench.cluster.Spent;
+import io.github.raftns.bench.load.BrokerPorts;
 import io.github.raftns.bench.load.BrokerTable;
 import io.github.raftns.bench.load.Frames;
 import io.github.raftns.bench.load.RequestSource;
@@ -14,7 +15,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Brokers of which nothing is new, and that say every second to every node that they live.
+ * Brokers of which nothing is new, and that say every second to every node that they live. They answer at their addresses, as brokers
+ * do: where a thousand do not, our nodes are dialling them for minutes, which is no steady state.
  *
  * @param bounds what must hold
  */
@@ -25,7 +27,7 @@ record Steady(int brokers, List<Bound> bounds) implements Scenario {
 
     /** Beats a second at first: at one, the servers' compilers would take minutes, and more CPU than the beats. */
     private static final int HASTE = 10;
-    /** In warm-ups; our nodes dial a new broker three times in its first 13 s, which is no steady state. */
+    /** In warm-ups; our nodes dial each new broker once, a thousand in 16 s. */
     private static final int SETTLING = 3;
 
     private static final double PERCENT = 100;
@@ -41,18 +43,14 @@ record Steady(int brokers, List<Bound> bounds) implements Scenario {
         return new SteadyTrial(server, new EveryNode(server.addresses(), brokers));
     }
 
-    private List<RequestSource> words(Function<BrokerTable, OutgoingRequest> word) {
-        return IntStream.range(0, brokers)
-                .mapToObj(i -> BrokerTable.of(FIRST_BROKER + i, "steady-" + i, TOPICS))
-                .map(broker -> Frames.of(HeaderForm.JSON, List.of(word.apply(broker)))
-                        .sources(1)
-                        .get(0))
-                .toList();
-    }
-
     private final class SteadyTrial implements Trial {
         private final Server server;
         private final EveryNode connections;
+        private final BrokerPorts ports = new BrokerPorts();
+        private final List<BrokerTable> tables = IntStream.range(0, brokers)
+                .mapToObj(i ->
+                        BrokerTable.of(FIRST_BROKER + i, "steady-" + i, TOPICS).at(ports.open()))
+                .toList();
 
         SteadyTrial(Server server, EveryNode connections) {
             this.server = server;
@@ -83,6 +81,14 @@ record Steady(int brokers, List<Bound> bounds) implements Scenario {
             return new Figures(Map.of(Figure.CORE_SHARE, PERCENT * most / took, Figure.LOG_ENTRIES, entries / beats));
         }
 
+        private List<RequestSource> words(Function<BrokerTable, OutgoingRequest> word) {
+            return tables.stream()
+                    .map(broker -> Frames.of(HeaderForm.JSON, List.of(word.apply(broker)))
+                            .sources(1)
+                            .get(0))
+                    .toList();
+        }
+
         private void ask(Function<BrokerTable, OutgoingRequest> word) {
             connections
                     .say(node -> node.untilAccepted(words(word), LiveBrokers.AFTER_REFUSAL))
@@ -99,6 +105,7 @@ record Steady(int brokers, List<Bound> bounds) implements Scenario {
         public void close() {
             ask(BrokerTable::goodbye); // or a thousand dead brokers would be looked for while others are measured
             connections.close();
+            ports.close();
         }
     }
 }
