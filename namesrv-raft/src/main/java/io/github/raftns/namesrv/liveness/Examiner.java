@@ -109,10 +109,7 @@ final class Examiner {
     private void dial(Vitals vitals, long nowNanos) {
         lastDialled.put(vitals, nowNanos);
         PortCall.make(
-                () -> prober.ask(vitals.registered().address(), QUESTION),
-                ProbeResult.UNREACHABLE,
-                owner,
-                result -> {
+                () -> prober.ask(vitals.registered().address(), QUESTION), ProbeResult.UNREACHABLE, owner, result -> {
                     if (result == ProbeResult.INCONCLUSIVE) {
                         vitals.notAsked();
                     } else {

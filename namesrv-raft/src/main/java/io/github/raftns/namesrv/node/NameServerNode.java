@@ -567,9 +567,13 @@ public final class NameServerNode implements AutoCloseable {
             return;
         }
         serving.complete(null);
-        // only now: the first answer need not wait for it
+        // only now: the first answer need not wait for these
         serving.thenRunAsync(() -> TimeSlice.shorten(loops.threads()), workers).exceptionally(impossible -> {
             TimeSlice.goWithout(impossible);
+            return null;
+        });
+        serving.thenRunAsync(PauseThreads::putFirst, workers).exceptionally(impossible -> {
+            PauseThreads.goWithout(impossible);
             return null;
         });
     }

@@ -42,9 +42,7 @@ final class TimeSlice {
         if (!Platform.isLinux() || calls == null) {
             return;
         }
-        // as the other native libraries, and not below the user's home
-        System.getProperties().putIfAbsent("jna.tmpdir", System.getProperty("java.io.tmpdir"));
-        Function syscall = Function.getFunction(Platform.C_LIBRARY_NAME, "syscall", Function.THROW_LAST_ERROR);
+        Function syscall = CLibrary.function("syscall");
         threads.forEach(thread -> thread.execute(() -> shortenOwn(syscall, calls)));
     }
 

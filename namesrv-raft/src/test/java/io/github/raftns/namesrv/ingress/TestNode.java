@@ -80,7 +80,7 @@ final class TestNode {
                         log,
                         barrier,
                         new ScriptedProber(),
- new ScriptedBacklog(time),
+                        new ScriptedBacklog(time),
                         new RememberedPaths(),
                         time,
                         time,

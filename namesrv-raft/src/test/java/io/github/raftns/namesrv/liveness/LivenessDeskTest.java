@@ -86,7 +86,7 @@ class LivenessDeskTest {
                         verdicts,
                         new ScriptedBarrier(),
                         new ScriptedProber(),
- new ScriptedBacklog(time),
+                        new ScriptedBacklog(time),
                         new RememberedPaths(),
                         time,
                         time,

@@ -286,7 +286,7 @@ final class SimulatedNode {
                         proposer,
                         barrier,
                         fittings.prober(new FromHere()),
- noLoops,
+                        noLoops,
                         paths,
                         fittings.livenessClock(this, time),
                         time,
