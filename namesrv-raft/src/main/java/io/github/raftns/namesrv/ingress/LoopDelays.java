@@ -22,7 +22,7 @@ public final class LoopDelays implements Backlog {
     static final Duration LONG = Duration.ofMillis(500);
 
     /** A dial takes a loop three or four turns, and a member has 0.8 s for it. */
-    static final Duration BEHIND = Duration.ofMillis(250);
+    static final Duration BEHIND = Duration.ofMillis(200);
 
     private final MonotonicClock clock;
     private final List<Loop> loops;

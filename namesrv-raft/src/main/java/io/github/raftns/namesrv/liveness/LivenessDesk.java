@@ -234,9 +234,8 @@ public final class LivenessDesk implements BrokerSigns, LeaderLiveness, Witness 
                 .thenApply(all -> new Testimony(
                         ports.self(),
                         answers.entrySet().stream()
-                                .filter(each -> each.getValue().join() != ProbeResult.INCONCLUSIVE)
-                                .map(each ->
-                                        statement(each.getKey(), each.getValue().join() == ProbeResult.ANSWERED))
+                                .flatMap(each ->
+                                        statement(each.getKey(), each.getValue().join()).stream())
                                 .toList()));
     }
 
@@ -257,18 +256,25 @@ public final class LivenessDesk implements BrokerSigns, LeaderLiveness, Witness 
                 .whenComplete((result, fault) -> testimonyDials.decrementAndGet());
     }
 
-    /** As it is when the testimony is given, not when it was asked for. */
-    private Testimony.Statement statement(Inquiry.Suspect suspect, boolean answers) {
+    /**
+     * As it is when the testimony is given, not when it was asked for. None where it would say that the broker has
+     * neither a channel nor an answer, and this node may have missed the answer.
+     */
+    private Optional<Testimony.Statement> statement(Inquiry.Suspect suspect, ProbeResult asked) {
+        int open = channels.open(suspect.broker(), suspect.epoch());
+        if (asked == ProbeResult.INCONCLUSIVE && open == 0) {
+            return Optional.empty();
+        }
         long now = ports.clock().nanoTime();
         Optional<Sighting> heard = buffer.latest(suspect.broker())
                 .filter(sighting -> sighting.epoch().equals(suspect.epoch()));
-        return new Testimony.Statement(
+        return Optional.of(new Testimony.Statement(
                 suspect.broker(),
                 suspect.epoch(),
                 heard.map(sighting -> sighting.ageMillis(now)).orElse(-1L),
                 heard.map(sighting -> sighting.oldestMillis(now)).orElse(-1L),
-                channels.open(suspect.broker(), suspect.epoch()),
-                answers);
+                open,
+                asked == ProbeResult.ANSWERED));
     }
 
     @Override

@@ -464,7 +464,10 @@ final class Office implements Docket.Bench {
                     && channels.open(judged.broker(), judged.epoch()) == 0
                     && (!pending.hasUnheardMember() || known.refusing())
                     && !isHeldBack(judged.broker(), pending.cause());
-            case SILENT -> !pending.answers() && !guard.holds(judged.broker());
+                // it may have gone on since the questions that it did not answer
+            case SILENT -> !pending.answers()
+                    && !guard.holds(judged.broker())
+                    && !ports.backlog().wasBehindSince(known.judgedNanos() + originNanos);
         };
     }
 

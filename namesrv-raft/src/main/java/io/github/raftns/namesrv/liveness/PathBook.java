@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.namesrv.probe.Prober;
 import io.github.raftns.rpc.model.BrokerKey;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,15 +109,17 @@ final class PathBook {
         }
     }
 
-    /** Dials whoever is due. */
+    /** Dials whoever is due, the longest first. */
     void tick(long nowNanos) {
-        for (Attempt attempt : attempts.values()) {
+        List<Attempt> due = attempts.values().stream()
+                .filter(attempt -> attempt.isDue(nowNanos))
+                .sorted(Comparator.comparingLong(attempt -> attempt.dueNanos - nowNanos))
+                .toList();
+        for (Attempt attempt : due) {
             if (dialling == DIALS_MAX) {
                 return;
             }
-            if (attempt.isDue(nowNanos)) {
-                dial(attempt);
-            }
+            dial(attempt, nowNanos);
         }
     }
 
@@ -164,24 +167,23 @@ final class PathBook {
         return dialling > 0;
     }
 
-    private void dial(Attempt attempt) {
+    private void dial(Attempt attempt, long nowNanos) {
         dialling++;
         attempt.pending = true;
         PortCall.make(() -> prober.ask(attempt.registered.address(), DIAL), ProbeResult.UNREACHABLE, owner, result -> {
             dialling--;
-            ended(attempt, result);
+            ended(attempt, result, nowNanos);
         });
     }
 
-    private void ended(Attempt attempt, ProbeResult result) {
+    private void ended(Attempt attempt, ProbeResult result, long dialledNanos) {
         attempt.pending = false;
         if (attempts.get(attempt.registered.broker()) != attempt) {
             return; // gone meanwhile, or proven by a probe
         }
         if (result == ProbeResult.INCONCLUSIVE) {
-            return; // still due
-        }
-        if (result == ProbeResult.ANSWERED) {
+            attempt.dueNanos = dialledNanos + 1; // behind all that were due with it
+        } else if (result == ProbeResult.ANSWERED) {
             prove(attempt.registered, attempt.dueNanos);
         } else if (isProven(attempt.registered) && !proven.get(attempt.registered.broker()).contradicted) {
             attempts.remove(attempt.registered.broker());

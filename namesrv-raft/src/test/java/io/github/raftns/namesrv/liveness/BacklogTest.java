@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.leadership.Inquiry;
 import io.github.raftns.namesrv.leadership.Testimony;
 import io.github.raftns.namesrv.probe.ProbeResult;
+import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -82,6 +83,16 @@ class BacklogTest {
     }
 
     @Test
+    void whoFellSilentBeforeMayHaveGoneOn() {
+        world.heard("a", world.proven("a"));
+        world.behaves("a", ProbeResult.SILENT);
+        world.pass(7_000);
+        world.backlog.fallBehind();
+
+        isFencedOnlyAfterCatchingUp();
+    }
+
+    @Test
     void noLeaseEndsWhileItsRenewalMayBeWaitingToBeRead() {
         Epoch epoch = world.registered("a");
         world.pass(100_000);
@@ -136,6 +147,29 @@ class BacklogTest {
         world.pass(1_000);
 
         assertThat(world.paths.read()).hasSize(1);
+    }
+
+    @Test
+    void thoseThatAreDialledAgainKeepNobodyFromItsTurn() {
+        world.backlog.fallBehind();
+        for (int i = 0; i < 100; i++) {
+            world.registered(Brokers.broker("b" + i).at("10.0.0." + i + ":10911"));
+        }
+
+        world.pass(10_000);
+
+        assertThat(world.addresses.asked().stream().distinct()).hasSize(100);
+    }
+
+    @Test
+    void aWitnessTellsOfItsChannel() {
+        Epoch epoch = world.registered("a");
+        connect(epoch);
+        world.follows();
+        world.backlog.fallBehind();
+        line = ChannelLine.Word.SILENT;
+
+        assertThat(testimony(epoch)).singleElement().matches(statement -> statement.channels() == 1);
     }
 
     @Test

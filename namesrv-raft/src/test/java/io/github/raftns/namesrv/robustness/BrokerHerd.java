@@ -207,7 +207,7 @@ final class BrokerHerd {
         }
 
         void beatIfDue(long now) throws IOException {
-            if (now - due < 0) {
+            if (waiting || now - due < 0) {
                 return;
             }
             due = Math.max(due + PERIOD_NANOS, now);
@@ -218,20 +218,17 @@ final class BrokerHerd {
                 frames = new Frames();
                 unsent.clear();
                 greeted = false;
-                waiting = false;
                 channel.register(selector, SelectionKey.OP_CONNECT, this);
                 if (channel.connect(nameServer)) {
                     channel.keyFor(selector).interestOps(SelectionKey.OP_READ);
                 }
             }
-            if (!waiting) {
-                waiting = true;
-                unsent.add(ByteBuffer.wrap(greeted ? beat : first));
-                greeted = true;
-                sent++;
-                if (channel.isConnected()) {
-                    write(channel.keyFor(selector));
-                }
+            unsent.add(ByteBuffer.wrap(greeted ? beat : first));
+            greeted = true;
+            waiting = true;
+            sent++;
+            if (channel.isConnected()) {
+                write(channel.keyFor(selector));
             }
         }
 
@@ -294,6 +291,7 @@ final class BrokerHerd {
         /** The next beat dials again, and registers. */
         void ended() {
             lost++;
+            waiting = false;
             closeQuietly(channel);
             channel = null;
         }

@@ -89,6 +89,7 @@ final class RealLivenessTest {
     private RaftnsNode cut; // whose connections were cut last; null: nobody's
     private long registrations; // with it, of the broker that cannot be dialled, when that round ended
     private int topics;
+    private ChildProcess herd; // null until a scenario wants it
 
     @BeforeAll
     void start() throws Exception {
@@ -109,20 +110,11 @@ final class RealLivenessTest {
     }
 
     @Test
-    @Order(1)
+    @Order(0)
     @Timeout(1_200)
     void steadyHeartbeatsOfAThousandBrokersAndEveryFormOfRegistrationWriteNothing() throws Exception {
-        ChildProcess herd = lab.startHerd(HERD, HERD_CLUSTER);
-        try {
-            nothingIsWrittenFor(herd);
-        } finally {
-            theThousandAreKilledAndGo(herd); // or they would weigh on every scenario to come
-        }
-    }
-
-    private void nothingIsWrittenFor(ChildProcess herd) throws Exception {
         Duration steady = TestJvm.isFullForm() ? Duration.ofMinutes(10) : Duration.ofSeconds(10);
-        herd.awaitLine(HERD + " registered brokers", "READY"::equals, Duration.ofMinutes(2));
+        awaitTheThousand();
         // brokers, slaves above all, have news to tell for a while after their start
         awaitQuiet(QUIET);
         long[] before = applied();
@@ -156,14 +148,19 @@ final class RealLivenessTest {
                         counted * 86_400.0 / steady.toSeconds());
         lab.figures().round("steady", 1, said);
         assertThat(after).as(said).isEqualTo(before);
-        assertThat(beats[1] - beatsBefore[1]).as(said).isGreaterThan(steady.toSeconds() * HERD * 3 * 8 / 10);
+        int percent = TestJvm.isFullForm() ? 80 : 50; // who waits for an answer on a busy machine beats less often
+        assertThat(beats[1] - beatsBefore[1]).as(said).isGreaterThan(steady.toSeconds() * HERD * 3 * percent / 100);
         assertThat(beats[2] - beatsBefore[2]).as(said).isZero();
         assertThat(beats[3] - beatsBefore[3]).as(said).isZero();
         assertThat(lines).as(said).isZero();
         lab.nobodyElseWent(Set.of());
     }
 
-    private void theThousandAreKilledAndGo(ChildProcess herd) throws InterruptedException {
+    /** A test of its own, so that they weigh on no later scenario when the one before has failed. */
+    @Test
+    @Order(1)
+    void aThousandThatAreKilledAtOnceGo() throws Exception {
+        awaitTheThousand();
         long killed = System.nanoTime();
         herd.kill();
         await("the thousand to go")
@@ -176,6 +173,13 @@ final class RealLivenessTest {
         lab.figures().time("a thousand killed at once", "all gone", since(killed));
         await("no more guard").atMost(PATIENCE).until(() -> guardIsOff(killed));
         awaitQuiet(SETTLED);
+    }
+
+    private void awaitTheThousand() throws InterruptedException {
+        if (herd == null) {
+            herd = lab.startHerd(HERD, HERD_CLUSTER);
+            herd.awaitLine(HERD + " registered brokers", "READY"::equals, Duration.ofMinutes(2));
+        }
     }
 
     /** What a time must not exceed: what is promised, in a build twice that. */
