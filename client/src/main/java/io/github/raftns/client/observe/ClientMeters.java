@@ -11,7 +11,8 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Shows a client's figures in a registry of Micrometer: {@code new ClientMeters(client::statistics).bindTo(registry)}.
- * They are read when the registry wants them; calls pay nothing for it.
+ * They are read when the registry wants them; calls pay nothing for it. The registry keeps the client from being
+ * collected until these meters are removed.
  */
 public final class ClientMeters implements MeterBinder {
     private final Supplier<ClientStatistics> client;
@@ -30,16 +31,16 @@ public final class ClientMeters implements MeterBinder {
         count(registry, "nodes.left", "nodes given up until they answer again", ClientStatistics::nodesLeft);
         count(registry, "leader.changes", "leaders heard of in a new term", ClientStatistics::leaderChanges);
         count(registry, "cache.served", "lookups answered with the last known route", ClientStatistics::keptServed);
-        TimeGauge.builder("raftns.client.cache.age", client, TimeUnit.MILLISECONDS, from -> from.get()
-                        .keptAge()
-                        .toMillis())
+        TimeGauge.builder(
+                        "raftns.client.cache.age", () -> client.get().keptAge().toMillis(), TimeUnit.MILLISECONDS)
                 .description("age of the last lookup's route; 0 when a node gave it")
                 .register(registry);
     }
 
     private void count(
             MeterRegistry registry, String name, String description, ToDoubleFunction<ClientStatistics> figure) {
-        FunctionCounter.builder("raftns.client." + name, client, from -> figure.applyAsDouble(from.get()))
+        // a counter holds its object weakly, and nobody else need hold this one: so its function does
+        FunctionCounter.builder("raftns.client." + name, this, same -> figure.applyAsDouble(client.get()))
                 .description(description)
                 .register(registry);
     }

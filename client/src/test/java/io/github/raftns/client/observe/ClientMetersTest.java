@@ -1,9 +1,11 @@
 package io.github.raftns.client.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.client.api.ClientStatistics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -11,13 +13,14 @@ import org.junit.jupiter.api.Test;
 
 class ClientMetersTest {
     @Test
-    void registryShowsTheFiguresOfNow() {
+    void registryShowsTheFiguresOfNowAlsoAfterACollection() {
         AtomicReference<ClientStatistics> now =
                 new AtomicReference<>(new ClientStatistics(1, 2, 3, 4, 5, 6, 7, 8, Duration.ZERO));
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         new ClientMeters(now::get).bindTo(registry);
         assertThat(count(registry, "calls")).isEqualTo(1);
         now.set(new ClientStatistics(10, 20, 30, 40, 50, 60, 70, 80, Duration.ofSeconds(9)));
+        collectGarbage();
 
         assertThat(count(registry, "calls")).isEqualTo(10);
         assertThat(count(registry, "attempts")).isEqualTo(20);
@@ -29,6 +32,14 @@ class ClientMetersTest {
         assertThat(count(registry, "cache.served")).isEqualTo(80);
         assertThat(registry.get("raftns.client.cache.age").timeGauge().value(TimeUnit.SECONDS))
                 .isEqualTo(9);
+    }
+
+    private static void collectGarbage() {
+        WeakReference<Object> heldByNobody = new WeakReference<>(new Object());
+        await().until(() -> {
+            System.gc();
+            return heldByNobody.get() == null;
+        });
     }
 
     private static double count(SimpleMeterRegistry registry, String name) {
