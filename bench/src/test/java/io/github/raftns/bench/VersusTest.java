@@ -140,9 +140,14 @@ final class VersusTest {
         }
 
         @Override
-        public List<Spent> spentByEach() {
+        public Spent spent() {
             spent = spent.plus(each);
-            return List.of(spent);
+            return spent;
+        }
+
+        @Override
+        public List<Duration> cpuByEach() {
+            return List.of(Duration.ofNanos(spent().cpuNanos()));
         }
 
         @Override

@@ -16,7 +16,7 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
-/** What a JVM on this machine accounts for itself, asked through its management agent, which costs it next to nothing. */
+/** What a JVM on this machine accounts for itself, asked through its management agent. */
 final class JvmMeters implements AutoCloseable {
     private final JMXConnector connector;
     private final OperatingSystemMXBean process;

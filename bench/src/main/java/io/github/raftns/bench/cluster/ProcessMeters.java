@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -23,6 +24,13 @@ final class ProcessMeters implements AutoCloseable {
             current = JvmMeters.of(pid.getAsLong());
         }
         return current;
+    }
+
+    /** User and system time of all its threads. */
+    Duration cpu() {
+        return ProcessHandle.of(pid.getAsLong())
+                .flatMap(process -> process.info().totalCpuDuration())
+                .orElseThrow(() -> new IllegalStateException("process " + pid.getAsLong() + " has ended"));
     }
 
     /** As Linux tells it, see proc(5). */

@@ -65,12 +65,16 @@ public final class RaftnsServer implements Server {
     }
 
     @Override
-    public List<Spent> spentByEach() {
-        List<Spent> all = new ArrayList<>();
-        meters.forEach((node, process) -> all.add(process.current().spent()));
-        int at = cluster.nodes().indexOf(asked);
-        all.set(at, all.get(at).plus(new Spent(0, 0, 0, log())));
-        return all;
+    public Spent spent() {
+        Spent all = meters.values().stream()
+                .map(process -> process.current().spent())
+                .reduce(Spent.NOTHING, Spent::plus);
+        return all.plus(new Spent(0, 0, 0, log()));
+    }
+
+    @Override
+    public List<Duration> cpuByEach() {
+        return meters.values().stream().map(ProcessMeters::cpu).toList();
     }
 
     private Spent.Log log() {

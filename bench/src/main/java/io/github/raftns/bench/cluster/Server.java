@@ -18,13 +18,11 @@ public interface Server extends AutoCloseable {
         return List.of(address());
     }
 
-    /** What each of its processes has spent so far, always in the same order. */
-    List<Spent> spentByEach();
+    /** What all of its processes have spent so far. They are asked for it, which is work that the next answer counts. */
+    Spent spent();
 
-    /** What all of them have spent so far. */
-    default Spent spent() {
-        return spentByEach().stream().reduce(Spent.NOTHING, Spent::plus);
-    }
+    /** CPU time of each of them so far, always in the same order. The kernel tells it, in steps of 10 ms; they do nothing for it. */
+    List<Duration> cpuByEach();
 
     /** Brokers that were hidden or removed without a word of theirs, so far; of a server that does not tell, 0. */
     default long removals() throws InterruptedException {

@@ -40,8 +40,13 @@ public final class StockServer implements Server {
     }
 
     @Override
-    public List<Spent> spentByEach() {
-        return List.of(meters.current().spent());
+    public Spent spent() {
+        return meters.current().spent();
+    }
+
+    @Override
+    public List<Duration> cpuByEach() {
+        return List.of(meters.cpu());
     }
 
     @Override

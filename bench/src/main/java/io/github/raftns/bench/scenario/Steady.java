@@ -66,17 +66,17 @@ record Steady(int brokers, List<Bound> bounds) implements Scenario {
 
         @Override
         public Figures measure(Pace pace) {
-            List<Spent> before = server.spentByEach();
+            Spent spent = server.spent(); // outside of what is timed: in so short a time the question would count
+            List<Duration> before = server.cpuByEach();
             long begun = System.nanoTime();
             beat(1, pace.each());
             double took = System.nanoTime() - begun;
-            List<Spent> after = server.spentByEach();
-            List<Spent> spent = IntStream.range(0, before.size())
-                    .mapToObj(i -> after.get(i).since(before.get(i)))
-                    .toList();
-            long most = spent.stream().mapToLong(Spent::cpuNanos).max().orElseThrow();
-            long entries =
-                    spent.stream().mapToLong(each -> each.log().entries()).sum();
+            List<Duration> after = server.cpuByEach();
+            long entries = server.spent().since(spent).log().entries();
+            long most = IntStream.range(0, before.size())
+                    .mapToLong(i -> after.get(i).minus(before.get(i)).toNanos())
+                    .max()
+                    .orElseThrow();
             double beats = (double) brokers * connections.nodes() * pace.each().toMillis() / MILLIS_PER_SECOND;
             return new Figures(Map.of(Figure.CORE_SHARE, PERCENT * most / took, Figure.LOG_ENTRIES, entries / beats));
         }
