@@ -2,8 +2,10 @@ package io.github.raftns.namesrv.node;
 
 import com.sun.jna.Function;
 import com.sun.jna.Platform;
+import com.sun.management.HotSpotDiagnosticMXBean;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -20,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * others stay as they are.
  */
 final class PauseThreads {
-    /** Some 28 times the weight of an ordinary thread. */
-    private static final int NICE = -15;
+    /** The highest there is: some 87 times the weight of an ordinary thread. */
+    private static final int NICE = -20;
 
     private static final Logger LOG = LoggerFactory.getLogger(PauseThreads.class);
     private static final Path THREADS = Path.of("/proc/self/task");
@@ -40,22 +42,25 @@ final class PauseThreads {
      * @throws com.sun.jna.LastErrorException when the process may not have that priority
      */
     static void putFirst() {
-        if (!Platform.isLinux()) {
+        if (!Platform.isLinux() || !prioritiesArePassedOn()) {
             return;
         }
-        Function get = CLibrary.function("getpriority");
         Function set = CLibrary.function("setpriority");
         for (int thread : ids()) {
-            int nice = get.invokeInt(new Object[] {PRIO_PROCESS, thread});
-            if (nice < 0 && nice > NICE) {
-                set.invokeInt(new Object[] {PRIO_PROCESS, thread, NICE});
-            }
+            set.invokeInt(new Object[] {PRIO_PROCESS, thread, NICE});
         }
     }
 
     /** A node serves all the same. */
     static void goWithout(Throwable why) {
         LOG.info("event=usual-collector-priority reason=\"{}\"", why.toString());
+    }
+
+    private static boolean prioritiesArePassedOn() {
+        return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                .getVMOption("ThreadPriorityPolicy")
+                .getValue()
+                .equals("1");
     }
 
     private static List<Integer> ids() {
