@@ -2,16 +2,15 @@ package io.github.raftns.namesrv.liveness;
 
 import io.github.raftns.rpc.model.BrokerKey;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
- * The leader's leases, in the order of their deadlines. Owned by one thread, the timer thread that runs
+ * The leader's leases. They are renewed more often than searched, and so kept in no order. Owned by one thread, the timer thread that runs
  * {@link LivenessDesk}'s tick; nobody else sees it.
  *
  * <pre>
@@ -32,7 +31,6 @@ final class LeaseTable {
     private final long originNanos;
     private final Duration ownTimeout;
     private final Map<BrokerKey, Lease> leases = new HashMap<>();
-    private final TreeSet<Lease> byDeadline = new TreeSet<>(Lease.BY_DEADLINE);
 
     /**
      * @param originNanos any reading of the clock that all times given here come from, so that they compare as numbers
@@ -45,15 +43,7 @@ final class LeaseTable {
 
     /** Grants leases to new registrations, drops those of gone ones, leaves the others running. */
     void follow(List<Roll.Registered> roll, long nowNanos) {
-        Map<BrokerKey, Roll.Registered> registered = new HashMap<>();
-        for (Roll.Registered each : roll) {
-            registered.put(each.broker(), each);
-        }
-        for (Lease lease : new ArrayList<>(byDeadline)) {
-            if (!registered.containsKey(lease.broker())) {
-                remove(lease);
-            }
-        }
+        leases.keySet().retainAll(roll.stream().map(Roll.Registered::broker).collect(Collectors.toSet()));
         for (Roll.Registered each : roll) {
             long timeoutNanos = timeoutNanos(each.timeoutMillis());
             Lease known = leases.get(each.broker());
@@ -75,9 +65,7 @@ final class LeaseTable {
 
     /** This node did not run for so long; a lease renewed since is full already. */
     void postponeAll(long nanos, long nowNanos) {
-        for (Lease lease : new ArrayList<>(byDeadline)) {
-            put(lease.postponed(nanos, nowNanos - originNanos));
-        }
+        leases.replaceAll((broker, lease) -> lease.postponed(nanos, nowNanos - originNanos));
     }
 
     /** The guard lets this one run once more; false when it has done so before, since the last sign of life. */
@@ -92,14 +80,10 @@ final class LeaseTable {
 
     /** Those that ran out at or before this time, the oldest first. */
     List<Lease> expiredAt(long nowNanos) {
-        List<Lease> expired = new ArrayList<>();
-        for (Lease lease : byDeadline) {
-            if (lease.deadlineNanos() > nowNanos - originNanos) {
-                break;
-            }
-            expired.add(lease);
-        }
-        return expired;
+        return leases.values().stream()
+                .filter(lease -> lease.deadlineNanos() <= nowNanos - originNanos)
+                .sorted(Lease.BY_DEADLINE)
+                .toList();
     }
 
     Optional<Lease> find(BrokerKey broker) {
@@ -107,16 +91,7 @@ final class LeaseTable {
     }
 
     private void put(Lease lease) {
-        Lease before = leases.put(lease.broker(), lease);
-        if (before != null) {
-            byDeadline.remove(before);
-        }
-        byDeadline.add(lease);
-    }
-
-    private void remove(Lease lease) {
-        leases.remove(lease.broker());
-        byDeadline.remove(lease);
+        leases.put(lease.broker(), lease);
     }
 
     private long timeoutNanos(long announcedMillis) {

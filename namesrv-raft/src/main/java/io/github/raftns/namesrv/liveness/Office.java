@@ -18,11 +18,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -65,7 +65,7 @@ final class Office implements Docket.Bench {
     private final Executor owner;
     private final long originNanos;
     private final LeaseTable leases;
-    private final Map<BrokerKey, Vitals> vitals = new TreeMap<>();
+    private final Map<BrokerKey, Vitals> vitals = new LinkedHashMap<>();
     private final Examiner examiner;
     private final MassGuard guard;
     private final Docket docket;
@@ -361,19 +361,7 @@ final class Office implements Docket.Bench {
     }
 
     private void judge(long now) {
-        Set<BrokerKey> endangered = new HashSet<>();
-        Set<BrokerKey> alike = new HashSet<>(); // as silent, though they live: so may the others
-        for (Vitals each : vitals.values()) {
-            if (isEndangered(each, now)) {
-                endangered.add(each.registered().broker());
-            } else if (limits.fences() && paths.hasLostItsPath(each.registered(), now + originNanos)) {
-                alike.add(each.registered().broker());
-            }
-        }
-        if (!endangered.isEmpty()) {
-            endangered.addAll(alike);
-        }
-        guard.look(registered, endangered, ports.clock().nanoTime());
+        guard.look(registered, endangered(now), ports.clock().nanoTime());
         List<Case> due = new ArrayList<>();
         for (Lease lease : leases.expiredAt(readUntil(now) + originNanos)) {
             BrokerKey broker = lease.broker();
@@ -382,7 +370,7 @@ final class Office implements Docket.Bench {
             }
         }
         for (Vitals each : vitals.values()) {
-            if (!docket.has(each.registered().broker())) {
+            if (each.suspect() && !docket.has(each.registered().broker())) {
                 evidence(each, now).ifPresent(cause -> due.add(new Case(each.registered(), cause)));
             }
         }
@@ -392,6 +380,23 @@ final class Office implements Docket.Bench {
         List<Case> first = due.subList(0, Math.min(due.size(), docket.room()));
         first.forEach(each -> vitals.get(each.broker()).judged(now));
         docket.open(first);
+    }
+
+    private Set<BrokerKey> endangered(long now) {
+        Set<BrokerKey> endangered = new HashSet<>();
+        for (Vitals each : vitals.values()) {
+            if (isEndangered(each, now)) {
+                endangered.add(each.registered().broker());
+            }
+        }
+        if (limits.fences() && !endangered.isEmpty()) {
+            // as silent, though they live: so may the others
+            vitals.values().stream()
+                    .map(Vitals::registered)
+                    .filter(each -> paths.hasLostItsPath(each, now + originNanos))
+                    .forEach(each -> endangered.add(each.broker()));
+        }
+        return endangered;
     }
 
     private void doubt(Roll.Registered registered) {
@@ -538,8 +543,11 @@ final class Office implements Docket.Bench {
     /** A fenced broker that was heard, or answered, since it fell silent. */
     private void liftIfAlive(Vitals each) {
         Roll.Registered registered = each.registered();
+        if (!registered.fenced() || !each.heard()) {
+            return;
+        }
         Duration silenceMin = limits.fences() ? limits.fenceAfter().minus(limits.hearing()) : limits.probeAfter();
-        if (registered.fenced() && each.heard() && each.silence(now()) < silenceMin.toNanos()) {
+        if (each.silence(now()) < silenceMin.toNanos()) {
             // since the view was followed last the fence may have been lifted
             ports.roll()
                     .find(registered.broker())

@@ -174,6 +174,11 @@ final class Vitals {
         return heard;
     }
 
+    /** Whether anything speaks against it, its lease aside. Of nearly all, nearly always, nothing does. */
+    boolean suspect() {
+        return hungUp || refusing || unanswered > 0;
+    }
+
     boolean asking() {
         return asking;
     }

@@ -9,7 +9,7 @@
  *
  * <pre>
  * LivenessDesk    every node: what comes in, reports, testimonies, doubts (D8), paths (D12)
- *   FairQuestions no answer counts only if this node was listening
+ *   FairQuestions silence counts only if this node was listening
  *   Office        a leader in one term: judges
  *     LeaseTable    how long each may be silent (L1 b)
  *     Vitals        what was seen of each
