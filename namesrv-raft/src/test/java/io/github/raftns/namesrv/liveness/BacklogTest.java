@@ -2,14 +2,11 @@ package io.github.raftns.namesrv.liveness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.leadership.Inquiry;
 import io.github.raftns.namesrv.leadership.Testimony;
 import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.namesrv.testing.Brokers;
-import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,12 +26,7 @@ class BacklogTest {
         world.behaves("a", seemingly);
         world.desk.closed(1, true);
 
-        world.pass(30_000);
-        assertThat(world.verdicts()).isEmpty();
-
-        world.backlog.catchUp();
-        world.pass(4_000);
-        assertThat(world.isRegistered("a")).isFalse();
+        isRemovedOnlyAfterCatchingUp();
     }
 
     @Test
@@ -43,12 +35,7 @@ class BacklogTest {
         world.backlog.fallBehind();
         world.desk.closed(1, true);
 
-        world.pass(30_000);
-        assertThat(world.verdicts()).isEmpty();
-
-        world.backlog.catchUp();
-        world.pass(4_000);
-        assertThat(world.isRegistered("a")).isFalse();
+        isRemovedOnlyAfterCatchingUp();
     }
 
     @Test
@@ -169,7 +156,7 @@ class BacklogTest {
         world.backlog.fallBehind();
         line = ChannelLine.Word.SILENT;
 
-        assertThat(testimony(epoch)).singleElement().matches(statement -> statement.channels() == 1);
+        assertThat(world.testimony("a", epoch)).singleElement().matches(statement -> statement.channels() == 1);
     }
 
     @Test
@@ -177,13 +164,13 @@ class BacklogTest {
         Epoch epoch = world.proven("a");
         world.follows();
         world.backlog.fallBehind();
-        assertThat(testimony(epoch)).singleElement().matches(Testimony.Statement::answers);
+        assertThat(world.testimony("a", epoch)).singleElement().matches(Testimony.Statement::answers);
 
         world.behaves("a", ProbeResult.SILENT);
-        assertThat(testimony(epoch)).isEmpty();
+        assertThat(world.testimony("a", epoch)).isEmpty();
 
         world.backlog.catchUp();
-        assertThat(testimony(epoch)).singleElement().matches(statement -> !statement.answers());
+        assertThat(world.testimony("a", epoch)).singleElement().matches(statement -> !statement.answers());
     }
 
     private void connect(Epoch epoch) {
@@ -196,6 +183,15 @@ class BacklogTest {
         world.pass(500);
     }
 
+    private void isRemovedOnlyAfterCatchingUp() {
+        world.pass(30_000);
+        assertThat(world.verdicts()).isEmpty();
+
+        world.backlog.catchUp();
+        world.pass(4_000);
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
     private void isFencedOnlyAfterCatchingUp() {
         world.pass(30_000);
         assertThat(world.verdicts()).isEmpty();
@@ -203,13 +199,5 @@ class BacklogTest {
         world.backlog.catchUp();
         world.pass(5_000);
         assertThat(world.isFenced("a")).isTrue();
-    }
-
-    private List<Testimony.Statement> testimony(Epoch epoch) {
-        CompletableFuture<Testimony> given = world.desk
-                .testify(new Inquiry(Nodes.N2.id(), world.log.term(), List.of(new Inquiry.Suspect(a, epoch, true))))
-                .toCompletableFuture();
-        world.pass(1_000);
-        return given.join().statements();
     }
 }

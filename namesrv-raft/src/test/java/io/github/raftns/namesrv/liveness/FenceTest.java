@@ -138,12 +138,7 @@ class FenceTest {
     }
 
     private Testimony.Statement testimony(Epoch epoch) {
-        CompletableFuture<Testimony> given = world.desk
-                .testify(new Inquiry(
-                        Nodes.N2.id(), world.log.term(), List.of(new Inquiry.Suspect(key("a"), epoch, true))))
-                .toCompletableFuture();
-        world.pass(1_000);
-        return given.join().statements().get(0);
+        return world.testimony("a", epoch).get(0);
     }
 
     private ChannelLine.Word line = ChannelLine.Word.ANSWERED;

@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.command.FenceBroker;
 import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.command.UnfenceBroker;
 import io.github.raftns.namesrv.ingress.ViewRoll;
+import io.github.raftns.namesrv.leadership.Inquiry;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.leadership.Testimony;
 import io.github.raftns.namesrv.observe.NodeMeters;
@@ -128,6 +129,15 @@ final class LivenessWorld {
 
     boolean isRegistered(String name) {
         return log.window().view().member(of(name).identity().key()) != null;
+    }
+
+    /** What this node says of that broker when a leader has it dialled, which takes a second. */
+    List<Testimony.Statement> testimony(String name, Epoch epoch) {
+        Inquiry.Suspect suspect = new Inquiry.Suspect(of(name).identity().key(), epoch, true);
+        CompletableFuture<Testimony> given = desk.testify(new Inquiry(Nodes.N2.id(), log.term(), List.of(suspect)))
+                .toCompletableFuture();
+        pass(1_000);
+        return given.join().statements();
     }
 
     boolean isFenced(String name) {

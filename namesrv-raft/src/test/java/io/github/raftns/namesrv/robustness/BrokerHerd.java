@@ -23,8 +23,9 @@ import java.util.regex.Pattern;
 /**
  * A child program: many brokers that are nothing but their connections. Each is registered with every NameServer over a
  * connection of its own and then gives each of them a sign of life once a second: a third of them by registering again
- * (103), a third by asking for its data version (322), a third by a heartbeat (904). As brokers do, each waits for its answer before it says more, and whoever was refused registers next. Each has an address of its own; a question there or on a connection to a NameServer is answered as by a
- * broker that does not know its code.
+ * (103), a third by asking for its data version (322), a third by a heartbeat (904). As brokers do, each waits for its answer before
+ * it says more, and whoever was refused registers next. Each has an address of its own; a question there or on a connection
+ * to a NameServer is answered as by a broker that does not know its code.
  *
  * <p>Says {@code READY} once every registration is acknowledged by everybody, and every second {@code BEATS sent
  * answered refused lost}, all counted from the start: beats, answers to them, answers with a code or with news,

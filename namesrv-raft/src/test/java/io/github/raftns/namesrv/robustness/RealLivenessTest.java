@@ -148,8 +148,7 @@ final class RealLivenessTest {
                         counted * 86_400.0 / steady.toSeconds());
         lab.figures().round("steady", 1, said);
         assertThat(after).as(said).isEqualTo(before);
-        int percent = TestJvm.isFullForm() ? 80 : 50; // who waits for an answer on a busy machine beats less often
-        assertThat(beats[1] - beatsBefore[1]).as(said).isGreaterThan(steady.toSeconds() * HERD * 3 * percent / 100);
+        assertThat(beats[1] - beatsBefore[1]).as(said).isGreaterThan(steady.toSeconds() * HERD * 3 * 8 / 10);
         assertThat(beats[2] - beatsBefore[2]).as(said).isZero();
         assertThat(beats[3] - beatsBefore[3]).as(said).isZero();
         assertThat(lines).as(said).isZero();
