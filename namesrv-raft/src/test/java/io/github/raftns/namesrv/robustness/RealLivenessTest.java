@@ -126,12 +126,13 @@ final class RealLivenessTest {
         assertThat(linesBefore).as("what is looked for is logged").isPositive();
         lab.goOn(steady);
         long[] beats = beats(herd);
+        long seconds = beats[4] - beatsBefore[4]; // between the herd's reports, which may be one less than was waited
         long[] after = applied();
         long lines = linesOfProbes() - linesBefore;
         long asked = lab.broker(Role.UNDIALABLE).linesLogged(ASKED) - askedBefore;
         long counted = lab.broker(Role.HUNG_5).linesLogged(COUNTED) - countedBefore;
         String said = "log grew by " + (after[0] - before[0]) + "; " + (beats[0] - beatsBefore[0]) + " beats in "
-                + steady.toSeconds() + " s, " + (beats[1] - beatsBefore[1]) + " answered, "
+                + seconds + " s, " + (beats[1] - beatsBefore[1]) + " answered, "
                 + (beats[2] - beatsBefore[2]) + " refused, " + (beats[3] - beatsBefore[3])
                 + " connections lost; lines in brokers' logs by probing: " + lines;
         lab.figures().count("steady", "entries", after[0] - before[0]);
@@ -148,7 +149,7 @@ final class RealLivenessTest {
                         counted * 86_400.0 / steady.toSeconds());
         lab.figures().round("steady", 1, said);
         assertThat(after).as(said).isEqualTo(before);
-        assertThat(beats[1] - beatsBefore[1]).as(said).isGreaterThan(steady.toSeconds() * HERD * 3 * 8 / 10);
+        assertThat(beats[1] - beatsBefore[1]).as(said).isGreaterThan(seconds * HERD * 3 * 8 / 10);
         assertThat(beats[2] - beatsBefore[2]).as(said).isZero();
         assertThat(beats[3] - beatsBefore[3]).as(said).isZero();
         assertThat(lines).as(said).isZero();
@@ -210,14 +211,18 @@ final class RealLivenessTest {
         return applied;
     }
 
-    /** Beats, answers, refusals and lost connections so far. */
+    /** Beats, answers, refusals, lost connections and seconds so far. */
     private static long[] beats(ChildProcess herd) {
         List<String> reports = herd.output().lines().stream()
                 .filter(line -> line.startsWith("BEATS "))
                 .toList();
         String[] words = reports.get(reports.size() - 1).split(" ", -1);
         return new long[] {
-            Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]), Long.parseLong(words[4])
+            Long.parseLong(words[1]),
+            Long.parseLong(words[2]),
+            Long.parseLong(words[3]),
+            Long.parseLong(words[4]),
+            reports.size()
         };
     }
 
