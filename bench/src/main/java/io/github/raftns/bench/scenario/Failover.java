@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /**
- * What a broker and clients of another node notice when the leader is lost, over many losses.
+ * What a broker and clients of another node notice when the leader is lost, over many losses. Lookups, and the changes
+ * of a second broker, go on from before each loss until its end.
  *
  * @param name of the kind of loss
  * @param writeMicros from each loss to the first accepted change of a topic that was asked for after it; of a leader that
@@ -34,6 +35,10 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
     private static final int DIGITS = 3;
     private static final int CONNECTIONS = 4;
     private static final int LOOKUPS_PER_SECOND = 1_000;
+    private static final int CHANGES_PER_SECOND = 50;
+    /** For which all load is on before the leader is lost. */
+    private static final Duration LEAD_IN = Duration.ofMillis(500);
+
     private static final Duration AFTER_REFUSAL = Duration.ofMillis(20);
     private static final String PREFIX = "failover";
     private static final int TOPICS = 100;
@@ -46,8 +51,9 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
         Histogram writes = new Histogram(DIGITS);
         Histogram lookups = new Histogram(DIGITS);
         ChangingBroker broker = new ChangingBroker(BrokerTable.of(0, PREFIX, TOPICS));
+        ChangingBroker bystander = new ChangingBroker(BrokerTable.of(1, "bystander", TOPICS));
         for (int i = 0; i < times; i++) {
-            long micros = once(loss, broker, lookups);
+            long micros = once(loss, broker, bystander, lookups);
             writes.recordValue(micros);
             progress.printf(
                     "%s, %d of %d: a change waited for %s ms%n", loss.name(), i + 1, times, Figure.text(micros / 1e3));
@@ -57,41 +63,65 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
     }
 
     /** Returns the wait of a change, in microseconds. */
-    private static long once(LeaderLoss loss, ChangingBroker broker, Histogram lookups) throws InterruptedException {
+    private static long once(LeaderLoss loss, ChangingBroker broker, ChangingBroker bystander, Histogram lookups)
+            throws InterruptedException {
         List<RequestSource> topics = Frames.of(
                         HeaderForm.JSON, List.of(BrokerTable.lookup(BrokerTable.topic(PREFIX, 0))))
                 .sources(CONNECTIONS);
         HostPort survivor = loss.survivor();
         try (Load registering = Load.connect(survivor, 1);
+                Load changing = Load.connect(survivor, 1);
                 Load looking = Load.connect(survivor, CONNECTIONS)) {
             registering.untilAccepted(List.of(broker), AFTER_REFUSAL);
-            CompletableFuture<Long> accepted = CompletableFuture.supplyAsync(() -> {
-                try {
-                    long longest = 0;
-                    long begun = System.nanoTime();
-                    loss.strike();
-                    boolean over;
-                    do {
-                        over = loss.isOver();
-                        registering.untilAccepted(List.of(broker), AFTER_REFUSAL);
-                        long now = System.nanoTime();
-                        longest = Math.max(longest, now - begun);
-                        begun = now;
-                    } while (!over);
-                    return longest / 1_000;
-                } catch (InterruptedException interrupted) {
-                    Thread.currentThread().interrupt();
-                    throw new CompletionException(interrupted);
-                }
+            CompletableFuture<Long> accepted = beside(() -> {
+                registering.open(List.of(broker), CHANGES_PER_SECOND, LEAD_IN);
+                return strike(loss, registering, broker);
             });
+            CompletableFuture<LoadResult> changed =
+                    beside(() -> changing.openUntil(accepted, List.of(bystander), CHANGES_PER_SECOND));
             LoadResult meanwhile = looking.openUntil(accepted, topics, LOOKUPS_PER_SECOND);
             long waited = accepted.join();
+            changed.join(); // it may have been refused meanwhile, but not left without an answer
             if (meanwhile.failures() > 0) {
                 throw new IllegalStateException(meanwhile.failures() + " lookups failed while the leader was lost");
             }
             lookups.recordValue(meanwhile.micros().getMaxValue());
             return waited;
         }
+    }
+
+    /** Returns the longest wait of a change from now until the leader is gone, in microseconds. */
+    private static long strike(LeaderLoss loss, Load registering, ChangingBroker broker) throws InterruptedException {
+        long longest = 0;
+        long begun = System.nanoTime();
+        loss.strike();
+        boolean over;
+        do {
+            over = loss.isOver();
+            registering.untilAccepted(List.of(broker), AFTER_REFUSAL);
+            long now = System.nanoTime();
+            longest = Math.max(longest, now - begun);
+            begun = now;
+        } while (!over);
+        return longest / 1_000;
+    }
+
+    /** On a thread of its own, as it blocks. */
+    private static <T> CompletableFuture<T> beside(Work<T> work) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return work.run();
+                    } catch (InterruptedException interrupted) {
+                        Thread.currentThread().interrupt();
+                        throw new CompletionException(interrupted);
+                    }
+                },
+                task -> new Thread(task, "failover").start());
+    }
+
+    private interface Work<T> {
+        T run() throws InterruptedException;
     }
 
     /** In words, which waits for a change were longer than they may be. */
