@@ -11,6 +11,9 @@ import java.util.regex.PatternSyntaxException;
 
 /** The comparison with the stock NameServer; {@code bin/bench versus} checks the arguments and runs it. */
 public final class VersusMain {
+    /** Of which the documents speak. */
+    private static final int USUAL_NODES = 3;
+
     private VersusMain() {}
 
     /**
@@ -33,13 +36,15 @@ public final class VersusMain {
 
         boolean whole = arguments.length == 7;
         Plan plan = whole ? Plan.of(name, quick) : part(Plan.of(name, quick), arguments[7]);
-        Comparison found = new Versus(plan, System.err).run(version, Integer.parseInt(arguments[6]), settings);
+        int nodes = Integer.parseInt(arguments[6]);
+        Comparison found = new Versus(plan, System.err).run(version, nodes, settings);
         System.out.println(Report.text(found));
-        String file = name + "-" + version.number() + (quick ? "-quick" : "");
+        String file = name + "-" + version.number() + (nodes == USUAL_NODES ? "" : "-nodes-" + nodes)
+                + (quick ? "-quick" : "");
         if (whole) {
             Report.writeResults(found, run.root().resolve("bench/results"), file);
         }
-        if (whole && !quick) {
+        if (whole && !quick && nodes == USUAL_NODES) {
             Report.writeInto(
                     run.root().resolve("docs/performance.md"), name, found, "../bench/results/" + file + ".svg");
         }

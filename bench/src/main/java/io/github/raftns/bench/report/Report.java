@@ -14,8 +14,14 @@ public final class Report {
 
     /** The table, and what was missed. */
     public static String text(Comparison comparison) {
+        int repetitions = comparison.rows().stream()
+                .mapToInt(row -> row.allOfOurs().size())
+                .max()
+                .orElseThrow();
         return "Two figures in a cell are those of " + comparison.stock() + " / " + comparison.ours()
-                + ". Medians.\n\n" + TableText.of(comparison)
+                + ". A ratio above 1 is in our favour. Memory is that of one process. "
+                + (repetitions == 1 ? "Measured once" : "Medians of " + repetitions) + ".\n\n"
+                + TableText.of(comparison)
                 + missed(comparison.missed());
     }
 

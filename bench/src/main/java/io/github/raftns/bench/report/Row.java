@@ -45,8 +45,11 @@ public record Row(Scenario scenario, List<Figures> allOfStock, List<Figures> all
         return ratio(main());
     }
 
+    /** Above 1 where ours is better. */
     double ratio(Figure figure) {
-        return stock().of(figure).orElseThrow() / ours().of(figure).orElseThrow();
+        double ofStock = stock().of(figure).orElseThrow();
+        double ofOurs = ours().of(figure).orElseThrow();
+        return figure.moreIsBetter() ? ofOurs / ofStock : ofStock / ofOurs;
     }
 
     /** One line, to be shown as soon as it is known. */
@@ -63,8 +66,8 @@ public record Row(Scenario scenario, List<Figures> allOfStock, List<Figures> all
     /** The bounds that do not hold, in words. */
     public List<String> missed() {
         return scenario.bounds().stream()
-                .filter(bound -> !bound.holds(stock(), ours()))
-                .map((Bound bound) -> scenario.name() + ": " + bound.describe(stock(), ours()))
+                .filter(bound -> !bound.holds(stock(), bound.among(allOfOurs)))
+                .map((Bound bound) -> scenario.name() + ": " + bound.describe(stock(), bound.among(allOfOurs)))
                 .toList();
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What was found as Markdown tables, which are as good to read on a terminal: one for requests, one for all else. */
 final class TableText {
@@ -33,11 +34,12 @@ final class TableText {
 
     private static String requests(List<Row> rows) {
         List<List<String>> lines = new ArrayList<>();
-        List<String> titles = new ArrayList<>(List.of("requests", "CPU ratio"));
+        List<String> titles = new ArrayList<>(List.of("requests", "CPU ratio", "rate ratio", "p99 ratio"));
         OF_REQUESTS.forEach(figure -> titles.add(title(figure)));
         lines.add(titles);
         for (Row row : rows) {
-            List<String> cells = new ArrayList<>(List.of(row.scenario().name(), ratio(row.ratio())));
+            List<String> cells = new ArrayList<>(List.of(row.scenario().name()));
+            Stream.of(Figure.CPU, Figure.RATE, Figure.P99).forEach(figure -> cells.add(ratio(row, figure)));
             OF_REQUESTS.forEach(figure -> cells.add(pair(row, figure)));
             lines.add(cells);
         }
@@ -49,12 +51,11 @@ final class TableText {
         lines.add(List.of("what else", comparison.stock(), comparison.ours(), "ratio"));
         for (Row row : rows) {
             for (Figure figure : row.ours().values().keySet()) {
-                boolean compared = row.ours().of(figure).orElseThrow() > 0;
                 lines.add(List.of(
                         row.scenario().name() + ": " + title(figure),
                         number(row.stock().of(figure)),
                         number(row.ours().of(figure)),
-                        compared ? ratio(row.ratio(figure)) : ""));
+                        ratio(row, figure)));
             }
         }
         return align(lines);
@@ -64,8 +65,8 @@ final class TableText {
         return figure.unit().isEmpty() ? figure.title() : figure.title() + ", " + figure.unit();
     }
 
-    private static String ratio(double ratio) {
-        return String.format(Locale.ROOT, "**%.1f**", ratio);
+    private static String ratio(Row row, Figure figure) {
+        return row.ours().of(figure).orElse(0) > 0 ? String.format(Locale.ROOT, "**%.1f**", row.ratio(figure)) : "";
     }
 
     /** Stock's, then ours. */

@@ -1,5 +1,9 @@
 package io.github.raftns.bench.scenario;
 
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
 /**
  * A figure of ours that must not be worse than a share of stock's, or than a number.
  *
@@ -19,6 +23,14 @@ public record Bound(Figure figure, double limit, boolean ofStock, boolean lower)
     /** Of a cost that shows that the work was done. */
     public static Bound atLeast(Figure figure, double limit) {
         return new Bound(figure, limit, false, true);
+    }
+
+    /** The figures that it is checked against: {@link Figures#median}, but of a count that must be reached the least. */
+    public Figures among(List<Figures> repetitions) {
+        return lower && figure.isCount()
+                ? Collections.min(repetitions, Comparator.comparingDouble(each -> each.of(figure)
+                        .orElseThrow()))
+                : Figures.median(repetitions);
     }
 
     public boolean holds(Figures stock, Figures ours) {

@@ -59,6 +59,24 @@ final class ComparisonTest {
     }
 
     @Test
+    void aCountThatShowsWorkIsReachedEachTime() {
+        Named writing = new Named("writing", List.of(Bound.atLeast(Figure.LOG_ENTRIES, 1)));
+        List<Figures> all = figures(Figure.LOG_ENTRIES, 1, 1, 1);
+
+        assertThat(missed(new Row(writing, all, all))).isEmpty();
+        assertThat(missed(new Row(writing, all, figures(Figure.LOG_ENTRIES, 1, 0.5, 1))))
+                .containsExactly("writing: log entries 0.5 per op, must be at least 1.0");
+    }
+
+    @Test
+    void aRatioAboveOneIsInOurFavour() {
+        assertThat(new Row(SMALL, figures(Figure.RATE, 10), figures(Figure.RATE, 30)).ratio(Figure.RATE))
+                .isEqualTo(3);
+        assertThat(new Row(SMALL, figures(Figure.P99, 30), figures(Figure.P99, 10)).ratio(Figure.P99))
+                .isEqualTo(3);
+    }
+
+    @Test
     void requestsAndAllElseHaveTablesOfTheirOwn() {
         Named memory = new Named("memory", List.of());
         Comparison found = new Comparison(
