@@ -6,7 +6,6 @@ import io.github.raftns.bench.load.ChangingBroker;
 import io.github.raftns.bench.load.Frames;
 import io.github.raftns.bench.load.Load;
 import io.github.raftns.bench.load.LoadResult;
-import io.github.raftns.bench.load.RequestSource;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.PrintStream;
@@ -65,21 +64,20 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
     /** Returns the wait of a change, in microseconds. */
     private static long once(LeaderLoss loss, ChangingBroker broker, ChangingBroker bystander, Histogram lookups)
             throws InterruptedException {
-        List<RequestSource> topics = Frames.of(
-                        HeaderForm.JSON, List.of(BrokerTable.lookup(BrokerTable.topic(PREFIX, 0))))
-                .sources(CONNECTIONS);
+        Frames lookup = Frames.of(HeaderForm.JSON, List.of(BrokerTable.lookup(BrokerTable.topic(PREFIX, 0))));
         HostPort survivor = loss.survivor();
         try (Load registering = Load.connect(survivor, 1);
                 Load changing = Load.connect(survivor, 1);
                 Load looking = Load.connect(survivor, CONNECTIONS)) {
             registering.untilAccepted(List.of(broker), AFTER_REFUSAL);
             CompletableFuture<Long> accepted = beside(() -> {
-                registering.open(List.of(broker), CHANGES_PER_SECOND, LEAD_IN);
+                // no changes: were two of them to overtake each other, the next might be none
+                registering.open(lookup.sources(1), CHANGES_PER_SECOND, LEAD_IN);
                 return strike(loss, registering, broker);
             });
             CompletableFuture<LoadResult> changed =
                     beside(() -> changing.openUntil(accepted, List.of(bystander), CHANGES_PER_SECOND));
-            LoadResult meanwhile = looking.openUntil(accepted, topics, LOOKUPS_PER_SECOND);
+            LoadResult meanwhile = looking.openUntil(accepted, lookup.sources(CONNECTIONS), LOOKUPS_PER_SECOND);
             long waited = accepted.join();
             changed.join(); // it may have been refused meanwhile, but not left without an answer
             if (meanwhile.failures() > 0) {
