@@ -1,5 +1,9 @@
 package io.github.raftns.namesrv.replication;
 
+import com.alipay.remoting.Connection;
+import com.alipay.remoting.ConnectionPool;
+import com.alipay.remoting.DefaultConnectionManager;
+import com.alipay.remoting.util.FutureTaskUtil;
 import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.error.InvokeTimeoutException;
 import com.alipay.sofa.jraft.error.RemotingException;
@@ -10,12 +14,16 @@ import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
 import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A node's client to its peers: bolt's, behind the node's {@link LinkFilter}. Over a cut link nothing is sent and no
  * answer arrives. Any thread.
  */
 final class PeerClient implements RpcClient {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
+
     private final BoltRpcClient bolt;
     private final LinkFilter links;
 
@@ -36,12 +44,30 @@ final class PeerClient implements RpcClient {
 
     @Override
     public boolean checkConnection(Endpoint peer) {
-        return open(peer) && bolt.checkConnection(peer);
+        return checkConnection(peer, false);
     }
 
     @Override
     public boolean checkConnection(Endpoint peer, boolean createIfAbsent) {
-        return open(peer) && bolt.checkConnection(peer, createIfAbsent);
+        if (!open(peer)) {
+            return false;
+        }
+        forgetDeadPool(peer);
+        return bolt.checkConnection(peer, createIfAbsent);
+    }
+
+    /**
+     * A connection that ends while bolt 1.6.12 is still making it is put into the peer's pool afterwards, and as long as
+     * there is a pool nobody dials: for ten minutes, until it expires (decision 65). Whoever needs a peer checks first.
+     */
+    private void forgetDeadPool(Endpoint peer) {
+        var pools = ((DefaultConnectionManager) bolt.getRpcClient().getConnectionManager()).getConnPools();
+        var making = pools.get(peer.toString());
+        ConnectionPool pool =
+                making != null && making.isDone() ? FutureTaskUtil.getFutureTaskResult(making, LOG) : null;
+        if (pool != null && pool.isAsyncCreationDone() && pool.getAll().stream().noneMatch(Connection::isFine)) {
+            pools.remove(peer.toString(), making); // not one that has taken its place meanwhile
+        }
     }
 
     @Override
