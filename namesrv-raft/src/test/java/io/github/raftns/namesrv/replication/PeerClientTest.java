@@ -38,8 +38,8 @@ class PeerClientTest {
 
     @BeforeEach
     void open() throws IOException {
-        listening = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
-        peer = new Endpoint("127.0.0.1", listening.getLocalPort());
+        listening = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+        peer = new Endpoint(listening.getInetAddress().getHostAddress(), listening.getLocalPort());
         client.init(new RpcOptions());
     }
 
