@@ -25,6 +25,7 @@ public final class LabAdmin {
     public static void main(String[] args) throws Exception {
         long millisMax = Long.parseLong(args[1]) * 1_000;
         List<String> commands = Files.readAllLines(Path.of(args[0]), StandardCharsets.UTF_8);
+        loadClasses(commands.get(0).split("\t"), millisMax);
         for (int i = 0; i < commands.size(); i++) {
             String[] words = commands.get(i).split("\t");
             Ended ended;
@@ -43,6 +44,14 @@ public final class LabAdmin {
         OUT.println("DONE");
         OUT.flush();
         Runtime.getRuntime().halt(0);
+    }
+
+    /**
+     * On a busy machine the first request of a process can spend all its five seconds on that. So the first is a question
+     * to the NameServers of the first command, and nobody wants its answer.
+     */
+    private static void loadClasses(String[] first, long millisMax) throws Exception {
+        run(new String[] {"topicList", "-n", first[Arrays.asList(first).indexOf("-n") + 1]}, millisMax);
     }
 
     /** What a command printed and how it ended. A class and no record: it is compiled for whatever runs it. */
