@@ -1,6 +1,7 @@
 package io.github.raftns.bench.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.bench.cluster.LeaderLoss;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
@@ -16,6 +17,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,6 +32,7 @@ final class FailoverTest {
     private final List<String> told = new ArrayList<>();
     private RpcServer survivor;
     private final AtomicInteger toRefuse = new AtomicInteger();
+    private final AtomicBoolean bystanderSpoke = new AtomicBoolean();
 
     @BeforeEach
     void listen() throws IOException {
@@ -46,14 +49,18 @@ final class FailoverTest {
         loops.close();
     }
 
-    /** Changes are refused for a while after each loss; lookups never are. */
+    /** Changes of the broker that is timed are refused for a while after each loss; nothing else is. */
     private void answer(Call call) {
-        if (call.request() instanceof RegisterBrokerRequest && toRefuse.get() > 0) {
-            toRefuse.decrementAndGet();
-            call.reply(Response.error(ResponseCode.SYSTEM_BUSY, "no leader"));
-        } else {
-            call.reply(Response.ok());
+        if (call.request() instanceof RegisterBrokerRequest change) {
+            if (!change.broker().key().name().value().equals("broker-0")) {
+                bystanderSpoke.set(true);
+            } else if (toRefuse.get() > 0) {
+                toRefuse.decrementAndGet();
+                call.reply(Response.error(ResponseCode.SYSTEM_BUSY, "no leader"));
+                return;
+            }
         }
+        call.reply(Response.ok());
     }
 
     @Test
@@ -85,6 +92,7 @@ final class FailoverTest {
 
         @Override
         public void strike() {
+            await("changes before the loss").untilTrue(bystanderSpoke);
             told.add("strike");
             toRefuse.set(REFUSED);
         }
@@ -99,6 +107,7 @@ final class FailoverTest {
         @Override
         public void heal() {
             told.add("heal");
+            bystanderSpoke.set(false);
         }
     }
 }
