@@ -43,6 +43,9 @@ public final class BrokerTable {
     private static final long STAMP = 1_796_072_919_020L;
     private static final String CLUSTER = "bench";
     private static final int QUEUES = 8;
+    /** Of the first topic, before one comes again: so many that what follows a series of refused changes is a change too. */
+    private static final int STATES = 1_000;
+
     private static final int CRC_MASK = 0x7FFF_FFFF;
     /** In documentation alone, so whoever dials it reaches nobody. */
     private static final String HOST = "192.0.2.1";
@@ -200,7 +203,7 @@ public final class BrokerTable {
     }
 
     private ReportedTopic reported(int index) {
-        int queues = index == 0 ? QUEUES + changes % 2 : QUEUES;
+        int queues = index == 0 ? QUEUES + changes % STATES : QUEUES;
         return ReportedTopic.of(
                 new TopicConfig(new TopicName(topic(prefix, index)), queues, queues, Permission.of(6), 0));
     }

@@ -41,17 +41,11 @@ final class EveryNode implements AutoCloseable {
     /** To all nodes at the same time. */
     CompletableFuture<Void> say(Word word) {
         return CompletableFuture.allOf(nodes.stream()
-                .map(node -> CompletableFuture.runAsync(() -> say(word, node), threads))
+                .map(node -> Blocking.on(threads, () -> {
+                    word.to(node);
+                    return node;
+                }))
                 .toArray(CompletableFuture<?>[]::new));
-    }
-
-    private static void say(Word word, Load node) {
-        try {
-            word.to(node);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while brokers spoke", interrupted);
-        }
     }
 
     @Override

@@ -13,7 +13,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
@@ -66,17 +69,16 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
             throws InterruptedException {
         Frames lookup = Frames.of(HeaderForm.JSON, List.of(BrokerTable.lookup(BrokerTable.topic(PREFIX, 0))));
         HostPort survivor = loss.survivor();
+        ExecutorService threads = Executors.newFixedThreadPool(2);
         try (Load registering = Load.connect(survivor, 1);
                 Load changing = Load.connect(survivor, 1);
                 Load looking = Load.connect(survivor, CONNECTIONS)) {
             registering.untilAccepted(List.of(broker), AFTER_REFUSAL);
-            CompletableFuture<Long> accepted = beside(() -> {
-                // no changes: were two of them to overtake each other, the next might be none
-                registering.open(lookup.sources(1), CHANGES_PER_SECOND, LEAD_IN);
-                return strike(loss, registering, broker);
-            });
+            Executor afterLeadIn =
+                    CompletableFuture.delayedExecutor(LEAD_IN.toMillis(), TimeUnit.MILLISECONDS, threads);
+            CompletableFuture<Long> accepted = Blocking.on(afterLeadIn, () -> strike(loss, registering, broker));
             CompletableFuture<LoadResult> changed =
-                    beside(() -> changing.openUntil(accepted, List.of(bystander), CHANGES_PER_SECOND));
+                    Blocking.on(threads, () -> changing.openUntil(accepted, List.of(bystander), CHANGES_PER_SECOND));
             LoadResult meanwhile = looking.openUntil(accepted, lookup.sources(CONNECTIONS), LOOKUPS_PER_SECOND);
             long waited = accepted.join();
             changed.join(); // it may have been refused meanwhile, but not left without an answer
@@ -85,6 +87,8 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
             }
             lookups.recordValue(meanwhile.micros().getMaxValue());
             return waited;
+        } finally {
+            threads.shutdownNow();
         }
     }
 
@@ -102,24 +106,6 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
             begun = now;
         } while (!over);
         return longest / 1_000;
-    }
-
-    /** On a thread of its own, as it blocks. */
-    private static <T> CompletableFuture<T> beside(Work<T> work) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        return work.run();
-                    } catch (InterruptedException interrupted) {
-                        Thread.currentThread().interrupt();
-                        throw new CompletionException(interrupted);
-                    }
-                },
-                task -> new Thread(task, "failover").start());
-    }
-
-    private interface Work<T> {
-        T run() throws InterruptedException;
     }
 
     /** In words, which waits for a change were longer than they may be. */

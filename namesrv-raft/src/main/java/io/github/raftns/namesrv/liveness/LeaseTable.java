@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The leader's leases. They are renewed more often than searched, and so kept in no order. Owned by one thread, the timer thread that runs
- * {@link LivenessDesk}'s tick; nobody else sees it.
+ * The leader's leases. They are renewed more often than searched, and so kept in no order. Owned by one thread, the timer
+ * thread that runs {@link LivenessDesk}'s tick; nobody else sees it.
  *
  * <pre>
  * event                            lease
