@@ -14,6 +14,8 @@ public final class VersusMain {
     /** Of which the documents speak. */
     private static final int USUAL_NODES = 3;
 
+    private static final String USUAL_STOCK = "5.5.0";
+
     private VersusMain() {}
 
     /**
@@ -44,7 +46,7 @@ public final class VersusMain {
         if (whole) {
             Report.writeResults(found, run.root().resolve("bench/results"), file);
         }
-        if (whole && !quick && nodes == USUAL_NODES) {
+        if (whole && !quick && nodes == USUAL_NODES && version.number().equals(USUAL_STOCK)) {
             Report.writeInto(
                     run.root().resolve("docs/performance.md"), name, found, "../bench/results/" + file + ".svg");
         }

@@ -81,7 +81,10 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
                     Blocking.on(threads, () -> changing.openUntil(accepted, List.of(bystander), CHANGES_PER_SECOND));
             LoadResult meanwhile = looking.openUntil(accepted, lookup.sources(CONNECTIONS), LOOKUPS_PER_SECOND);
             long waited = accepted.join();
-            changed.join(); // it may have been refused meanwhile, but not left without an answer
+            LoadResult changes = changed.join();
+            if (changes.failures() == changes.answers()) { // some are refused while there is no leader
+                throw new IllegalStateException("the leader was idle: no change of the second broker was accepted");
+            }
             if (meanwhile.failures() > 0) {
                 throw new IllegalStateException(meanwhile.failures() + " lookups failed while the leader was lost");
             }

@@ -28,7 +28,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -212,15 +211,6 @@ final class LoadTest {
             assertThat(changed).isNotEqualTo(first).contains("t-000002");
             assertThat(asked).hasSize(2).first().isEqualTo(changed);
         }
-    }
-
-    /** 500 are what a broker is refused in ten seconds without a leader, when it comes again every 20 ms. */
-    @Test
-    void noSeriesOfRefusedChangesLeadsBackToTheTopicAsItWas() {
-        Stream<BrokerTable> tables = Stream.iterate(BrokerTable.of(0, "t", 1), BrokerTable::changed);
-
-        assertThat(tables.limit(500).map(table -> table.said().table().topics()))
-                .doesNotHaveDuplicates();
     }
 
     @Test

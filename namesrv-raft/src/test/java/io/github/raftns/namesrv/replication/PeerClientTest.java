@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.remoting.Connection;
+import com.alipay.remoting.ConnectionPool;
+import com.alipay.remoting.DefaultConnectionManager;
+import com.alipay.remoting.RandomSelectStrategy;
 import com.alipay.remoting.rpc.RpcClient;
+import com.alipay.remoting.util.RunStateRecordedFutureTask;
 import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
@@ -71,6 +75,19 @@ class PeerClientTest {
 
         assertThat(client.checkConnection(peer)).isTrue();
         assertThat(bolt.getConnectionManager().getAll(peer.toString())).containsExactly(first);
+    }
+
+    @Test
+    void anEmptyPoolThatIsBeingFilledIsKept() {
+        ConnectionPool filling = new ConnectionPool(new RandomSelectStrategy(null));
+        filling.markAsyncCreationStart();
+        var made = new RunStateRecordedFutureTask<>(() -> filling);
+        made.run();
+        var pools = ((DefaultConnectionManager) bolt.getConnectionManager()).getConnPools();
+        pools.put(peer.toString(), made);
+
+        assertThat(client.checkConnection(peer)).isFalse();
+        assertThat(pools).containsEntry(peer.toString(), made);
     }
 
     private void awaitConnection() {
