@@ -18,6 +18,9 @@ final class FullLoad implements AutoCloseable {
     private static final int CONNECTIONS = 16;
     private static final int PIPELINED = 32;
     private static final int CHANGES_PER_SECOND = 20;
+    /** Three seconds' changes: they go one by one, and on nodes that have just started may outlast their hold. */
+    private static final int LATE_MAX = 3 * CHANGES_PER_SECOND;
+
     private static final String PREFIX = "full-load";
     private static final int TOPICS = 100;
 
@@ -46,6 +49,7 @@ final class FullLoad implements AutoCloseable {
      *
      * @return lookups that were answered
      * @throws IllegalStateException when one failed, or most changes; some of those may, while there is no leader
+     *     or all code is cold
      */
     long press(Duration time) throws InterruptedException {
         LongAdder answered = new LongAdder();
@@ -58,7 +62,7 @@ final class FullLoad implements AutoCloseable {
         });
         LoadResult changed = changes.open(broker, CHANGES_PER_SECOND, time);
         asked.join();
-        if (changed.failures() > changed.answers() / 2) {
+        if (changed.failures() == changed.answers() || changed.failures() > changed.answers() / 2 + LATE_MAX) {
             throw new IllegalStateException(
                     changed.failures() + " of " + changed.answers() + " changes failed under full load");
         }
