@@ -18,6 +18,9 @@ import java.util.function.BooleanSupplier;
  * however many an election holds up. Any thread: a submission is woken by whoever takes it out of the set.
  */
 final class HeldSubmissions {
+    /** Between the first two tries with a new leader. */
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
+
     private final Timers timers;
     private final Executor workers;
     private final Duration retry;
@@ -71,7 +74,20 @@ final class HeldSubmissions {
     /** This node leads now: those that wait for another one's word need not. */
     void leads(NodeId leader) {
         List.copyOf(handedOver).forEach(submission -> submission.leads(leader));
+        if (!waiting.isEmpty()) {
+            wakeWithBackoff(FIRST_PAUSE);
+        }
+    }
+
+    /**
+     * Followers hear of a new leader before it takes anything: it must commit the first entry of its term, which is a
+     * matter of milliseconds. So tries follow each other closely at first, until the pause is the regular one.
+     */
+    private void wakeWithBackoff(Duration pause) {
         wakeAll();
+        if (pause.compareTo(retry) < 0) {
+            timers.after(pause, () -> wakeWithBackoff(pause.multipliedBy(2)));
+        }
     }
 
     /** One whose time is up needs no waking any more. */

@@ -49,9 +49,6 @@ final class Submission {
 
     private volatile Outcome.Unknown lastUnknown;
 
-    /** On which the last attempt was made. */
-    private volatile Leadership lastBelief;
-
     /** Whose word is awaited; null when no other node's is. */
     private final AtomicReference<Asked> asked = new AtomicReference<>();
 
@@ -93,7 +90,6 @@ final class Submission {
             return;
         }
         Leadership belief = ports.leadership().current();
-        lastBelief = belief;
         Optional<Member> leader = belief.leader().filter(member -> !member.id().equals(ports.self()));
         if (belief.isLeader()) {
             await();
@@ -160,17 +156,10 @@ final class Submission {
             held.hold(this);
             if (result.isDone()) {
                 held.release(this);
-            } else if (hasNewLeader()) {
-                held.wakeAll(); // the news of it may have come before this one was held
             }
         } else {
             result.complete(lastUnknown != null && isOfOneTry(outcome) ? lastUnknown : outcome);
         }
-    }
-
-    private boolean hasNewLeader() {
-        Leadership belief = ports.leadership().current();
-        return belief.leader().isPresent() && !belief.equals(lastBelief);
     }
 
     /** It was not done by this try, and whether by one before is not said. */

@@ -8,7 +8,6 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RaftClientService;
 import com.alipay.sofa.jraft.rpc.RpcClient;
-import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.leadership.Forwarder;
 import io.github.raftns.namesrv.leadership.LeaderDesk;
@@ -77,7 +76,6 @@ public final class RaftReplication implements AutoCloseable {
     private final Membership membership;
     private volatile Supplier<TakenSnapshot> takenSnapshot = () -> TakenSnapshot.NONE;
     private volatile LongSupplier appliedBytes = () -> 0;
-    private volatile Supplier<List<Endpoint>> seniority = List::of;
     private volatile boolean closing;
     private final Deque<Runnable> toClose = new ArrayDeque<>(); // owned by whoever starts and closes
 
@@ -180,7 +178,7 @@ public final class RaftReplication implements AutoCloseable {
     private void startNode(ApplyLoop loop, LeaderDesk desk, Witness witness) throws ReplicationNotStarted {
         PeerNodeOptions options = NodeOptionsWriter.write(config, new WatchedApply(loop, work.applying()), links);
         options.setServiceFactory(new WatchedStorages(work.logWrites()));
-        PeerServer server = new PeerServer(config, whileElected(desk), witness);
+        PeerServer server = new PeerServer(config, desk, witness);
         client.init(options);
         toClose.push(forwarder::close);
         NodeManager.getInstance().addAddress(Peers.endpointOf(config.self()));
@@ -207,15 +205,6 @@ public final class RaftReplication implements AutoCloseable {
                 config.self().raft());
     }
 
-    private LeaderDesk whileElected(LeaderDesk desk) {
-        ExecutorService worker = Workers.completing("elected-desk");
-        toClose.push(worker::shutdown);
-        return new ElectedDesk(
-                desk,
-                new ElectedDesk.Ports(
-                        watch, live::isLeader, timers, config.timing().electionTimeout(), worker));
-    }
-
     private void keepConnections() {
         RaftClientService raft = ((NodeImpl) node).getRpcService();
         ExecutorService worker = Workers.bounded("standby-connections", 1, 1);
@@ -227,8 +216,6 @@ public final class RaftReplication implements AutoCloseable {
                 // JRaft's own only to a peer that is there: a candidate would wait for a dial that is under way
                 peer -> client.checkConnection(peer, true) && raft.connect(peer),
                 worker);
-        seniority = () ->
-                standby.seniority().stream().filter(client::checkConnection).toList();
         toClose.push(worker::shutdownNow);
         toClose.push(standby.keep(timers)::cancel);
     }
@@ -397,8 +384,7 @@ public final class RaftReplication implements AutoCloseable {
         });
         boolean[] handing = new boolean[1];
         live.call(open -> handing[0] = open.isLeader(false)
-                && open.transferLeadershipTo(Succession.heirOf(open, seniority.get()))
-                        .isOk());
+                && open.transferLeadershipTo(PeerId.ANY_PEER).isOk());
         if (!handing[0]) {
             return;
         }

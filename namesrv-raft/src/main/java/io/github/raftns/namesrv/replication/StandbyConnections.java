@@ -5,7 +5,6 @@ import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +22,6 @@ final class StandbyConnections {
     private final List<Endpoint> peers;
     private final ConnectionQueue.Connector connector;
     private final Executor worker;
-    private final CopyOnWriteArrayList<Endpoint> connected = new CopyOnWriteArrayList<>();
     private CompletableFuture<Void> round = CompletableFuture.completedFuture(null);
 
     /** @param worker one thread that may be held up */
@@ -47,17 +45,6 @@ final class StandbyConnections {
     }
 
     private void connect() {
-        for (Endpoint peer : peers) {
-            if (connector.connect(peer)) {
-                connected.addIfAbsent(peer);
-            } else {
-                connected.remove(peer);
-            }
-        }
-    }
-
-    /** The peers that were connected at the last look, the one that has been so longest first. Any thread. */
-    List<Endpoint> seniority() {
-        return List.copyOf(connected);
+        peers.forEach(connector::connect);
     }
 }

@@ -10,14 +10,16 @@ import io.github.raftns.namesrv.command.MarkState;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.UnregisterBroker;
+import io.github.raftns.namesrv.leadership.LeaderDesk;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.leadership.ReportReply;
+import io.github.raftns.namesrv.leadership.SignsOfLife;
 import io.github.raftns.namesrv.observe.NodeMeters;
 import io.github.raftns.namesrv.read.ReadNotPossible;
 import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.ManualWorkers;
 import io.github.raftns.namesrv.testing.Nodes;
-import io.github.raftns.namesrv.testing.ScriptedDesk;
 import io.github.raftns.namesrv.testing.ScriptedForwarder;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Epoch;
@@ -28,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +50,7 @@ class ChangeSubmitterTest {
     private final ManualWorkers workers = new ManualWorkers();
     private final LeadershipWatch leadership = new LeadershipWatch();
     private final ScriptedForwarder forwarder = new ScriptedForwarder();
-    private final ScriptedDesk desk = new ScriptedDesk();
+    private final Desk desk = new Desk();
     private final List<CompletableFuture<Void>> barriers = new ArrayList<>();
     private final List<ReadPolicy> policies = new ArrayList<>();
     private final List<CompletableFuture<Outcome>> started = new ArrayList<>();
@@ -100,7 +103,7 @@ class ChangeSubmitterTest {
 
         barriers.get(0).complete(null);
         assertThat(word).isCompletedWithValue(APPLIED);
-        assertThat(desk.intents()).isEmpty();
+        assertThat(desk.intents).isEmpty();
     }
 
     @Test
@@ -141,15 +144,24 @@ class ChangeSubmitterTest {
     }
 
     @Test
-    void whatTheFormerLeaderTurnsAwayLateGoesToItsSuccessorAtOnce() {
-        leadership.publish(Nodes.follows(Nodes.N2, 1));
-        begin(WIPE);
+    void aNewLeaderThatIsNotInOfficeYetIsAskedAgainAfterGrowingPauses() {
+        leadership.publish(Nodes.noLeader(1));
+        begin(REGISTRATION);
         leadership.publish(Nodes.follows(Nodes.N3, 2));
-        assertThat(forwarder.forwarded()).hasSize(1);
 
-        answerLast(new Outcome.NotLeader(""));
+        for (int pause : List.of(5, 10, 20, 40)) {
+            int tries = forwarder.forwarded().size();
+            answerLast(new Outcome.NotLeader(""));
+            advance(pause - 1);
+            assertThat(forwarder.forwarded()).hasSize(tries);
+            advance(1);
+            assertThat(forwarder.forwarded()).hasSize(tries + 1);
+        }
 
-        assertThat(forwarder.forwarded()).hasSize(2);
+        answerLast(APPLIED);
+        barriers.get(0).complete(null);
+        advance(200);
+        assertThat(time.pending()).isZero();
     }
 
     @Test
@@ -371,5 +383,27 @@ class ChangeSubmitterTest {
 
     private void advance(long millis) {
         time.advance(Duration.ofMillis(millis));
+    }
+
+    private static final class Desk implements LeaderDesk {
+        private final List<Intent> intents = new ArrayList<>();
+        private final List<CompletableFuture<Outcome>> words = new ArrayList<>();
+
+        void answerLast(Outcome outcome) {
+            words.get(words.size() - 1).complete(outcome);
+        }
+
+        @Override
+        public CompletionStage<Outcome> handle(Intent intent) {
+            intents.add(intent);
+            CompletableFuture<Outcome> word = new CompletableFuture<>();
+            words.add(word);
+            return word;
+        }
+
+        @Override
+        public ReportReply heard(SignsOfLife signs) {
+            throw new AssertionError("nobody reports here");
+        }
     }
 }

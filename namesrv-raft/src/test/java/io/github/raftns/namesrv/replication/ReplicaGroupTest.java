@@ -617,12 +617,6 @@ class ReplicaGroupTest {
             leader.applied(Brokers.register("b"));
             assertThat(leader.replication().measures()).containsKeys("fsm-commit.count", "append-logs.p99");
             assertThat(leader.replication().measures().get("fsm-commit.count")).isPositive();
-            String progress = Succession.nextIndexGauge(
-                    leader.config().group(),
-                    Peers.peerOf(group.others(leader).get(0).member()));
-            await().atMost(ReplicaGroup.STABLE)
-                    .untilAsserted(
-                            () -> assertThat(leader.replication().measures()).containsKey(progress));
         }
     }
 

@@ -29,23 +29,6 @@ class StandbyConnectionsTest {
     }
 
     @Test
-    void aPeerThatWasAwayIsTheYoungest() {
-        List<Endpoint> there = new ArrayList<>(List.of(A, B));
-        StandbyConnections standby = new StandbyConnections(List.of(A, B), there::contains, worker);
-        standby.keep(time);
-        time.advance(StandbyConnections.LOOK);
-        assertThat(standby.seniority()).containsExactly(A, B);
-
-        there.remove(A);
-        time.advance(StandbyConnections.LOOK);
-        assertThat(standby.seniority()).containsExactly(B);
-
-        there.add(A);
-        time.advance(StandbyConnections.LOOK);
-        assertThat(standby.seniority()).containsExactly(B, A);
-    }
-
-    @Test
     void aRoundThatFailsIsNotTheLast() {
         ConnectionQueue.Connector broken = peer -> {
             dialled.add(peer);
