@@ -8,10 +8,13 @@ import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
@@ -27,6 +30,9 @@ import java.util.concurrent.RejectedExecutionException;
  * large difference, or the state was another each time: the whole table -------> its word
  * </pre>
  *
+ * <p>Small differences of one broker go one after another, each compared when its turn has come: of those that are made
+ * from the same state the leader can take only one (decision 66).
+ *
  * <p>Any thread; compares on the workers.
  */
 final class RegistrationCourier {
@@ -36,6 +42,9 @@ final class RegistrationCourier {
     private static final Duration LEFT_MIN = Duration.ofSeconds(1);
 
     private final Door door;
+
+    /** Of each broker with small differences under way: completes when the one that comes next may go. */
+    private final ConcurrentMap<Sender, CompletableFuture<Void>> nextTurns = new ConcurrentHashMap<>();
 
     RegistrationCourier(Door door) {
         this.door = door;
@@ -89,7 +98,27 @@ final class RegistrationCourier {
         long hold = door.submitter().limits().registrationHold().toNanos();
         long left = Math.min(hold, errand.endNanos() - now);
         long deadline = now + Math.max(left, LEFT_MIN.toNanos());
-        return send(new Way(errand, deadline), difference, 1).exceptionally(RegistrationCourier::overloaded);
+        Way way = new Way(errand, deadline);
+        CompletionStage<Outcome> outcome =
+                difference.isSmall() ? sendInTurn(way, difference) : send(way, difference, 1);
+        return outcome.exceptionally(RegistrationCourier::overloaded);
+    }
+
+    private CompletionStage<Outcome> sendInTurn(Way way, RegistrationDifference difference) {
+        Sender broker = Sender.of(way.errand().changes().broker());
+        CompletableFuture<Void> nextTurn = new CompletableFuture<>();
+        CompletableFuture<Void> turn = nextTurns.put(broker, nextTurn);
+        CompletionStage<Outcome> outcome = turn == null ? send(way, difference, 1) : compareAfter(turn, way);
+        return outcome.whenComplete((word, fault) -> {
+            nextTurns.remove(broker, nextTurn);
+            nextTurn.complete(null);
+        });
+    }
+
+    /** Waits for half of its time at most: in a line that only grows, each would get its turn when it is too late. */
+    private CompletionStage<Outcome> compareAfter(CompletableFuture<Void> turn, Way way) {
+        Timers.Timer patience = door.timers().after(timeLeft(way).dividedBy(2), () -> turn.complete(null));
+        return turn.thenRun(patience::cancel).thenComposeAsync(now -> compare(way, 1), door.workers());
     }
 
     /** @param compared how often the state was another one, and once more */

@@ -15,6 +15,7 @@ import io.github.raftns.namesrv.testing.ScriptedForwarder;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.FilterServers;
 import io.github.raftns.rpc.model.LogIndex;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,6 +29,9 @@ class RegistrationCourierTest {
     private final Brokers known = BROKER.with("t1", "t2", "t3");
     private final Brokers changed = BROKER.versioned(2).with(List.of(topic("t1", 4), topic("t2", 8), topic("t3", 4)));
     private final Brokers difference = BROKER.versioned(2).with(List.of(topic("t2", 8)));
+
+    private final Brokers changedAgain =
+            BROKER.versioned(3).with(List.of(topic("t1", 4), topic("t2", 8), topic("t3", 16)));
 
     private final TestNode node = new TestNode();
 
@@ -87,7 +91,78 @@ class RegistrationCourierTest {
                 .containsExactly(new Intent.Register(large.registration()), new Intent.Register(fresh.registration()));
     }
 
+    @Test
+    void aSecondChangeWaitsForTheFirstAndDiffersFromWhatThatLeaves() {
+        RecordedCall first = node.register(changed);
+        RecordedCall second = node.register(changedAgain);
+        assertThat(intents()).containsExactly(differing(1));
+
+        append(changed);
+        answer(0, new Outcome.Applied(new LogIndex(2), 1));
+        assertThat(first.answer().code()).isZero();
+        assertThat(intents())
+                .containsExactly(differing(1), differing(BROKER.versioned(3).with(List.of(topic("t3", 16))), 2));
+
+        append(changedAgain);
+        answer(1, new Outcome.Applied(new LogIndex(3), 1));
+        assertThat(second.answer().code()).isZero();
+    }
+
+    @Test
+    void whatTheFirstFailedToBringComesWithTheSecond() {
+        RecordedCall first = node.register(changed);
+        node.register(changedAgain);
+        answer(0, new Outcome.Overloaded("the desk"));
+
+        assertThat(first.answer().code()).isNotZero();
+        assertThat(intents()).containsExactly(differing(1), bothChanges());
+    }
+
+    @Test
+    void aRepeatOfTheChangeUnderWayIsAnsweredWithIt() {
+        acknowledged();
+        node.register(changed);
+        RecordedCall repeat = node.register(changed);
+        assertThat(repeat.isAnswered()).isFalse();
+
+        append(changed);
+        answer(0, new Outcome.Applied(new LogIndex(2), 1));
+        assertThat(repeat.answer().code()).isZero();
+        assertThat(intents()).hasSize(1);
+    }
+
+    @Test
+    void noChangeWaitsForMoreThanHalfItsHold() {
+        node.register(changed);
+        node.register(changedAgain);
+
+        node.time.advance(SubmitLimits.DEFAULT.registrationHold().dividedBy(2).minusMillis(1));
+        assertThat(intents()).containsExactly(differing(1));
+        node.time.advance(Duration.ofMillis(1));
+        assertThat(intents()).containsExactly(differing(1), bothChanges());
+    }
+
+    @Test
+    void aChangeDoesNotWaitForThatOfAnotherBroker() {
+        Brokers other = broker("other").filters(FilterServers.of(List.of()));
+        append(other.with("t1"));
+        node.register(changed);
+        node.register(other.versioned(2).with("t1", "t2"));
+
+        assertThat(intents())
+                .hasSize(2)
+                .allMatch(intent -> ((Intent.Register) intent).base() != null, "is a small difference");
+    }
+
+    private Intent bothChanges() {
+        return differing(BROKER.versioned(3).with(List.of(topic("t2", 8), topic("t3", 16))), 1);
+    }
+
     private Intent differing(long revision) {
+        return differing(difference, revision);
+    }
+
+    private static Intent differing(Brokers difference, long revision) {
         return new Intent.Register(difference.registration(), new Base(new Epoch(1), new LogIndex(revision)));
     }
 
