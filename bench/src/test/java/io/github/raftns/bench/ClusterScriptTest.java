@@ -45,7 +45,8 @@ final class ClusterScriptTest {
         assertThat(other.code()).isZero();
         aLineForEveryNode(other.out(), "two", otherPort, 1);
 
-        Scripts.Result verified = new Scripts(scratch).run("ns", "verify", "--deep", "--address", addresses(port));
+        Scripts.Result verified =
+                new Scripts(scratch).run("ns", "verify", "--deep", "--address", addresses(port), "--timeout", "20s");
         assertThat(verified.err()).isEmpty();
         assertThat(verified.code()).isZero();
         assertThat(verified.out()).contains("equal on 3 nodes");

@@ -57,7 +57,8 @@ final class NodeEndTest {
             RaftnsCluster cluster = RaftnsCluster.start(lab, NODES, new ReadyzLeaderSight());
             cluster.awaitReady(READY_TIMEOUT);
             // an entry that the state holds, so that there is a row to change
-            assertThat(Ns.verifyDeep(lab, cluster).code()).isZero();
+            ChildExit verified = Ns.verifyDeep(lab, cluster);
+            assertThat(verified.code()).as(verified.output()).isZero();
             RaftnsNode node = cluster.nodes().get(0);
             assertThat(node.meters().appliedIndex()).isPositive();
             assertThat(node.process().terminate(STOP_TIMEOUT)).isEqualTo(SIGTERM_EXIT);

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 final class Ns {
     private static final String MAIN = "io.github.raftns.client.cli.NsMain";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    /** For each question, the first of which also loads the tool's classes, on cores that three tests share. */
+    private static final String PATIENCE = "20s";
 
     private Ns() {}
 
@@ -25,8 +27,7 @@ final class Ns {
                 cluster.nodes().stream().map(node -> node.address().toString()).collect(Collectors.joining(","));
         Path home = lab.directory("ns");
         List<String> words = new ArrayList<>(List.of(command));
-        words.add("--address");
-        words.add(addresses);
+        words.addAll(List.of("--address", addresses, "--timeout", PATIENCE));
         JavaProgram program =
                 new JavaProgram(TestJvm.classPath(), List.of("-Xmx128m", "-Duser.home=" + home), MAIN, words);
         ChildProcess child = lab.start("ns-" + command[0], home, program, Map.of());
