@@ -17,4 +17,9 @@ public record LoadResult(long answers, long failures, Duration elapsed, Histogra
     public double perSecond() {
         return answers * 1e9 / elapsed.toNanos();
     }
+
+    /** Whether not one request was answered with success. */
+    public boolean isFruitless() {
+        return failures == answers;
+    }
 }

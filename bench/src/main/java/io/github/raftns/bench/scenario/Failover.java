@@ -81,8 +81,7 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
                     Blocking.on(threads, () -> changing.openUntil(accepted, List.of(bystander), CHANGES_PER_SECOND));
             LoadResult meanwhile = looking.openUntil(accepted, lookup.sources(CONNECTIONS), LOOKUPS_PER_SECOND);
             long waited = accepted.join();
-            LoadResult changes = changed.join();
-            if (changes.failures() == changes.answers()) { // some are refused while there is no leader
+            if (changed.join().isFruitless()) { // some are refused while there is no leader
                 throw new IllegalStateException("the leader was idle: no change of the second broker was accepted");
             }
             if (meanwhile.failures() > 0) {

@@ -18,8 +18,8 @@ final class FullLoad implements AutoCloseable {
     private static final int CONNECTIONS = 16;
     private static final int PIPELINED = 32;
     private static final int CHANGES_PER_SECOND = 20;
-    /** Three seconds' changes: they go one by one, and on nodes that have just started may outlast their hold. */
-    private static final int LATE_MAX = 3 * CHANGES_PER_SECOND;
+    /** The changes of the first three seconds, which on nodes that have just started may outlast their hold. */
+    private static final int COLD_CHANGES = 3 * CHANGES_PER_SECOND;
 
     private static final String PREFIX = "full-load";
     private static final int TOPICS = 100;
@@ -28,6 +28,8 @@ final class FullLoad implements AutoCloseable {
     private final Load changes;
     private final List<RequestSource> broker = List.of(new ChangingBroker(BrokerTable.of(0, PREFIX, TOPICS)));
     private final Frames topics = Frames.of(HeaderForm.JSON, List.of(BrokerTable.lookup(BrokerTable.topic(PREFIX, 0))));
+    private int excused = COLD_CHANGES;
+    private long failedChanges;
 
     /** Connects, and has the broker registered. */
     FullLoad(List<HostPort> nodes) throws InterruptedException {
@@ -62,11 +64,18 @@ final class FullLoad implements AutoCloseable {
         });
         LoadResult changed = changes.open(broker, CHANGES_PER_SECOND, time);
         asked.join();
-        if (changed.failures() == changed.answers() || changed.failures() > changed.answers() / 2 + LATE_MAX) {
+        if (changed.isFruitless() || changed.failures() > changed.answers() / 2 + excused) {
             throw new IllegalStateException(
                     changed.failures() + " of " + changed.answers() + " changes failed under full load");
         }
+        excused = 0;
+        failedChanges += changed.failures();
         return answered.sum();
+    }
+
+    /** Of all that were sent so far. */
+    long failedChanges() {
+        return failedChanges;
     }
 
     @Override

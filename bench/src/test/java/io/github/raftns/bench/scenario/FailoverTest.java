@@ -1,6 +1,7 @@
 package io.github.raftns.bench.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.bench.cluster.LeaderLoss;
@@ -33,6 +34,7 @@ final class FailoverTest {
     private RpcServer survivor;
     private final AtomicInteger toRefuse = new AtomicInteger();
     private final AtomicBoolean bystanderSpoke = new AtomicBoolean();
+    private volatile boolean bystanderIsRefused;
 
     @BeforeEach
     void listen() throws IOException {
@@ -49,18 +51,27 @@ final class FailoverTest {
         loops.close();
     }
 
-    /** Changes of the broker that is timed are refused for a while after each loss; nothing else is. */
     private void answer(Call call) {
-        if (call.request() instanceof RegisterBrokerRequest change) {
-            if (!change.broker().key().name().value().equals("broker-0")) {
-                bystanderSpoke.set(true);
-            } else if (toRefuse.get() > 0) {
-                toRefuse.decrementAndGet();
-                call.reply(Response.error(ResponseCode.SYSTEM_BUSY, "no leader"));
-                return;
-            }
+        boolean refused = call.request() instanceof RegisterBrokerRequest change && refuses(change);
+        call.reply(refused ? Response.error(ResponseCode.SYSTEM_BUSY, "no leader") : Response.ok());
+    }
+
+    /** Changes of the broker that is timed are refused for a while after each loss. */
+    private boolean refuses(RegisterBrokerRequest change) {
+        if (change.broker().key().name().value().equals("broker-0")) {
+            return toRefuse.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
         }
-        call.reply(Response.ok());
+        bystanderSpoke.set(true);
+        return bystanderIsRefused;
+    }
+
+    @Test
+    void theLossOfAnIdleLeaderDoesNotCount() {
+        bystanderIsRefused = true;
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> Failover.of(new Pretended(), 1, System.out))
+                .withMessageContaining("the leader was idle");
     }
 
     @Test
