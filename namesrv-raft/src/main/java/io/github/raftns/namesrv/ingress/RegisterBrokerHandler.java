@@ -364,6 +364,10 @@ final class RegisterBrokerHandler {
 
         @Override
         public RegistrationDifference against(RouteView view) {
+            return arrival.isLarge() ? BulkWork.call(() -> readAgainst(view)) : readAgainst(view);
+        }
+
+        private RegistrationDifference readAgainst(RouteView view) {
             try {
                 if (!report.isWhole()) {
                     Optional<TableReader.Report> changes = tables.changes(arrival, view);

@@ -10,11 +10,10 @@ import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
@@ -31,7 +30,8 @@ import java.util.concurrent.RejectedExecutionException;
  * </pre>
  *
  * <p>Small differences of one broker go one after another, each compared when its turn has come: of those that are made
- * from the same state the leader can take only one (decision 66).
+ * from the same state the leader can take only one (decision 66). Their order is kept as long as none has waited for
+ * half of its time; when the line is full, the newcomer is {@link Outcome.Overloaded}.
  *
  * <p>Any thread; compares on the workers.
  */
@@ -42,9 +42,7 @@ final class RegistrationCourier {
     private static final Duration LEFT_MIN = Duration.ofSeconds(1);
 
     private final Door door;
-
-    /** Of each broker with small differences under way: completes when the one that comes next may go. */
-    private final ConcurrentMap<Sender, CompletableFuture<Void>> nextTurns = new ConcurrentHashMap<>();
+    private final BrokerTurns turns = new BrokerTurns(DeskLimits.DEFAULT.waitingPerBroker());
 
     RegistrationCourier(Door door) {
         this.door = door;
@@ -99,20 +97,21 @@ final class RegistrationCourier {
         long left = Math.min(hold, errand.endNanos() - now);
         long deadline = now + Math.max(left, LEFT_MIN.toNanos());
         Way way = new Way(errand, deadline);
-        CompletionStage<Outcome> outcome =
-                difference.isSmall() ? sendInTurn(way, difference) : send(way, difference, 1);
+        Sender broker = Sender.of(errand.changes().broker());
+        boolean inTurn = difference.isSmall() || turns.any(broker); // a whole table joins those that wait
+        CompletionStage<Outcome> outcome = inTurn ? sendInTurn(broker, way, difference) : send(way, difference, 1);
         return outcome.exceptionally(RegistrationCourier::overloaded);
     }
 
-    private CompletionStage<Outcome> sendInTurn(Way way, RegistrationDifference difference) {
-        Sender broker = Sender.of(way.errand().changes().broker());
-        CompletableFuture<Void> nextTurn = new CompletableFuture<>();
-        CompletableFuture<Void> turn = nextTurns.put(broker, nextTurn);
-        CompletionStage<Outcome> outcome = turn == null ? send(way, difference, 1) : compareAfter(turn, way);
-        return outcome.whenComplete((word, fault) -> {
-            nextTurns.remove(broker, nextTurn);
-            nextTurn.complete(null);
-        });
+    private CompletionStage<Outcome> sendInTurn(Sender broker, Way way, RegistrationDifference difference) {
+        Optional<CompletableFuture<Void>> place = turns.enter(broker);
+        if (place.isEmpty()) {
+            return CompletableFuture.completedStage(new Outcome.Overloaded("changes of one broker"));
+        }
+        CompletableFuture<Void> turn = place.get();
+        CompletionStage<Outcome> outcome =
+                turn.isDone() ? turn.thenCompose(now -> send(way, difference, 1)) : compareAfter(turn, way);
+        return outcome.whenComplete((word, fault) -> turns.leave(broker, turn));
     }
 
     /** Waits for half of its time at most: in a line that only grows, each would get its turn when it is too late. */

@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.ScriptedForwarder;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.FilterServers;
 import io.github.raftns.rpc.model.LogIndex;
@@ -77,10 +78,7 @@ class RegistrationCourierTest {
 
     @Test
     void aLargeDifferenceAndANewBrokerGoWholeAtOnce() {
-        Brokers large = BROKER.versioned(3)
-                .with(IntStream.range(0, 5_000)
-                        .mapToObj(i -> topic("topic-" + i, 4))
-                        .toList());
+        Brokers large = large();
         Brokers fresh = broker("new").filters(FilterServers.of(List.of())).with("t1");
         node.register(large);
         node.register(fresh);
@@ -152,6 +150,50 @@ class RegistrationCourierTest {
         assertThat(intents())
                 .hasSize(2)
                 .allMatch(intent -> ((Intent.Register) intent).base() != null, "is a small difference");
+    }
+
+    @Test
+    void aWholeTableOvertakesNoChangeThatWaits() {
+        node.register(changed);
+        node.register(changedAgain);
+        node.register(large());
+        assertThat(intents()).hasSize(1);
+
+        append(changed);
+        answer(0, new Outcome.Applied(new LogIndex(2), 1));
+        assertThat(intents()).hasSize(2);
+        append(changedAgain);
+        answer(1, new Outcome.Applied(new LogIndex(3), 1));
+        assertThat(((Intent.Register) intents().get(2)).registration()).isEqualTo(large().registration());
+    }
+
+    @Test
+    void onceNoChangeIsUnderWayWholeTablesWaitForNothing() {
+        node.register(changed);
+        answer(0, new Outcome.Overloaded("the desk"));
+        node.register(large());
+        node.register(large());
+
+        assertThat(intents()).hasSize(3);
+    }
+
+    @Test
+    void aBrokerWithTooManyChangesThatWaitIsToldSo() {
+        node.register(changed);
+        List<RecordedCall> waiting = IntStream.range(0, DeskLimits.DEFAULT.waitingPerBroker())
+                .mapToObj(i -> node.register(changedAgain))
+                .toList();
+        RecordedCall tooMany = node.register(changedAgain);
+
+        assertThat(waiting).noneMatch(RecordedCall::isAnswered);
+        assertThat(tooMany.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+    }
+
+    private static Brokers large() {
+        return BROKER.versioned(4)
+                .with(IntStream.range(0, 5_000)
+                        .mapToObj(i -> topic("topic-" + i, 4))
+                        .toList());
     }
 
     private Intent bothChanges() {
