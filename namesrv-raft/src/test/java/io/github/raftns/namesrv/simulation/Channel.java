@@ -63,6 +63,11 @@ final class Channel implements Peer {
         return !toNode.isBroken() && !toBroker.isBroken();
     }
 
+    /** Whether something that the broker said on it never arrived, which may be that it closes. */
+    boolean hasLostWordsOfBroker() {
+        return toNode.isBroken();
+    }
+
     /** Whether the node runs, and owes no answer on it. */
     boolean isServed() {
         return isOpenAtNode() && node.isRunning() && unanswered == 0 && !closing;

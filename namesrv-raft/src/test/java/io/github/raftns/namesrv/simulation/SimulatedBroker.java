@@ -72,6 +72,7 @@ final class SimulatedBroker {
     private boolean everDialable;
     private boolean answeredOnChannel;
     private Set<BrokerIdentity> connectedAtEnd = Set.of();
+    private List<Channel> openAtEnd = List.of();
     private long dialableSince;
     private List<Brokers> brokers = List.of();
     private List<NativeSpeech> speeches = List.of();
@@ -189,7 +190,9 @@ final class SimulatedBroker {
 
     /** Whether nodes that served it well saw its connections close when it was killed last. */
     boolean wasConnectedAtItsEnd(BrokerIdentity identity) {
-        return connectedAtEnd.contains(identity);
+        // on a way that is cut, the close may be the first thing to be lost
+        return connectedAtEnd.contains(identity)
+                && openAtEnd.stream().noneMatch(each -> each.has(identity) && each.hasLostWordsOfBroker());
     }
 
     /** Whether its own address could ever be dialled. */
@@ -404,6 +407,7 @@ final class SimulatedBroker {
             atTheDoor.clear();
             change(State.DEAD);
             connectedAtEnd = identities().stream().filter(this::isSeenToEnd).collect(Collectors.toSet());
+            openAtEnd = all.stream().filter(Channel::isOpenAtNode).toList();
             closeAll();
         }
     }
