@@ -395,7 +395,7 @@
           </dependencies>
           <configuration>
             <forkCount>${test.forks}</forkCount>
-            <argLine>${node.jvm.flags} "@${maven.multiModuleProjectDirectory}/bin/lib/compiler.jvm" -Xmx2g "-Dmaven.home=${maven.home}" "-Draftns.basedir=${maven.multiModuleProjectDirectory}"</argLine>
+            <argLine>${node.jvm.flags} "@${maven.multiModuleProjectDirectory}/bin/lib/compiler.jvm" -Xmx2g "-Djdk.net.hosts.file=${maven.multiModuleProjectDirectory}/etc/test-hosts" "-Dmaven.home=${maven.home}" "-Draftns.basedir=${maven.multiModuleProjectDirectory}"</argLine>
             <reportFormat>plain</reportFormat>
             <consoleOutputReporter>
               <disable>true</disable>

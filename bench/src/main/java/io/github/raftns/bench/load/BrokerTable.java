@@ -47,8 +47,8 @@ public final class BrokerTable {
     private static final int STATES = 1_000;
 
     private static final int CRC_MASK = 0x7FFF_FFFF;
-    /** In documentation alone, so whoever dials it reaches nobody. */
-    private static final String HOST = "192.0.2.1";
+    /** The broadcast address of loopback: a node that dials it gets "network is unreachable" and sends nothing. */
+    private static final String HOST = "127.255.255.255";
 
     /** What follows the first topic in the body of a registration with others. */
     private static final String TABLE_END = "},\"topicQueueMappingDetailMap\"";

@@ -107,7 +107,7 @@ class HostileRegistrationsTest {
                         new ClusterName("c" + i),
                         new BrokerName(name),
                         new BrokerId(i - members / 2L),
-                        new BrokerAddress("10.0.0.1:" + i));
+                        new BrokerAddress("127.255.255.255:" + i));
                 batch.apply(new LogIndex(i + 1L), TERM, new RegisterBroker(plain(broker), null, true, 0));
             }
             AppliedBatch applied = batch.commit();
@@ -128,7 +128,10 @@ class HostileRegistrationsTest {
         }
         TopicTable table = new TopicTable(new DataVersion(0, 1, 1), reported, FilterServers.UNSAID);
         BrokerIdentity broker = new BrokerIdentity(
-                new ClusterName("c"), new BrokerName("b"), new BrokerId(0), new BrokerAddress("10.0.0.1:10911"));
+                new ClusterName("c"),
+                new BrokerName("b"),
+                new BrokerId(0),
+                new BrokerAddress("127.255.255.255:10911"));
         try (MemoryStore store = new MemoryStore()) {
             RouteWindow window = new RouteWindow();
             Registration registration = new Registration(broker, null, 0, ActingMaster.ENABLED, null, table);

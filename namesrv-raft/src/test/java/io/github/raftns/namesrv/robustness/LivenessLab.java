@@ -31,8 +31,8 @@ final class LivenessLab implements AutoCloseable {
     /** What master and slave announce as their timeout; all others have the default. */
     static final Duration ANNOUNCED = Duration.ofSeconds(5);
 
-    /** For documentation alone (RFC 5737): no host has it. */
-    private static final String UNREACHABLE = "192.0.2.7";
+    /** The broadcast address of loopback: a node that dials it gets "network is unreachable" and sends nothing. */
+    private static final String UNREACHABLE = "127.255.255.255";
 
     private static final int NODES = 3;
     private static final int WELL = 40;

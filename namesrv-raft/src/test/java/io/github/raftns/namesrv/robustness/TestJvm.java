@@ -36,7 +36,9 @@ final class TestJvm {
     /** The flags a node's JVM needs: the build gives them to the tests as well, so they stand in one place. */
     static List<String> nodeFlags() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(flag -> flag.startsWith("--add-") || flag.startsWith("-Dcom.google.protobuf."))
+                .filter(flag -> flag.startsWith("--add-")
+                        || flag.startsWith("-Dcom.google.protobuf.")
+                        || flag.startsWith("-Djdk.net.hosts.file="))
                 .toList();
     }
 

@@ -200,8 +200,7 @@ class RpcClientTest {
         assertThat(problem(client.connect(gone, LONG)).isRefusal()).isTrue();
         for (HostPort notDialled : new HostPort[] {
             new HostPort("no-such-host.invalid", 9876),
-            new HostPort("255.255.255.255", gone.port()), // this machine says that it will not, before anybody is asked
-            new HostPort("224.0.0.1", gone.port())
+            new HostPort("127.255.255.255", gone.port()) // the kernel has no TCP route to a broadcast address
         }) {
             assertThat(problem(client.connect(notDialled, LONG)).isRefusal())
                     .as("%s", notDialled)
