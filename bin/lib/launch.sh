@@ -153,7 +153,7 @@ ns_command() {
 }
 
 NODE_MAIN=io.github.raftns.namesrv.node.NodeMain
-REHEARSAL_MAIN=io.github.raftns.namesrv.node.Rehearsal
+TRAINING_MAIN=io.github.raftns.namesrv.node.CdsTrainingRun
 
 # What the libraries of a node want of its JVM.
 NODE_FLAGS=(
@@ -190,7 +190,7 @@ raft.httpPort=$((port + 3 * node - 1))
 END
   done
   timeout 60 "$java" "${NODE_FLAGS[@]}" -Xmx256m "-XX:ArchiveClassesAtExit=$home/classes" \
-    -cp "$classpath" "$REHEARSAL_MAIN" "$home"/{1,2}.properties > "$home/log" 2>&1 &
+    -cp "$classpath" "$TRAINING_MAIN" "$home"/{1,2}.properties > "$home/log" 2>&1 &
   rehearsal=$!
   if wait "$rehearsal" && [[ -s $home/classes ]]; then
     mv -f "$home/classes" "$archive"

@@ -6,8 +6,8 @@ import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.api.Route;
 import io.github.raftns.client.api.Stamp;
 import io.github.raftns.client.call.Call;
+import io.github.raftns.client.call.CallbackDispatcher;
 import io.github.raftns.client.call.Caller;
-import io.github.raftns.client.call.Handover;
 import io.github.raftns.client.call.Reply;
 import io.github.raftns.client.route.Routes;
 import io.github.raftns.rpc.codec.BodyDialect;
@@ -218,8 +218,8 @@ public final class AsyncNameServer {
         if (callbacks == NameServer.HERE) {
             return answer;
         }
-        CompletableFuture<T> theirs = Handover.on(callbacks, answer);
-        Handover.cancelWith(theirs, answer);
+        CompletableFuture<T> theirs = CallbackDispatcher.on(callbacks, answer);
+        CallbackDispatcher.cancelWith(theirs, answer);
         return theirs;
     }
 }

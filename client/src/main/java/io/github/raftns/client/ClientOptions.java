@@ -1,8 +1,8 @@
 package io.github.raftns.client;
 
 import io.github.raftns.client.api.ClusterListener;
+import io.github.raftns.client.cluster.AddressText;
 import io.github.raftns.client.leader.AddressSource;
-import io.github.raftns.client.leader.AddressText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.github.raftns.namesrv.machine.AppliedBatch;
 import io.github.raftns.namesrv.machine.Batch;
 import io.github.raftns.namesrv.machine.StateMachine;
 import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.namesrv.view.RouteWindow;
+import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.Term;
@@ -18,7 +18,7 @@ final class AppliedState {
 
     private final MemoryStore store = new MemoryStore();
     private final StateMachine machine = new StateMachine(store);
-    private final RouteWindow window = new RouteWindow();
+    private final RouteViewHolder views = new RouteViewHolder();
 
     /** One entry: the state, its digest and the store. The view shows it after {@link #show}. */
     AppliedBatch write(Registration registration) {
@@ -29,8 +29,8 @@ final class AppliedState {
     }
 
     RouteView show(AppliedBatch batch) {
-        window.publish(batch.applied(), batch.changes());
-        return window.view();
+        views.publish(batch.applied(), batch.changes());
+        return views.view();
     }
 
     void apply(Registration registration) {
@@ -42,6 +42,6 @@ final class AppliedState {
     }
 
     RouteView view() {
-        return window.view();
+        return views.view();
     }
 }

@@ -1,24 +1,24 @@
 package io.github.raftns.bench.micro;
 
 import io.github.raftns.namesrv.command.AppliedPoint;
-import io.github.raftns.namesrv.command.Intent;
+import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.RouteChange;
-import io.github.raftns.namesrv.leadership.Inquiry;
-import io.github.raftns.namesrv.leadership.LeaderDesk;
+import io.github.raftns.namesrv.leadership.ControllerApi;
+import io.github.raftns.namesrv.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.leadership.LivenessQuery;
+import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
+import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.leadership.NodeId;
-import io.github.raftns.namesrv.leadership.ReportReply;
-import io.github.raftns.namesrv.leadership.SignsOfLife;
-import io.github.raftns.namesrv.leadership.Testimony;
-import io.github.raftns.namesrv.leadership.Witness;
 import io.github.raftns.namesrv.replication.RaftReplication;
-import io.github.raftns.namesrv.replication.ReplicationConfig;
-import io.github.raftns.namesrv.replication.ReplicationLimits;
 import io.github.raftns.namesrv.replication.ReplicationNotStarted;
-import io.github.raftns.namesrv.replication.ReplicationTiming;
-import io.github.raftns.namesrv.replication.StateListener;
+import io.github.raftns.namesrv.replication.apply.StateListener;
+import io.github.raftns.namesrv.replication.config.ReplicationConfig;
+import io.github.raftns.namesrv.replication.config.ReplicationLimits;
+import io.github.raftns.namesrv.replication.config.ReplicationTiming;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
@@ -60,8 +60,8 @@ public class ForwardBenchmark {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
     private static final long ELECTED_WITHIN_SECONDS = 30;
-    private static final Intent QUESTION =
-            new Intent.Confirm(new BrokerKey(new BrokerName("broker-a"), BrokerId.MASTER), new Epoch(7));
+    private static final ControllerRequest QUESTION =
+            new ControllerRequest.Confirm(new BrokerKey(new BrokerName("broker-a"), BrokerId.MASTER), new Epoch(7));
 
     private final List<Node> nodes = new ArrayList<>();
     private Path directory;
@@ -116,7 +116,7 @@ public class ForwardBenchmark {
     }
 
     /** A member whose desk has one answer to everything. */
-    private static final class Node implements LeaderDesk, Witness, StateListener {
+    private static final class Node implements ControllerApi, LivenessQueryHandler, StateListener {
         private final SystemTime time = new SystemTime("bench-forward-timer");
         private final LeadershipWatch watch = new LeadershipWatch();
         private final CompletableFuture<Member> leader = new CompletableFuture<>();
@@ -132,17 +132,17 @@ public class ForwardBenchmark {
         }
 
         @Override
-        public CompletionStage<Outcome> handle(Intent intent) {
+        public CompletionStage<Outcome> handle(ControllerRequest request) {
             return CompletableFuture.completedStage(new Outcome.Unchanged(new LogIndex(7)));
         }
 
         @Override
-        public ReportReply heard(SignsOfLife signs) {
+        public HeartbeatReportResult heard(HeartbeatReport report) {
             throw new UnsupportedOperationException("nobody reports here");
         }
 
         @Override
-        public CompletionStage<Testimony> testify(Inquiry inquiry) {
+        public CompletionStage<LivenessReply> testify(LivenessQuery query) {
             throw new UnsupportedOperationException("nobody is asked here");
         }
 

@@ -1,7 +1,7 @@
 package io.github.raftns.bench.micro;
 
 import io.github.raftns.bench.load.BrokerTable;
-import io.github.raftns.namesrv.ingress.RegistrationDifference;
+import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.codec.BodyBudget;
 import io.github.raftns.rpc.codec.BodyException;
@@ -11,7 +11,7 @@ import io.github.raftns.rpc.codec.RegistrationBody;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
 import io.github.raftns.rpc.codec.RegistrationFingerprint;
 import io.github.raftns.rpc.codec.RequestDecoder;
-import io.github.raftns.rpc.codec.TableImprint;
+import io.github.raftns.rpc.codec.TopicChecksums;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.model.Registration;
@@ -43,7 +43,7 @@ public class RegistrationBenchmark {
     private Frame frame;
     private RegisterBrokerRequest request;
     private ByteBuffer body; // on the heap, as a worker gets it
-    private TableImprint former;
+    private TopicChecksums former;
     private RouteView view;
     private Registration changed;
 

@@ -57,7 +57,7 @@ public interface Caller {
                         value.completeExceptionally(fault instanceof CompletionException ? fault.getCause() : fault);
                     }
                 });
-        Handover.cancelWith(value, answer);
+        CallbackDispatcher.cancelWith(value, answer);
         return value;
     }
 }

@@ -2,8 +2,8 @@ package io.github.raftns.client.call;
 
 import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.api.NameServerException.Reason;
-import io.github.raftns.client.leader.Choice;
-import io.github.raftns.client.leader.Cluster;
+import io.github.raftns.client.cluster.Cluster;
+import io.github.raftns.client.cluster.NodeSelector;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
@@ -28,12 +28,12 @@ public final class Calls implements Caller, AutoCloseable {
     private final int callsMax;
 
     private final HedgeBudget budget = new HedgeBudget();
-    private final Impatience impatience;
-    private final Waiting waiting;
-    private final Tally tally = new Tally();
+    private final HedgeTimer hedgeTimer;
+    private final BackoffQueue waiting;
+    private final CallCounters counters = new CallCounters();
     private final AtomicInteger underWay = new AtomicInteger();
     /** Runs that wait for something else than an answer. */
-    private final Set<Run> dependent = ConcurrentHashMap.newKeySet();
+    private final Set<CallExecution> dependent = ConcurrentHashMap.newKeySet();
 
     private volatile boolean closed;
 
@@ -43,8 +43,8 @@ public final class Calls implements Caller, AutoCloseable {
         this.timers = timers;
         this.clock = clock;
         this.callsMax = callsMax;
-        this.impatience = new Impatience(timers, clock, cluster.pace());
-        this.waiting = new Waiting(timers);
+        this.hedgeTimer = new HedgeTimer(timers, clock, cluster.pace());
+        this.waiting = new BackoffQueue(timers);
     }
 
     @Override
@@ -70,13 +70,13 @@ public final class Calls implements Caller, AutoCloseable {
 
     private CompletableFuture<Reply> begin(Call call) {
         underWay.incrementAndGet();
-        tally.calls.increment();
+        counters.calls.increment();
         if (call.kind() == Call.Kind.READ) {
             budget.read();
         }
-        Run run = new Run(this, call);
-        run.next();
-        return run.result();
+        CallExecution execution = new CallExecution(this, call);
+        execution.next();
+        return execution.result();
     }
 
     private static CompletableFuture<Reply> refused(Call call, Reason reason, String problem) {
@@ -89,15 +89,15 @@ public final class Calls implements Caller, AutoCloseable {
         waiting.wakeAll();
     }
 
-    public Tally tally() {
-        return tally;
+    public CallCounters tally() {
+        return counters;
     }
 
     /** New calls fail, and so do those that wait for a node; what was sent ends with its connection, which is its owner's to close. */
     @Override
     public void close() {
         closed = true;
-        dependent.forEach(run -> run.fail(Reason.CLOSED, "the client was closed"));
+        dependent.forEach(execution -> execution.fail(Reason.CLOSED, "the client was closed"));
     }
 
     /** Whether unusually many calls are unanswered. */
@@ -110,22 +110,22 @@ public final class Calls implements Caller, AutoCloseable {
     }
 
     /** The run has a timer: it would not notice by itself that the client was closed. */
-    void depend(Run run) {
-        dependent.add(run);
+    void depend(CallExecution execution) {
+        dependent.add(execution);
         if (closed) {
-            run.next();
+            execution.next();
         }
     }
 
-    void forget(Run run) {
-        dependent.remove(run);
+    void forget(CallExecution execution) {
+        dependent.remove(execution);
     }
 
     void ended() {
         underWay.decrementAndGet();
     }
 
-    Choice choice() {
+    NodeSelector choice() {
         return cluster.choice();
     }
 
@@ -145,11 +145,11 @@ public final class Calls implements Caller, AutoCloseable {
         return budget;
     }
 
-    Impatience impatience() {
-        return impatience;
+    HedgeTimer impatience() {
+        return hedgeTimer;
     }
 
-    Waiting waiting() {
+    BackoffQueue waiting() {
         return waiting;
     }
 }

@@ -303,7 +303,7 @@ public final class SessionCaller implements Caller {
 
     private void send(Sent sent) {
         CompletableFuture<Reply> call = caller.call(sent.call());
-        Handover.cancelWith(sent.change().result, call);
+        CallbackDispatcher.cancelWith(sent.change().result, call);
         call.whenComplete((reply, fault) -> {
             boolean expired = fault == null && reply.code() == ResponseCode.SESSION_EXPIRED;
             synchronized (this) {

@@ -1,8 +1,2 @@
-/**
- * The nodes of the cluster: where they are, who leads, which of them are well, and the connections to them.
- *
- * <p>Others use {@link io.github.raftns.client.leader.AddressSource} (where nodes may be found) and {@link
- * io.github.raftns.client.leader.Connections} (a connection of one's own to a node that is well). May know {@code
- * client.api} and {@code rpc}.
- */
+/** Holds {@link io.github.raftns.client.leader.AddressSource}, the released interface that tells the client where to look for nodes. */
 package io.github.raftns.client.leader;

@@ -1,8 +1,8 @@
 package io.github.raftns.client.registration;
 
 import io.github.raftns.client.api.NameServerException;
+import io.github.raftns.client.call.CallbackDispatcher;
 import io.github.raftns.client.call.Caller;
-import io.github.raftns.client.call.Handover;
 import io.github.raftns.client.call.Reply;
 import io.github.raftns.client.registration.RegistrationStatus.Phase;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -55,11 +55,11 @@ public final class BrokerRegistration implements AutoCloseable {
 
     /** One request, known by its identity. */
     private static final class Exchange {
-        private final Agenda.Step step;
+        private final RegistrationScheduler.Step step;
         private final long lostNanos;
         private final CompletableFuture<Void> givenUp = new CompletableFuture<>();
 
-        Exchange(Agenda.Step step, long lostNanos) {
+        Exchange(RegistrationScheduler.Step step, long lostNanos) {
             this.step = step;
             this.lostNanos = lostNanos;
         }
@@ -81,7 +81,7 @@ public final class BrokerRegistration implements AutoCloseable {
     private volatile boolean faulty;
 
     // guarded by this
-    private final Agenda agenda;
+    private final RegistrationScheduler scheduler;
     private Exchange underWay; // null when nothing is
     private CompletableFuture<Void> allSaid = CompletableFuture.completedFuture(null);
     private Phase phase = Phase.REGISTERING;
@@ -100,9 +100,10 @@ public final class BrokerRegistration implements AutoCloseable {
         this.name = profile.identity().key() + "@" + profile.identity().address();
         this.notices = new Notices<>(this::status, listener, ports.listeners());
         long now = ports.clock().nanoTime();
-        this.agenda = new Agenda(profile, TIMEOUT, ports.wallClock().millis(), now);
-        agenda.hold(topics, now);
-        this.announced = agenda.status(phase, now);
+        this.scheduler =
+                new RegistrationScheduler(profile, TIMEOUT, ports.wallClock().millis(), now);
+        scheduler.hold(topics, now);
+        this.announced = scheduler.status(phase, now);
         this.looking = ports.timers().every(LOOK, () -> safely(this::act));
     }
 
@@ -131,7 +132,7 @@ public final class BrokerRegistration implements AutoCloseable {
 
     /** How the registration stands now. */
     public synchronized RegistrationStatus status() {
-        return agenda.status(phase, ports.clock().nanoTime());
+        return scheduler.status(phase, ports.clock().nanoTime());
     }
 
     /**
@@ -150,14 +151,14 @@ public final class BrokerRegistration implements AutoCloseable {
             if (phase == Phase.LEAVING || phase == Phase.LEFT) {
                 return CompletableFuture.failedFuture(over());
             }
-            agenda.hold(topics, ports.clock().nanoTime());
-            if (agenda.isReporting() && allSaid.isDone()) {
+            scheduler.hold(topics, ports.clock().nanoTime());
+            if (scheduler.isReporting() && allSaid.isDone()) {
                 allSaid = new CompletableFuture<>();
             }
             said = allSaid;
         }
         safely(this::act);
-        return Handover.on(ports.listeners(), said);
+        return CallbackDispatcher.on(ports.listeners(), said);
     }
 
     /**
@@ -168,7 +169,7 @@ public final class BrokerRegistration implements AutoCloseable {
      */
     public CompletableFuture<Farewell> leave(Duration within) {
         sayGoodbye(within);
-        return Handover.on(ports.listeners(), farewell);
+        return CallbackDispatcher.on(ports.listeners(), farewell);
     }
 
     private void sayGoodbye(Duration within) {
@@ -179,7 +180,7 @@ public final class BrokerRegistration implements AutoCloseable {
                 phase = Phase.LEAVING;
                 leaveUntilNanos = now + within.toNanos();
                 nextGoodbyeNanos = now;
-                if (underWay != null && underWay.step.kind() == Agenda.Kind.BEAT) {
+                if (underWay != null && underWay.step.kind() == RegistrationScheduler.Kind.BEAT) {
                     beat = underWay;
                     underWay = null;
                 }
@@ -200,7 +201,7 @@ public final class BrokerRegistration implements AutoCloseable {
             }
             before = underWay;
             underWay = null;
-            agenda.startAnew(ports.clock().nanoTime());
+            scheduler.startAnew(ports.clock().nanoTime());
         }
         if (before != null) {
             before.giveUp();
@@ -263,15 +264,15 @@ public final class BrokerRegistration implements AutoCloseable {
             underWay = null;
             failed(lost, new TimeoutException("the call never ended"), now);
         }
-        return (phase == Phase.LEAVING ? goodbye(now) : agenda.next(now))
+        return (phase == Phase.LEAVING ? goodbye(now) : scheduler.next(now))
                 .map(step -> new Exchange(step, now + TIMEOUT.plus(GRACE).toNanos()));
     }
 
-    private Optional<Agenda.Step> goodbye(long now) {
+    private Optional<RegistrationScheduler.Step> goodbye(long now) {
         if (now - nextGoodbyeNanos < 0) {
             return Optional.empty();
         }
-        Optional<Agenda.Step> goodbye = agenda.goodbye(Duration.ofNanos(leaveUntilNanos - now));
+        Optional<RegistrationScheduler.Step> goodbye = scheduler.goodbye(Duration.ofNanos(leaveUntilNanos - now));
         if (goodbye.isEmpty()) {
             end(Farewell.HEARD); // there is nothing to take back
         }
@@ -309,8 +310,8 @@ public final class BrokerRegistration implements AutoCloseable {
     @SuppressWarnings("IllegalCatch") // an answer that cannot be read is a failed step
     private void answered(Exchange exchange, Reply reply, long now) {
         try {
-            if (exchange.step.kind() != Agenda.Kind.GOODBYE) {
-                agenda.answered(exchange.step, reply, now);
+            if (exchange.step.kind() != RegistrationScheduler.Kind.GOODBYE) {
+                scheduler.answered(exchange.step, reply, now);
             } else if (reply.isSuccess() || reply.code() == ResponseCode.UNKNOWN_EPOCH) {
                 end(Farewell.HEARD);
             } else {
@@ -324,7 +325,7 @@ public final class BrokerRegistration implements AutoCloseable {
     private void failed(Exchange exchange, Throwable fault, long now) {
         Throwable reason = fault instanceof CompletionException && fault.getCause() != null ? fault.getCause() : fault;
         boolean maybeDone = !(reason instanceof NameServerException known) || known.mayHaveBeenApplied();
-        agenda.failed(exchange.step, reason, maybeDone, now);
+        scheduler.failed(exchange.step, reason, maybeDone, now);
         nextGoodbyeNanos = now + LOOK.toNanos();
         if (phase == Phase.LEAVING
                 && reason instanceof NameServerException known
@@ -338,7 +339,7 @@ public final class BrokerRegistration implements AutoCloseable {
         phase = Phase.LEFT;
         outcome = how;
         if (how == Farewell.HEARD) {
-            agenda.left();
+            scheduler.left();
         }
     }
 
@@ -350,9 +351,9 @@ public final class BrokerRegistration implements AutoCloseable {
         boolean news;
         synchronized (this) {
             if (phase == Phase.REGISTERING || phase == Phase.REGISTERED) {
-                phase = agenda.isRegistered() ? Phase.REGISTERED : Phase.REGISTERING;
+                phase = scheduler.isRegistered() ? Phase.REGISTERED : Phase.REGISTERING;
             }
-            if (phase == Phase.LEFT || !agenda.isReporting()) {
+            if (phase == Phase.LEFT || !scheduler.isReporting()) {
                 waiting = Optional.of(allSaid);
                 allSaid = CompletableFuture.completedFuture(null); // who comes now waits for what comes now
             }
@@ -360,7 +361,7 @@ public final class BrokerRegistration implements AutoCloseable {
                 unfinished = Optional.ofNullable(underWay);
                 underWay = null;
             }
-            now = agenda.status(phase, ports.clock().nanoTime());
+            now = scheduler.status(phase, ports.clock().nanoTime());
             news = now.isNewsAfter(announced);
             announced = now;
         }

@@ -1,6 +1,6 @@
 package io.github.raftns.client.registration;
 
-import io.github.raftns.client.call.Handover;
+import io.github.raftns.client.call.CallbackDispatcher;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -29,7 +29,7 @@ final class Notices<T> {
     /** There is something new, and perhaps nothing else for weeks: whatever the threads do with it, it is told. */
     void tell() {
         if (untold.getAndIncrement() == 0) {
-            Handover.run(threads, this::run);
+            CallbackDispatcher.run(threads, this::run);
         }
     }
 

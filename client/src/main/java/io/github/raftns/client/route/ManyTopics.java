@@ -8,8 +8,8 @@ import io.github.raftns.client.api.NameServerException.Reason;
 import io.github.raftns.client.api.Route;
 import io.github.raftns.client.api.Stamp;
 import io.github.raftns.client.call.Call;
+import io.github.raftns.client.call.CallbackDispatcher;
 import io.github.raftns.client.call.Caller;
-import io.github.raftns.client.call.Handover;
 import io.github.raftns.client.call.Reply;
 import io.github.raftns.client.route.RouteCache.Kept;
 import io.github.raftns.rpc.codec.BodyException;
@@ -151,7 +151,7 @@ final class ManyTopics {
 
     private void askForOne(String topic, Duration time) {
         CompletableFuture<Answer<Optional<Route>>> asked = routes.lookUp(new TopicName(topic), freshness, time);
-        Handover.cancelWith(result, asked);
+        CallbackDispatcher.cancelWith(result, asked);
         goOnAfter(asked.thenApply(answer -> {
             answer.value().ifPresent(route -> found.put(topic, route));
             return answer.stamp();
@@ -159,7 +159,7 @@ final class ManyTopics {
     }
 
     private void goOnAfter(CompletableFuture<Stamp> step) {
-        Handover.cancelWith(result, step);
+        CallbackDispatcher.cancelWith(result, step);
         step.whenComplete(this::goOn);
     }
 

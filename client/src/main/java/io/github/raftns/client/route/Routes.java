@@ -7,8 +7,8 @@ import io.github.raftns.client.api.NameServerException.Reason;
 import io.github.raftns.client.api.Route;
 import io.github.raftns.client.api.Stamp;
 import io.github.raftns.client.call.Call;
+import io.github.raftns.client.call.CallbackDispatcher;
 import io.github.raftns.client.call.Caller;
-import io.github.raftns.client.call.Handover;
 import io.github.raftns.client.call.Reply;
 import io.github.raftns.client.route.RouteCache.Kept;
 import io.github.raftns.rpc.codec.BodyException;
@@ -172,7 +172,7 @@ public final class Routes {
                 either.completeExceptionally(fault);
             }
         });
-        Handover.cancelWith(either, asked);
+        CallbackDispatcher.cancelWith(either, asked);
         return either;
     }
 

@@ -1,8 +1,8 @@
 package io.github.raftns.client.watch;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.github.raftns.client.leader.Connections;
-import io.github.raftns.client.leader.PinnedConnection;
+import io.github.raftns.client.cluster.Connections;
+import io.github.raftns.client.cluster.DedicatedConnection;
 import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.Marker;
@@ -64,7 +64,7 @@ final class Feed {
     private final Timers timers;
     private final MonotonicClock clock;
     private final Audience audience;
-    private final Rest rest = new Rest();
+    private final Backoff rest = new Backoff();
 
     // guarded by this
     private Wanted wanted = new Wanted(0, Set.of());
@@ -200,7 +200,7 @@ final class Feed {
     /** From the search for a node to the loss of it. */
     private final class Link {
         // guarded by the feed
-        private PinnedConnection connection;
+        private DedicatedConnection connection;
         private Asked asked; // the last one
         private boolean asking;
         private Map<TopicName, String> picture; // as far as it was told; null when none is under way
@@ -217,7 +217,7 @@ final class Feed {
             });
         }
 
-        private void begin(PinnedConnection found) {
+        private void begin(DedicatedConnection found) {
             boolean wantedStill;
             synchronized (Feed.this) {
                 wantedStill = link == this;
@@ -396,7 +396,7 @@ final class Feed {
         }
 
         void close() {
-            PinnedConnection open;
+            DedicatedConnection open;
             synchronized (Feed.this) {
                 open = connection;
             }

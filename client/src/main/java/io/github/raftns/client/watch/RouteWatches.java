@@ -2,7 +2,7 @@ package io.github.raftns.client.watch;
 
 import io.github.raftns.client.api.RouteListener;
 import io.github.raftns.client.api.RouteWatch;
-import io.github.raftns.client.leader.Connections;
+import io.github.raftns.client.cluster.Connections;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.time.DaemonThreads;
 import io.github.raftns.rpc.time.MonotonicClock;

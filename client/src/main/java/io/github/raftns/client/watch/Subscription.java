@@ -53,7 +53,7 @@ final class Subscription implements RouteWatch {
     private final Map<TopicName, String> told = new HashMap<>(); // tags of routes that the listener has
     private final Map<TopicName, String> due = new LinkedHashMap<>(); // tags as last heard
     private List<TopicName> beingTold = List.of(); // in neither of them
-    private final Rest rest = new Rest();
+    private final Backoff rest = new Backoff();
     private long awaited; // the first picture that has its topics
     private boolean begun;
     private boolean complete; // the next update

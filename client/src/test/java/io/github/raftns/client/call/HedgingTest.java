@@ -157,9 +157,9 @@ class HedgingTest {
     @Test
     void hedgesAddATenthToTheLoadAndABurstOfAHundredAtMost() {
         homeThatAnswersFast();
-        Tally tally = scene.calls.tally();
-        long reads = tally.calls();
-        long attempts = tally.attempts();
+        CallCounters counters = scene.calls.tally();
+        long reads = counters.calls();
+        long attempts = counters.attempts();
         for (int i = 0; i < 6_000; i++) { // a minute of 100 reads a second
             HostPort home =
                     scene.cluster.choice().forRead(List.of(), LogIndex.NONE).address(); // another one now and then
@@ -169,10 +169,10 @@ class HedgingTest {
             scene.read();
             scene.advance(10);
         }
-        reads = tally.calls() - reads;
+        reads = counters.calls() - reads;
         assertThat(reads).isEqualTo(6_000);
-        assertThat(tally.hedges()).isBetween(reads / 10, reads / 10 + 100);
-        assertThat(tally.attempts() - attempts).isLessThanOrEqualTo(reads + reads / 10 + 100);
+        assertThat(counters.hedges()).isBetween(reads / 10, reads / 10 + 100);
+        assertThat(counters.attempts() - attempts).isLessThanOrEqualTo(reads + reads / 10 + 100);
     }
 
     @Test

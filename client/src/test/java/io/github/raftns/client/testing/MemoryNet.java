@@ -1,7 +1,7 @@
 package io.github.raftns.client.testing;
 
-import io.github.raftns.client.leader.Dialer;
-import io.github.raftns.client.leader.Wire;
+import io.github.raftns.client.cluster.Dialer;
+import io.github.raftns.client.cluster.Transport;
 import io.github.raftns.rpc.client.RequestAnswerer;
 import io.github.raftns.rpc.client.RpcException;
 import io.github.raftns.rpc.client.RpcException.Kind;
@@ -51,7 +51,7 @@ public final class MemoryNet implements Dialer {
 
     /** Ends the node's connections, as its process does when it ends. */
     public void cut(ScriptedNode node) {
-        List.copyOf(wires).stream().filter(wire -> wire.node == node).forEach(Wire::close);
+        List.copyOf(wires).stream().filter(wire -> wire.node == node).forEach(Transport::close);
     }
 
     /** Swallows whatever is sent by the node's present connections, which stay open. */
@@ -64,14 +64,14 @@ public final class MemoryNet implements Dialer {
     }
 
     @Override
-    public CompletableFuture<Wire> dial(HostPort address, Duration timeout) {
+    public CompletableFuture<Transport> dial(HostPort address, Duration timeout) {
         dials.incrementAndGet();
         ScriptedNode node = nodes.get(address);
         if (node == null || node.refusing) {
             return CompletableFuture.failedFuture(
                     new RpcException(Kind.NOT_CONNECTED, "no connection to " + address + ": refused"));
         }
-        CompletableFuture<Wire> made = new CompletableFuture<>();
+        CompletableFuture<Transport> made = new CompletableFuture<>();
         if (node.blackHole) {
             time.after(
                     timeout,
@@ -85,7 +85,7 @@ public final class MemoryNet implements Dialer {
         return made;
     }
 
-    private final class MemoryWire implements Wire {
+    private final class MemoryWire implements Transport {
         private final ScriptedNode node;
         private final List<CompletableFuture<IncomingResponse>> pending = new ArrayList<>();
         private final CompletableFuture<Void> closed = new CompletableFuture<>();

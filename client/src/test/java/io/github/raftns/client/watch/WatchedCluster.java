@@ -8,8 +8,8 @@ import io.github.raftns.client.api.Freshness;
 import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.api.Route;
 import io.github.raftns.client.api.Stamp;
-import io.github.raftns.client.leader.Connections;
-import io.github.raftns.client.leader.PinnedConnection;
+import io.github.raftns.client.cluster.Connections;
+import io.github.raftns.client.cluster.DedicatedConnection;
 import io.github.raftns.rpc.client.RequestAnswerer;
 import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.message.IncomingResponse;
@@ -71,7 +71,7 @@ final class WatchedCluster implements Connections, RouteLookup {
     }
 
     @Override
-    public CompletableFuture<PinnedConnection> open(Target target, Duration timeout) {
+    public CompletableFuture<DedicatedConnection> open(Target target, Duration timeout) {
         if (unreachable) {
             return CompletableFuture.failedFuture(
                     new NameServerException(NameServerException.Reason.NO_ANSWER, "nobody", false, List.of()));
@@ -102,7 +102,7 @@ final class WatchedCluster implements Connections, RouteLookup {
     }
 
     /** One connection. */
-    final class Pin implements PinnedConnection {
+    final class Pin implements DedicatedConnection {
         final List<WatchRequest> watches = new ArrayList<>();
         final List<String> abandoned = new ArrayList<>();
         int ended;

@@ -47,7 +47,7 @@ public final class AddressList {
     private String announced; // of the timer thread
 
     /** @param askedNanos before the question was sent: what was said is at least as new */
-    private record Heard(MemberWord word, long askedNanos) {
+    private record Heard(MemberStatus word, long askedNanos) {
         boolean isReady(long now) {
             return word.ready() && now - askedNanos <= FRESH.toNanos();
         }

@@ -14,5 +14,5 @@ public interface MemberProbe {
      * @param timeout for connecting and answering together
      * @return empty when it could not be asked or said nothing in time. Never completes exceptionally
      */
-    CompletionStage<Optional<MemberWord>> ask(Member member, Duration timeout);
+    CompletionStage<Optional<MemberStatus>> ask(Member member, Duration timeout);
 }

@@ -38,7 +38,7 @@ public final class StatusProbe implements MemberProbe {
     }
 
     @Override
-    public CompletionStage<Optional<MemberWord>> ask(Member member, Duration timeout) {
+    public CompletionStage<Optional<MemberStatus>> ask(Member member, Duration timeout) {
         long deadline = clock.nanoTime() + timeout.toNanos();
         return lineTo(member, timeout)
                 .thenCompose(line -> askOver(line, member, Duration.ofNanos(deadline - clock.nanoTime())))
@@ -57,11 +57,11 @@ public final class StatusProbe implements MemberProbe {
         return client.connect(member.remoting(), timeout).thenApply(connection -> new Line(connection, now));
     }
 
-    private CompletableFuture<Optional<MemberWord>> askOver(Line line, Member member, Duration timeout) {
+    private CompletableFuture<Optional<MemberStatus>> askOver(Line line, Member member, Duration timeout) {
         return line.connection()
                 .send(OutgoingRequest.of(RequestCode.NODE_STATUS, Collections.emptySortedMap()), timeout)
                 .handle((answer, fault) -> {
-                    Optional<MemberWord> word = fault == null ? word(member, answer) : Optional.empty();
+                    Optional<MemberStatus> word = fault == null ? word(member, answer) : Optional.empty();
                     if (word.isEmpty() || idle.putIfAbsent(member, line) != null) {
                         line.connection().close();
                     }
@@ -70,14 +70,14 @@ public final class StatusProbe implements MemberProbe {
     }
 
     /** Empty also when another node answers there, or none of ours. */
-    private static Optional<MemberWord> word(Member member, IncomingResponse answer) {
+    private static Optional<MemberStatus> word(Member member, IncomingResponse answer) {
         if (!answer.isSuccess()) {
             return Optional.empty();
         }
         try {
             NodeStatus status = NodeStatus.parseFrom(answer.body().buffer());
             return status.getNodeId().equals(member.id().value())
-                    ? Optional.of(new MemberWord(status.getReady(), status.getLeaderAgeMillis()))
+                    ? Optional.of(new MemberStatus(status.getReady(), status.getLeaderAgeMillis()))
                     : Optional.empty();
         } catch (InvalidProtocolBufferException unreadable) {
             return Optional.empty();

@@ -113,7 +113,7 @@ public final class CommandCodec {
         StrictWire.known(wire);
         StrictWire.present(wire.hasBroker(), "UnregisterBroker.broker");
         StrictWire.present(wire.hasEpoch(), "UnregisterBroker.epoch");
-        return new UnregisterBroker(NounCodec.fromWire(wire.getBroker()), new Epoch(wire.getEpoch()));
+        return new UnregisterBroker(ValueCodec.fromWire(wire.getBroker()), new Epoch(wire.getEpoch()));
     }
 
     private static ExpireBroker fromWire(CommandWire.ExpireBroker wire) {
@@ -123,10 +123,10 @@ public final class CommandCodec {
         StrictWire.present(wire.hasEpoch(), "ExpireBroker.epoch");
         StrictWire.present(wire.hasTerm(), "ExpireBroker.term");
         return new ExpireBroker(
-                NounCodec.key(wire.getName(), wire.getId()),
+                ValueCodec.key(wire.getName(), wire.getId()),
                 new Epoch(wire.getEpoch()),
                 new Term(wire.getTerm()),
-                wire.hasJudged() ? NounCodec.fromWire(wire.getJudged()) : null);
+                wire.hasJudged() ? ValueCodec.fromWire(wire.getJudged()) : null);
     }
 
     private static FenceBroker fromWire(CommandWire.FenceBroker wire) {
@@ -138,12 +138,12 @@ public final class CommandCodec {
         StrictWire.present(wire.hasCause(), "FenceBroker.cause");
         StrictWire.present(wire.hasLeaderTimeMillis(), "FenceBroker.leader_time_millis");
         return new FenceBroker(
-                NounCodec.key(wire.getName(), wire.getId()),
+                ValueCodec.key(wire.getName(), wire.getId()),
                 new Epoch(wire.getEpoch()),
                 new Term(wire.getTerm()),
                 FenceCause.of(wire.getCause()),
                 wire.getLeaderTimeMillis(),
-                wire.hasJudged() ? NounCodec.fromWire(wire.getJudged()) : null);
+                wire.hasJudged() ? ValueCodec.fromWire(wire.getJudged()) : null);
     }
 
     private static UnfenceBroker fromWire(CommandWire.UnfenceBroker wire) {
@@ -153,7 +153,7 @@ public final class CommandCodec {
         StrictWire.present(wire.hasEpoch(), "UnfenceBroker.epoch");
         StrictWire.present(wire.hasTerm(), "UnfenceBroker.term");
         return new UnfenceBroker(
-                NounCodec.key(wire.getName(), wire.getId()), new Epoch(wire.getEpoch()), new Term(wire.getTerm()));
+                ValueCodec.key(wire.getName(), wire.getId()), new Epoch(wire.getEpoch()), new Term(wire.getTerm()));
     }
 
     private static DeleteTopic fromWire(CommandWire.DeleteTopic wire) {
@@ -200,7 +200,7 @@ public final class CommandCodec {
             StrictWire.known(entry);
             StrictWire.present(entry.hasBroker(), "BrokerQueues.broker");
             StrictWire.present(entry.hasSettings(), "BrokerQueues.settings");
-            ReportedTopic settings = NounCodec.fromWire(topic, entry.getSettings());
+            ReportedTopic settings = ValueCodec.fromWire(topic, entry.getSettings());
             if (settings.mapping() != null) {
                 throw new CommandFormatException("BrokerQueues.settings holds a mapping");
             }
@@ -216,7 +216,7 @@ public final class CommandCodec {
         StrictWire.present(wire.hasJudgedBase(), "DropTopics.judged_base");
         List<TopicName> topics = new ArrayList<>(wire.getTopicsCount());
         wire.getTopicsList().forEach(topic -> topics.add(new TopicName(topic)));
-        return new DropTopics(NounCodec.key(wire.getName(), wire.getId()), fromWire(wire.getJudgedBase()), topics);
+        return new DropTopics(ValueCodec.key(wire.getName(), wire.getId()), fromWire(wire.getJudgedBase()), topics);
     }
 
     private static ChangeSettings fromWire(CommandWire.ChangeSettings wire) {
@@ -290,7 +290,7 @@ public final class CommandCodec {
         public CommandWire.CommandEnvelope on(UnregisterBroker command) {
             return envelope()
                     .setUnregisterBroker(CommandWire.UnregisterBroker.newBuilder()
-                            .setBroker(NounCodec.toWire(command.broker()))
+                            .setBroker(ValueCodec.toWire(command.broker()))
                             .setEpoch(command.epoch().index()))
                     .build();
         }
@@ -303,7 +303,7 @@ public final class CommandCodec {
                     .setEpoch(command.epoch().index())
                     .setTerm(command.term().number());
             if (command.judged() != null) {
-                wire.setJudged(NounCodec.toWire(command.judged()));
+                wire.setJudged(ValueCodec.toWire(command.judged()));
             }
             return envelope().setExpireBroker(wire).build();
         }
@@ -318,7 +318,7 @@ public final class CommandCodec {
                     .setCause(command.cause().number())
                     .setLeaderTimeMillis(command.leaderTimeMillis());
             if (command.judged() != null) {
-                wire.setJudged(NounCodec.toWire(command.judged()));
+                wire.setJudged(ValueCodec.toWire(command.judged()));
             }
             return envelope().setFenceBroker(wire).build();
         }
@@ -389,7 +389,7 @@ public final class CommandCodec {
             command.queues()
                     .forEach((broker, config) -> wire.addQueues(CommandWire.BrokerQueues.newBuilder()
                             .setBroker(StrictWire.text(broker.value()))
-                            .setSettings(NounCodec.toWire(new ReportedTopic(config, null)))));
+                            .setSettings(ValueCodec.toWire(new ReportedTopic(config, null)))));
             return envelope().setPutTopic(wire).build();
         }
 

@@ -20,7 +20,7 @@ public enum Refusal {
     TABLE_FULL(8),
     /** The session is not known any more, or the write lies below its window: whether it was applied before is forgotten. */
     SESSION_EXPIRED(9),
-    /** The leader was not told this registration otherwise, and wants it sent ({@link Intent.Offer}). */
+    /** The leader was not told this registration otherwise, and wants it sent ({@link ControllerRequest.Offer}). */
     UNHEARD(10);
 
     private final int number;

@@ -14,10 +14,10 @@ final class RegistrationCodec {
 
     static NounWire.Registration toWire(Registration registration) {
         NounWire.Registration.Builder wire = NounWire.Registration.newBuilder()
-                .setBroker(NounCodec.toWire(registration.broker()))
+                .setBroker(ValueCodec.toWire(registration.broker()))
                 .setHeartbeatTimeoutMillis(registration.heartbeatTimeoutMillis())
-                .setActingMaster(NounCodec.toWire(registration.actingMaster()))
-                .setVersion(NounCodec.toWire(registration.table().version()));
+                .setActingMaster(ValueCodec.toWire(registration.actingMaster()))
+                .setVersion(ValueCodec.toWire(registration.table().version()));
         if (registration.haServerAddress() != null) {
             wire.setHaServerAddress(StrictWire.text(registration.haServerAddress()));
         }
@@ -27,10 +27,10 @@ final class RegistrationCodec {
         for (ReportedTopic topic : registration.table().topics()) {
             wire.addTopics(NounWire.Topic.newBuilder()
                     .setName(StrictWire.text(topic.name().value()))
-                    .setSettings(NounCodec.toWire(topic)));
+                    .setSettings(ValueCodec.toWire(topic)));
         }
         if (registration.table().filterServers().said()) {
-            wire.setFilterServers(NounCodec.toWire(registration.table().filterServers()));
+            wire.setFilterServers(ValueCodec.toWire(registration.table().filterServers()));
         }
         return wire.build();
     }
@@ -42,15 +42,15 @@ final class RegistrationCodec {
         StrictWire.present(wire.hasActingMaster(), "Registration.acting_master");
         StrictWire.present(wire.hasVersion(), "Registration.version");
         return new Registration(
-                NounCodec.fromWire(wire.getBroker()),
+                ValueCodec.fromWire(wire.getBroker()),
                 wire.hasHaServerAddress() ? wire.getHaServerAddress() : null,
                 wire.getHeartbeatTimeoutMillis(),
-                NounCodec.fromWire(wire.getActingMaster()),
+                ValueCodec.fromWire(wire.getActingMaster()),
                 wire.hasZone() ? wire.getZone() : null,
                 new TopicTable(
-                        NounCodec.fromWire(wire.getVersion()),
+                        ValueCodec.fromWire(wire.getVersion()),
                         topics(wire),
-                        NounCodec.fromWire(wire.hasFilterServers(), wire.getFilterServers())));
+                        ValueCodec.fromWire(wire.hasFilterServers(), wire.getFilterServers())));
     }
 
     private static List<ReportedTopic> topics(NounWire.Registration wire) {
@@ -64,7 +64,7 @@ final class RegistrationCodec {
             if (previous != null && previous.compareTo(name) >= 0) {
                 throw new CommandFormatException("Registration.topics are not ascending at " + name);
             }
-            topics.add(NounCodec.fromWire(name, topic.getSettings()));
+            topics.add(ValueCodec.fromWire(name, topic.getSettings()));
             previous = name;
         }
         return topics;

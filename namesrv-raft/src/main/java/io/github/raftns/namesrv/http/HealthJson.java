@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.http;
 
-import io.github.raftns.namesrv.observe.Health;
+import io.github.raftns.namesrv.metrics.Health;
 import java.util.stream.Collectors;
 
 /** What {@code /livez} says. */

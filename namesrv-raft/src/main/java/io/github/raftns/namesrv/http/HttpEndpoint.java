@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.http;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.github.raftns.namesrv.observe.Health;
+import io.github.raftns.namesrv.metrics.Health;
 import io.github.raftns.rpc.time.DaemonThreads;
 import java.io.IOException;
 import java.net.InetSocketAddress;

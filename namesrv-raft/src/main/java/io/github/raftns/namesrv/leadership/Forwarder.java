@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.leadership;
 
-import io.github.raftns.namesrv.command.Intent;
+import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,14 +13,14 @@ public interface Forwarder {
      * connection, or the node asked does not lead), with {@code Unknown} when no answer came in time. {@code Applied}
      * and {@code Unchanged} speak of the leader's state; the caller waits for its own. Never completes exceptionally.
      */
-    CompletionStage<Outcome> forward(Member leader, Intent intent, Duration timeout);
+    CompletionStage<Outcome> forward(Member leader, ControllerRequest request, Duration timeout);
 
     /** The same for a report of signs of life. */
-    CompletionStage<ReportReply> report(Member leader, SignsOfLife signs, Duration timeout);
+    CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout);
 
     /**
      * What that member knows of the brokers in question; empty when it could not be asked or said nothing in time.
      * Never completes exceptionally.
      */
-    CompletionStage<Optional<Testimony>> ask(Member member, Inquiry inquiry, Duration timeout);
+    CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout);
 }

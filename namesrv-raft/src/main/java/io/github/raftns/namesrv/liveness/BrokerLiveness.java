@@ -9,4 +9,4 @@ package io.github.raftns.namesrv.liveness;
  * @param path on which the broker has answered this node, which leads
  * @param notes what is held against it now, in words; empty when nothing is, and elsewhere than on the leader
  */
-public record BrokerLiveness(long leaseLeftMillis, long heardAgeMillis, String heardBy, Path path, String notes) {}
+public record BrokerLiveness(long leaseLeftMillis, long heardAgeMillis, String heardBy, ProbePath path, String notes) {}

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.liveness;
 
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.leadership.ReportReply;
-import io.github.raftns.namesrv.leadership.SignsOfLife;
+import io.github.raftns.namesrv.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.concurrent.CompletionStage;
@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 /** The leader's side of liveness, for what comes from members. Any thread; never blocks. */
 public interface LeaderLiveness {
     /** Takes a member's report in; accepted only while this node leads. */
-    ReportReply heard(SignsOfLife signs);
+    HeartbeatReportResult heard(HeartbeatReport report);
 
     /**
      * A sign of life: a registration of the broker reached this leader and was written, whatever becomes of the report

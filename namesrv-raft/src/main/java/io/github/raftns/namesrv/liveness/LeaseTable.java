@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /**
  * The leader's leases. They are renewed more often than searched, and so kept in no order. Owned by one thread, the timer
- * thread that runs {@link LivenessDesk}'s tick; nobody else sees it.
+ * thread that runs {@link LivenessService}'s tick; nobody else sees it.
  *
  * <pre>
  * event                            lease
@@ -42,9 +42,10 @@ final class LeaseTable {
     }
 
     /** Grants leases to new registrations, drops those of gone ones, leaves the others running. */
-    void follow(List<Roll.Registered> roll, long nowNanos) {
-        leases.keySet().retainAll(roll.stream().map(Roll.Registered::broker).collect(Collectors.toSet()));
-        for (Roll.Registered each : roll) {
+    void follow(List<BrokerDirectory.Registered> roll, long nowNanos) {
+        leases.keySet()
+                .retainAll(roll.stream().map(BrokerDirectory.Registered::broker).collect(Collectors.toSet()));
+        for (BrokerDirectory.Registered each : roll) {
             long timeoutNanos = timeoutNanos(each.timeoutMillis());
             Lease known = leases.get(each.broker());
             if (known == null || !known.epoch().equals(each.epoch())) {
@@ -55,10 +56,10 @@ final class LeaseTable {
         }
     }
 
-    void renew(Sighting sighting) {
-        Lease lease = leases.get(sighting.broker());
-        long from = sighting.atNanos() - originNanos;
-        if (lease != null && lease.epoch().equals(sighting.epoch()) && from > lease.fromNanos()) {
+    void renew(LastContact contact) {
+        Lease lease = leases.get(contact.broker());
+        long from = contact.atNanos() - originNanos;
+        if (lease != null && lease.epoch().equals(contact.epoch()) && from > lease.fromNanos()) {
             put(lease.renewed(from));
         }
     }

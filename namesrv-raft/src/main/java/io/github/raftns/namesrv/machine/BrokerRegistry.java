@@ -70,7 +70,7 @@ final class BrokerRegistry {
                             + command.broker().address());
         }
         if (!leaving.get().epoch().equals(command.epoch())) {
-            return Verdict.stale(leaving.get(), command.epoch());
+            return EvictionGuard.stale(leaving.get(), command.epoch());
         }
         leave(group, leaving.get());
         if (group.members().isEmpty()) {
@@ -83,8 +83,9 @@ final class BrokerRegistry {
 
     static Outcome expire(Entry entry, ExpireBroker command) {
         GroupEdit group = entry.edit(command.broker().name());
-        Optional<Outcome> refusal =
-                new Verdict(command.broker(), command.epoch(), command.term(), command.judged()).refusal(entry, group);
+        Optional<Outcome> refusal = new EvictionGuard(
+                        command.broker(), command.epoch(), command.term(), command.judged())
+                .refusal(entry, group);
         if (refusal.isPresent()) {
             return refusal.get();
         }

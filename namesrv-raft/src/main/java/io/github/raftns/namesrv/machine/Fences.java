@@ -17,8 +17,9 @@ final class Fences {
     /** The first fence stands: a second verdict says nothing new. */
     static Outcome set(Entry entry, FenceBroker command) {
         GroupEdit group = entry.edit(command.broker().name());
-        Optional<Outcome> refusal =
-                new Verdict(command.broker(), command.epoch(), command.term(), command.judged()).refusal(entry, group);
+        Optional<Outcome> refusal = new EvictionGuard(
+                        command.broker(), command.epoch(), command.term(), command.judged())
+                .refusal(entry, group);
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -34,7 +35,7 @@ final class Fences {
     static Outcome lift(Entry entry, UnfenceBroker command) {
         GroupEdit group = entry.edit(command.broker().name());
         Optional<Outcome> refusal =
-                new Verdict(command.broker(), command.epoch(), command.term(), null).refusal(entry, group);
+                new EvictionGuard(command.broker(), command.epoch(), command.term(), null).refusal(entry, group);
         if (refusal.isPresent()) {
             return refusal.get();
         }

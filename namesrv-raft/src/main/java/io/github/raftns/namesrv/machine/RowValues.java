@@ -7,11 +7,11 @@ import io.github.raftns.namesrv.command.CommandFormatException;
 import io.github.raftns.namesrv.command.FenceCause;
 import io.github.raftns.namesrv.command.GroupRecord;
 import io.github.raftns.namesrv.command.MemberRecord;
-import io.github.raftns.namesrv.command.NounCodec;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.namesrv.command.StateDigest;
 import io.github.raftns.namesrv.command.StrictWire;
 import io.github.raftns.namesrv.command.Tombstone;
+import io.github.raftns.namesrv.command.ValueCodec;
 import io.github.raftns.namesrv.wire.NounWire;
 import io.github.raftns.namesrv.wire.RowWire;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -101,9 +101,9 @@ final class RowValues {
                 .setCluster(StrictWire.text(member.cluster().value()))
                 .setAddress(StrictWire.text(member.address().value()))
                 .setEpoch(member.epoch().index())
-                .setVersion(NounCodec.toWire(member.dataVersion()))
+                .setVersion(ValueCodec.toWire(member.dataVersion()))
                 .setHeartbeatTimeoutMillis(member.heartbeatTimeoutMillis())
-                .setActingMaster(NounCodec.toWire(member.actingMaster()))
+                .setActingMaster(ValueCodec.toWire(member.actingMaster()))
                 .setRegisteredAtMillis(member.registeredAtMillis());
         if (member.haServerAddress() != null) {
             wire.setHaServerAddress(StrictWire.text(member.haServerAddress()));
@@ -112,7 +112,7 @@ final class RowValues {
             wire.setZone(StrictWire.text(member.zone()));
         }
         if (member.filterServers().said()) {
-            wire.setFilterServers(NounCodec.toWire(member.filterServers()));
+            wire.setFilterServers(ValueCodec.toWire(member.filterServers()));
         }
         if (member.fence() != null) {
             wire.setFence(RowWire.FenceValue.newBuilder()
@@ -137,12 +137,12 @@ final class RowValues {
                     new ClusterName(wire.getCluster()),
                     new BrokerAddress(wire.getAddress()),
                     new Epoch(wire.getEpoch()),
-                    NounCodec.fromWire(wire.getVersion()),
+                    ValueCodec.fromWire(wire.getVersion()),
                     wire.hasHaServerAddress() ? wire.getHaServerAddress() : null,
                     wire.getHeartbeatTimeoutMillis(),
-                    NounCodec.fromWire(wire.getActingMaster()),
+                    ValueCodec.fromWire(wire.getActingMaster()),
                     wire.hasZone() ? wire.getZone() : null,
-                    NounCodec.fromWire(wire.hasFilterServers(), wire.getFilterServers()),
+                    ValueCodec.fromWire(wire.hasFilterServers(), wire.getFilterServers()),
                     wire.getRegisteredAtMillis(),
                     wire.hasFence() ? fence(wire.getFence()) : null);
         });
@@ -158,7 +158,7 @@ final class RowValues {
     }
 
     static byte[] of(ReportedTopic topic) {
-        return NounCodec.toWire(topic).toByteArray();
+        return ValueCodec.toWire(topic).toByteArray();
     }
 
     static ReportedTopic topic(byte[] key, byte[] value) {
@@ -166,7 +166,7 @@ final class RowValues {
                 key,
                 value,
                 NounWire.TopicSettings.parser(),
-                wire -> NounCodec.fromWire(RowKeys.brokerTopic(key).topic(), wire));
+                wire -> ValueCodec.fromWire(RowKeys.brokerTopic(key).topic(), wire));
     }
 
     static byte[] of(Tombstone tombstone) {
@@ -175,7 +175,7 @@ final class RowValues {
         for (Map.Entry<BrokerId, DataVersion> judged : tombstone.judged().entrySet()) {
             wire.addJudged(RowWire.JudgedMember.newBuilder()
                     .setId(judged.getKey().value())
-                    .setVersion(NounCodec.toWire(judged.getValue())));
+                    .setVersion(ValueCodec.toWire(judged.getValue())));
         }
         return wire.build().toByteArray();
     }
@@ -232,7 +232,7 @@ final class RowValues {
             if (!judged.isEmpty() && judged.lastKey().compareTo(id) >= 0) {
                 throw new CommandFormatException("TombstoneRow.judged is not ascending");
             }
-            judged.put(id, NounCodec.fromWire(member.getVersion()));
+            judged.put(id, ValueCodec.fromWire(member.getVersion()));
         }
         return judged;
     }

@@ -6,7 +6,7 @@ import io.github.raftns.namesrv.command.ClusterSettings;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.view.RouteWindow;
+import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.Map;
@@ -43,7 +43,7 @@ final class InitialSettings {
      * @param warn takes one line for the operator
      */
     record Ports(
-            RouteWindow window,
+            RouteViewHolder window,
             LeadershipWatch leadership,
             BooleanSupplier caughtUp,
             Proposer proposer,

@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.command.AppliedPoint;
 import io.github.raftns.namesrv.command.StateDigest;
 import io.github.raftns.namesrv.machine.StateRows;
 import io.github.raftns.namesrv.read.StateAudit;
-import io.github.raftns.namesrv.replication.DigestHistory;
+import io.github.raftns.namesrv.replication.apply.DigestHistory;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.Timers;

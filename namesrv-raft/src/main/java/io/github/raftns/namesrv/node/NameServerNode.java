@@ -2,47 +2,46 @@ package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.addresses.AddressList;
 import io.github.raftns.namesrv.addresses.StatusProbe;
-import io.github.raftns.namesrv.admission.Gate;
-import io.github.raftns.namesrv.admission.GateLimits;
+import io.github.raftns.namesrv.admission.AdmissionController;
+import io.github.raftns.namesrv.admission.AdmissionLimits;
 import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.controller.Controller;
+import io.github.raftns.namesrv.controller.ControllerLimits;
+import io.github.raftns.namesrv.controller.StorageQuota;
+import io.github.raftns.namesrv.forwarding.SubmitLimits;
+import io.github.raftns.namesrv.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.handler.RequestRouter;
+import io.github.raftns.namesrv.handler.WorkerPool;
+import io.github.raftns.namesrv.health.DiskSpaceMonitor;
+import io.github.raftns.namesrv.health.EventLoopLagMonitor;
+import io.github.raftns.namesrv.health.HealthCheck;
+import io.github.raftns.namesrv.health.IsolationMonitor;
+import io.github.raftns.namesrv.health.NodeCondition;
+import io.github.raftns.namesrv.health.PauseDetector;
+import io.github.raftns.namesrv.health.Watchdog;
 import io.github.raftns.namesrv.http.HttpEndpoint;
 import io.github.raftns.namesrv.http.Readiness;
-import io.github.raftns.namesrv.ingress.ChangeSubmitter;
-import io.github.raftns.namesrv.ingress.Condition;
-import io.github.raftns.namesrv.ingress.DeskLimits;
-import io.github.raftns.namesrv.ingress.Door;
-import io.github.raftns.namesrv.ingress.DoorLimits;
-import io.github.raftns.namesrv.ingress.Isolation;
-import io.github.raftns.namesrv.ingress.LeaderAge;
-import io.github.raftns.namesrv.ingress.LoopDelays;
-import io.github.raftns.namesrv.ingress.NodeFacts;
-import io.github.raftns.namesrv.ingress.RegistrationDesk;
-import io.github.raftns.namesrv.ingress.RequestRouter;
-import io.github.raftns.namesrv.ingress.Standstill;
-import io.github.raftns.namesrv.ingress.SubmitLimits;
-import io.github.raftns.namesrv.ingress.TableBound;
-import io.github.raftns.namesrv.ingress.ViewRoll;
-import io.github.raftns.namesrv.ingress.WorkerPool;
+import io.github.raftns.namesrv.leadership.LeaderAge;
 import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.liveness.LivenessDesk;
+import io.github.raftns.namesrv.liveness.LivenessService;
+import io.github.raftns.namesrv.metrics.Health;
+import io.github.raftns.namesrv.metrics.MetricsRegistry;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.notify.BrokerNotifier;
 import io.github.raftns.namesrv.notify.NoticeLimits;
-import io.github.raftns.namesrv.observe.Health;
-import io.github.raftns.namesrv.observe.NodeMeters;
-import io.github.raftns.namesrv.observe.Scrape;
 import io.github.raftns.namesrv.probe.BrokerProbe;
-import io.github.raftns.namesrv.replication.LinkFilter;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.ReplicationNotStarted;
+import io.github.raftns.namesrv.replication.peer.LinkFilter;
+import io.github.raftns.namesrv.request.HandlerLimits;
+import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.session.IdleSessions;
 import io.github.raftns.namesrv.session.SessionLimits;
-import io.github.raftns.namesrv.view.RouteWindow;
-import io.github.raftns.namesrv.watch.WatchDesk;
+import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.namesrv.watch.WatchLimits;
-import io.github.raftns.namesrv.watchdog.SpaceWatch;
-import io.github.raftns.namesrv.watchdog.Vital;
-import io.github.raftns.namesrv.watchdog.Watchdog;
+import io.github.raftns.namesrv.watch.WatchManager;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.codec.FrameLimits;
@@ -116,19 +115,19 @@ public final class NameServerNode implements AutoCloseable {
     private static final ClientLimits ASKING_MEMBERS =
             ClientLimits.defaults().withFrame(FrameLimits.defaults().withUnfinishedBytesMax(32 << 20));
     /** More than permits let in at once: registrations and their reserve, as many on the desk, and some hundred others. */
-    private static final int WORKERS_QUEUED = 3 * GateLimits.DEFAULT.registrations();
+    private static final int WORKERS_QUEUED = 3 * AdmissionLimits.DEFAULT.registrations();
 
     private final NodeConfig config;
     private final ServerTls tls;
-    private final LastContact lastContact;
+    private final LeaderContactFile lastContact;
     private final SystemTime time;
     private final SystemTime livenessTime; // apart: nothing else may hold up a report or make a tick late
     private final SystemTime diskTime; // apart: a disk that hangs must not stop the watch for just that
     private final SystemTime watchdogTime; // apart: whatever is stuck, this one looks
     private final SystemTime watchTime; // apart: thousands of watchers delay nothing else
-    private final Scrape scrape = new Scrape();
-    private final NodeMeters meters;
-    private final RouteWindow window = new RouteWindow();
+    private final MetricsRegistry scrape = new MetricsRegistry();
+    private final NodeMetrics metrics;
+    private final RouteViewHolder views = new RouteViewHolder();
     private final LeadershipWatch leadership = new LeadershipWatch();
     private final RaftReplication replication;
     private final MarkedStates marked;
@@ -138,17 +137,17 @@ public final class NameServerNode implements AutoCloseable {
     private final AddressList addresses;
     private final BrokerProbe probe;
     private final BrokerNotifier notifier;
-    private final Function<NodeMeters, RequestRouter> routers;
-    private final RegistrationDesk desk;
-    private final LivenessDesk liveness;
+    private final Function<NodeMetrics, RequestRouter> routers;
+    private final Controller controller;
+    private final LivenessService liveness;
     private final IdleSessions idleSessions;
-    private final Isolation isolation;
-    private final Standstill standstill;
-    private final WatchDesk watches;
-    private final LoopDelays loopDelays;
+    private final IsolationMonitor isolation;
+    private final PauseDetector pauses;
+    private final WatchManager watches;
+    private final EventLoopLagMonitor loopLag;
     private final EventLoops loops;
     private final Watchdog watchdog;
-    private final SpaceWatch space;
+    private final DiskSpaceMonitor space;
     private final WorkerPool workers;
     private final CompletableFuture<Void> serving = new CompletableFuture<>();
     private final Deque<Runnable> toClose = new ArrayDeque<>(); // owned by whoever starts and closes
@@ -168,20 +167,20 @@ public final class NameServerNode implements AutoCloseable {
         this.config = config;
         this.tls = tls;
         Path directory = config.dataDirectory();
-        lastContact = new LastContact(directory);
+        lastContact = new LeaderContactFile(directory);
         time = new SystemTime("raftns-timer");
         livenessTime = new SystemTime("raftns-liveness");
         diskTime = new SystemTime("raftns-disk");
         watchdogTime = new SystemTime("raftns-watchdog");
         watchTime = new SystemTime("raftns-watch");
-        meters = new NodeMeters(scrape.registry());
+        metrics = new NodeMetrics(scrape.registry());
         int cores = Runtime.getRuntime().availableProcessors();
         loops = EventLoops.start("raftns", config.sockets().selectorThreads());
         workers = new WorkerPool("raftns-worker", Math.max(2, cores), WORKERS_QUEUED);
         replication = new RaftReplication(
                 ConfiguredLimits.replication(config, clusterId), stores, leadership, time, time, links);
         brokerClient = new RpcClient(loops, time, ASKING);
-        notifier = new BrokerNotifier(leadership, brokerClient, time, meters, NoticeLimits.DEFAULT);
+        notifier = new BrokerNotifier(leadership, brokerClient, time, metrics, NoticeLimits.DEFAULT);
         probeClient = new RpcClient(loops, time, ASKING.withPendingMax(PROBES_PENDING_MAX));
         // members have the same TLS as a rule, and where they do without, so does this
         memberClient = new RpcClient(
@@ -189,83 +188,82 @@ public final class NameServerNode implements AutoCloseable {
         addresses = new AddressList(config::members, new StatusProbe(memberClient, time), time);
         probe = new BrokerProbe(probeClient, time, time, PROBE_REDIAL);
         marked = new MarkedStates(replication.digests(), time);
-        loopDelays = new LoopDelays(loops.threads(), time);
-        liveness = new LivenessDesk(
-                new LivenessDesk.Ports(
+        loopLag = new EventLoopLagMonitor(loops.threads(), time);
+        liveness = new LivenessService(
+                new LivenessService.Ports(
                         config.self().id(),
                         config::members,
-                        new ViewRoll(window),
+                        new ViewBrokerDirectory(views),
                         leadership,
                         replication.forwarder(),
                         replication.proposer(),
                         replication.barrier(),
                         probe,
-                        loopDelays,
-                        new ProvenPathFile(directory, diskTime),
+                        loopLag,
+                        new ReachableAddressFile(directory, diskTime),
                         livenessTime,
                         time,
                         livenessTime,
-                        meters),
+                        metrics),
                 ConfiguredLimits.liveness(config));
-        desk = new RegistrationDesk(
-                new RegistrationDesk.Ports(
-                        window,
+        controller = new Controller(
+                new Controller.Ports(
+                        views,
                         leadership,
-                        new TableBound(replication.proposer(), window::view, config.tableBytesMax(), time, meters),
+                        new StorageQuota(replication.proposer(), views::view, config.tableBytesMax(), time, metrics),
                         replication.barrier(),
                         liveness,
                         time,
                         time,
                         workers,
-                        meters),
-                DeskLimits.forHeap(Runtime.getRuntime().maxMemory()));
-        ChangeSubmitter submitter = new ChangeSubmitter(
-                new ChangeSubmitter.Ports(
+                        metrics),
+                ControllerLimits.forHeap(Runtime.getRuntime().maxMemory()));
+        WriteSubmitter submitter = new WriteSubmitter(
+                new WriteSubmitter.Ports(
                         config.self().id(),
                         leadership,
-                        desk,
+                        controller,
                         replication.forwarder(),
                         replication.barrier(),
                         time,
                         time,
                         workers,
-                        meters),
+                        metrics),
                 SubmitLimits.DEFAULT);
         idleSessions = new IdleSessions(
-                new IdleSessions.Ports(window, leadership, replication.proposer(), time, time, meters),
+                new IdleSessions.Ports(views, leadership, replication.proposer(), time, time, metrics),
                 SessionLimits.DEFAULT);
-        watchdog = new Watchdog(watchdogTime, meters, config.watch().stuckAfter());
-        space = new SpaceWatch(
-                new SpaceWatch.Ports(
+        watchdog = new Watchdog(watchdogTime, metrics, config.watch().stuckAfter());
+        space = new DiskSpaceMonitor(
+                new DiskSpaceMonitor.Ports(
                         () -> Files.getFileStore(directory).getUsableSpace(),
                         () -> leadership.current().isLeader(),
                         replication::giveLeadershipUp,
                         diskTime,
-                        meters),
+                        metrics),
                 config.watch().minFreeBytes());
         LeaderAge leaderAge = () -> replication.leaderContact().ageMillis().orElse(-1);
-        isolation = new Isolation(leaderAge, config.maxStaleness(), meters);
-        standstill = new Standstill(time);
-        watches = new WatchDesk(
-                window.view(),
-                new WatchDesk.Ports(
+        isolation = new IsolationMonitor(leaderAge, config.maxStaleness(), metrics);
+        pauses = new PauseDetector(time);
+        watches = new WatchManager(
+                views.view(),
+                new WatchManager.Ports(
                         watchTime,
                         time,
                         isolation::isIsolated,
-                        new PromptFollowers(() -> leadership.current().isLeader(), replication.barrier())
-                                ::routesChanged,
-                        meters),
+                        new CommitNotifier(() -> leadership.current().isLeader(), replication.barrier())::routesChanged,
+                        metrics),
                 WatchLimits.forHeap(Runtime.getRuntime().maxMemory()));
         routers = counting -> new RequestRouter(
-                new Door(
-                        new NodeFacts(
+                new HandlerContext(
+                        new NodeInfo(
                                 clusterId.toString(),
                                 config.self(),
                                 ProcessHandle.current().pid(),
                                 version(),
                                 config.members()),
                         new ConfiguredNode(config),
-                        window,
+                        views,
                         leadership,
                         leaderAge,
                         this::condition,
@@ -273,22 +271,23 @@ public final class NameServerNode implements AutoCloseable {
                         replication.barrier(),
                         liveness,
                         isolation,
-                        standstill,
-                        loopDelays,
+                        pauses,
+                        loopLag,
                         marked,
                         watches,
                         new RegistrationBodyDecoder(ConfiguredLimits.bodies(config)),
-                        new Gate(GateLimits.forHeap(Runtime.getRuntime().maxMemory()), counting),
+                        new AdmissionController(
+                                AdmissionLimits.forHeap(Runtime.getRuntime().maxMemory()), counting),
                         time,
                         time,
                         workers,
                         counting),
-                new DoorLimits(
+                new HandlerLimits(
                         config.maxStaleness(),
-                        DoorLimits.DEFAULT.unknownTopicHold(),
-                        DoorLimits.DEFAULT.renewalFreshness(),
-                        DoorLimits.DEFAULT.knownRegistrations(),
-                        DoorLimits.DEFAULT.offeredBytes(),
+                        HandlerLimits.DEFAULT.unknownTopicHold(),
+                        HandlerLimits.DEFAULT.renewalFreshness(),
+                        HandlerLimits.DEFAULT.knownRegistrations(),
+                        HandlerLimits.DEFAULT.offeredBytes(),
                         SessionLimits.DEFAULT.idle()));
         gauges(leaderAge);
     }
@@ -353,7 +352,7 @@ public final class NameServerNode implements AutoCloseable {
         leadership.onChange(this::leadershipChanged);
         toClose.push(marked::close); // after replication, whose apply thread gives it handles until the end
         try {
-            replication.start(new StateFollower(window, marked, notifier, watches, fatal), desk, liveness);
+            replication.start(new ViewPublisher(views, marked, notifier, watches, fatal), controller, liveness);
         } catch (ReplicationNotStarted refused) {
             throw new StartRefused(refused.getMessage(), refused);
         }
@@ -364,9 +363,9 @@ public final class NameServerNode implements AutoCloseable {
         toClose.push(watches.start()::cancel);
         toClose.push(idleSessions.start()::cancel);
         toClose.push(addresses.start(time)::cancel);
-        toClose.push(standstill.start(time)::cancel);
-        toClose.push(time.every(LoopDelays.LOOK, loopDelays::look)::cancel);
-        toClose.push(time.every(Isolation.LOOK, this::lookWhetherIsolated)::cancel);
+        toClose.push(pauses.start(time)::cancel);
+        toClose.push(time.every(EventLoopLagMonitor.LOOK, loopLag::look)::cancel);
+        toClose.push(time.every(IsolationMonitor.LOOK, this::lookWhetherIsolated)::cancel);
         toClose.push(diskTime.every(CONTACT_KEEP_INTERVAL, this::keepContact)::cancel);
         if (tls.hasFiles()) {
             toClose.push(diskTime.every(CERTIFICATE_LOOK_INTERVAL, this::lookForNewCertificate)::cancel);
@@ -394,7 +393,7 @@ public final class NameServerNode implements AutoCloseable {
         toClose.push(watchdog.start(watchdogTime)::cancel);
     }
 
-    private Condition condition() {
+    private NodeCondition condition() {
         List<String> troubles = new ArrayList<>();
         space.whyNotReady().ifPresent(troubles::add);
         if (liveness.guardIsOn()) {
@@ -404,7 +403,7 @@ public final class NameServerNode implements AutoCloseable {
         for (Health.Stuck stuck : health.stuck()) {
             troubles.add(stuck.part() + " has been stuck for " + stuck.millis() + " ms");
         }
-        return new Condition(space.whyNotReady().isEmpty() && health.live(), troubles);
+        return new NodeCondition(space.whyNotReady().isEmpty() && health.live(), troubles);
     }
 
     /** Last to begin, first to end: what is being closed is not stuck. */
@@ -412,20 +411,20 @@ public final class NameServerNode implements AutoCloseable {
         space.look(); // whoever has no room says so from the beginning
         int number = 0;
         for (Executor thread : loops.threads()) {
-            watchdog.watch(number == 0 ? "accepting" : "event loop " + number, Vital.echo(thread));
+            watchdog.watch(number == 0 ? "accepting" : "event loop " + number, HealthCheck.echo(thread));
             number++;
         }
-        watchdog.watch("lease owner", Vital.echo(task -> livenessTime.after(Duration.ZERO, task)));
-        watchdog.watch("timer", Vital.echo(task -> time.after(Duration.ZERO, task)));
-        watchdog.watch("apply", Vital.of(replication.work().applying()));
-        watchdog.watch("log write", Vital.of(replication.work().logWrites()));
-        watchdog.watch("state write", Vital.of(replication.work().stateWrites()));
+        watchdog.watch("lease owner", HealthCheck.echo(task -> livenessTime.after(Duration.ZERO, task)));
+        watchdog.watch("timer", HealthCheck.echo(task -> time.after(Duration.ZERO, task)));
+        watchdog.watch("apply", HealthCheck.of(replication.work().applying()));
+        watchdog.watch("log write", HealthCheck.of(replication.work().logWrites()));
+        watchdog.watch("state write", HealthCheck.of(replication.work().stateWrites()));
     }
 
     private InitialSettings initialSettings() {
         return new InitialSettings(
                 config.switches(),
-                new InitialSettings.Ports(window, leadership, () -> caughtUp, replication.proposer(), time, LOG::warn));
+                new InitialSettings.Ports(views, leadership, () -> caughtUp, replication.proposer(), time, LOG::warn));
     }
 
     private void startHttp() throws StartRefused {
@@ -470,7 +469,7 @@ public final class NameServerNode implements AutoCloseable {
                 belief.role().name(),
                 belief.term().number(),
                 belief.leader().map(leader -> leader.id().value()).orElse(""),
-                window.view().at().index().value());
+                views.view().at().index().value());
     }
 
     /** For tests, which take snapshots when they need one. */
@@ -544,9 +543,9 @@ public final class NameServerNode implements AutoCloseable {
         long begun = time.nanoTime();
         InetSocketAddress unheardOf = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (RpcServer own = RpcServer.bind(
-                unheardOf, routers.apply(NodeMeters.unread()), ConfiguredLimits.server(config), loops, tls)) {
+                unheardOf, routers.apply(NodeMetrics.unread()), ConfiguredLimits.server(config), loops, tls)) {
             HostPort address = new HostPort(unheardOf.getAddress().getHostAddress(), own.port());
-            int answered = new WarmUp(memberClient, address, time).run(window.view());
+            int answered = new WarmUp(memberClient, address, time).run(views.view());
             LOG.info("event=warm requests={} millis={}", answered, (time.nanoTime() - begun) / 1_000_000);
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
@@ -587,12 +586,12 @@ public final class NameServerNode implements AutoCloseable {
             ServerLimits limits = ConfiguredLimits.server(config);
             InetSocketAddress address = new InetSocketAddress(
                     config.bindAddress(), config.self().remoting().port());
-            server = RpcServer.bind(address, routers.apply(meters), limits, loops, tls);
+            server = RpcServer.bind(address, routers.apply(metrics), limits, loops, tls);
             LOG.info(
                     "event=serving node={} address={} index={} reason=\"{}\"",
                     config.self().id(),
                     address,
-                    window.view().at().index(),
+                    views.view().at().index(),
                     why);
             return true;
         }
@@ -628,8 +627,8 @@ public final class NameServerNode implements AutoCloseable {
 
     private void lookForNewCertificate() {
         switch (tls.lookAgain()) {
-            case RENEWED -> meters.certificateRenewed();
-            case REFUSED -> meters.certificateRefused();
+            case RENEWED -> metrics.certificateRenewed();
+            case REFUSED -> metrics.certificateRefused();
             case UNCHANGED -> {}
         }
     }
@@ -648,62 +647,62 @@ public final class NameServerNode implements AutoCloseable {
     }
 
     private void gauges(LeaderAge leaderAge) {
-        meters.gauge(
+        metrics.gauge(
                 "raftns.applied.index",
                 "Index of the last applied entry",
-                () -> window.view().at().index().value());
-        meters.gauge("raftns.applied.bytes", "Size of all entries applied since the start", replication::appliedBytes);
-        meters.gauge(
+                () -> views.view().at().index().value());
+        metrics.gauge("raftns.applied.bytes", "Size of all entries applied since the start", replication::appliedBytes);
+        metrics.gauge(
                 "raftns.term", "Raft term", () -> leadership.current().term().number());
-        meters.gauge(
+        metrics.gauge(
                 "raftns.leader", "1 on the leader", () -> leadership.current().isLeader() ? 1 : 0);
-        meters.gauge(
+        metrics.gauge(
                 "raftns.leader.age.millis",
                 "Since this node last heard from a leader and had all that it had; -1 = never",
                 leaderAge::millis);
-        meters.gauge(
+        metrics.gauge(
                 "raftns.isolated",
                 "1 while this node hears no leader and has sent its clients away",
                 () -> isolation.isIsolated() ? 1 : 0);
-        meters.gauge(
+        metrics.gauge(
                 "raftns.snapshot.index",
                 "Index of the last snapshot taken since the start; 0 = none",
                 () -> replication.takenSnapshot().index().value());
-        meters.gauge("raftns.snapshot.bytes", "Size of that snapshot", () -> replication
+        metrics.gauge("raftns.snapshot.bytes", "Size of that snapshot", () -> replication
                 .takenSnapshot()
                 .bytes());
-        meters.gauge(
+        metrics.gauge(
                 "raftns.snapshot.millis",
                 "How long it took",
                 () -> replication.takenSnapshot().took().toMillis());
-        meters.gauge("raftns.brokers", "Registered brokers", () -> window.view().brokerCount());
-        meters.gauge(
-                "raftns.table.bytes", "Weight of the table", () -> window.view().weightBytes());
-        meters.gauge("raftns.table.limit.bytes", "Bound of that weight while this node leads", config::tableBytesMax);
-        meters.gauge("raftns.topics", "Topics", () -> window.view().topicCount());
-        meters.gauge("raftns.write.masks", "Broker names whose write permission is wiped", () -> window.view()
+        metrics.gauge("raftns.brokers", "Registered brokers", () -> views.view().brokerCount());
+        metrics.gauge(
+                "raftns.table.bytes", "Weight of the table", () -> views.view().weightBytes());
+        metrics.gauge("raftns.table.limit.bytes", "Bound of that weight while this node leads", config::tableBytesMax);
+        metrics.gauge("raftns.topics", "Topics", () -> views.view().topicCount());
+        metrics.gauge("raftns.write.masks", "Broker names whose write permission is wiped", () -> views.view()
                 .maskCount());
-        meters.gauge("raftns.sessions", "Open sessions of native writers", () -> window.view()
+        metrics.gauge("raftns.sessions", "Open sessions of native writers", () -> views.view()
                 .sessionCount());
-        meters.gauge(
+        metrics.gauge(
                 "raftns.ready", "1 when lookups are served", () -> readiness().ready() ? 1 : 0);
-        meters.gauge(
+        metrics.gauge(
                 "raftns.tls.certificate.until",
                 "When the certificate ends, seconds since 1970; 0 without TLS",
                 () -> tls.notAfter().map(Instant::getEpochSecond).orElse(0L));
-        meters.gauge(
+        metrics.gauge(
                 "raftns.addresses.listed", "Members that clients are sent to by the address list", addresses::size);
-        meters.gauge(
+        metrics.gauge(
                 "raftns.live",
                 "1 when no part is stuck",
                 () -> watchdog.health().live() ? 1 : 0);
-        meters.gauge("raftns.space.free.bytes", "Free space of the data directory", space::freeBytes);
-        meters.gauge("raftns.space.least.bytes", "With less the node is not ready", () -> config.watch()
+        metrics.gauge("raftns.space.free.bytes", "Free space of the data directory", space::freeBytes);
+        metrics.gauge("raftns.space.least.bytes", "With less the node is not ready", () -> config.watch()
                 .minFreeBytes());
-        meters.gauge(
+        metrics.gauge(
                 "raftns.watched.topics", "Topics named by watches, each watch counted as one more", watches::weight);
-        meters.gauge("raftns.workers.queued", "Tasks waiting for a worker", workers::queued);
-        meters.gauge("raftns.desk.registrations", "Registrations on the leader's desk", () -> desk.inFlight());
+        metrics.gauge("raftns.workers.queued", "Tasks waiting for a worker", workers::queued);
+        metrics.gauge("raftns.desk.registrations", "Registrations on the leader's desk", () -> controller.inFlight());
     }
 
     private static String version() {

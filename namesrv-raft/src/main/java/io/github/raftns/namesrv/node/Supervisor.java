@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.health.SystemdNotifier;
 import io.github.raftns.namesrv.http.Readiness;
-import io.github.raftns.namesrv.watchdog.ServiceNotice;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.transport.UnixDatagrams;
 import java.io.IOException;
@@ -17,16 +17,16 @@ final class Supervisor implements AutoCloseable {
     private static final String SOCKET = "NOTIFY_SOCKET";
 
     private final Optional<UnixDatagrams> socket;
-    private final Optional<ServiceNotice> notice;
+    private final Optional<SystemdNotifier> notice;
     private final SystemTime clock = new SystemTime("raftns-service");
 
     private Supervisor(Map<String, String> environment, Optional<UnixDatagrams> socket, NameServerNode node) {
         this.socket = socket;
-        this.notice = socket.map(open -> new ServiceNotice(
+        this.notice = socket.map(open -> new SystemdNotifier(
                 open::send,
                 () -> status(node.readiness()),
                 clock,
-                ServiceNotice.interval(environment, ProcessHandle.current().pid())));
+                SystemdNotifier.interval(environment, ProcessHandle.current().pid())));
     }
 
     /** Begins to tell; without a manager, or when it cannot be reached, nothing is told. */
@@ -57,7 +57,7 @@ final class Supervisor implements AutoCloseable {
 
     /** The process has begun to stop. */
     void stopping() {
-        notice.ifPresent(ServiceNotice::stopping);
+        notice.ifPresent(SystemdNotifier::stopping);
     }
 
     @Override

@@ -32,7 +32,7 @@ final class WarmUp {
     private static final int BATCHES = 4;
     private static final int TOPICS_MAX = 16;
     /** Small enough for each registration to be read as soon as it is there. */
-    private static final RehearsedBroker REHEARSED = new RehearsedBroker(250);
+    private static final SyntheticBroker REHEARSED = new SyntheticBroker(250);
 
     private static final Duration TIME_MAX = Duration.ofMillis(1500);
     /** Of a timeout; when no more is left, that was it. */

@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.notify;
 
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.observe.NodeMeters;
-import io.github.raftns.namesrv.observe.NoticeResult;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.metrics.NoticeResult;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -31,9 +31,9 @@ public final class BrokerNotifier implements AutoCloseable {
 
     private final LeadershipWatch leadership;
     private final MonotonicClock clock;
-    private final NodeMeters meters;
+    private final NodeMetrics metrics;
     private final NoticeLimits limits;
-    private final BrokerLines lines;
+    private final NotifierConnections lines;
     private final ThreadPoolExecutor thread;
     private final AtomicInteger unsent = new AtomicInteger();
 
@@ -42,13 +42,13 @@ public final class BrokerNotifier implements AutoCloseable {
             LeadershipWatch leadership,
             RpcClient client,
             MonotonicClock clock,
-            NodeMeters meters,
+            NodeMetrics metrics,
             NoticeLimits limits) {
         this.leadership = leadership;
         this.clock = clock;
-        this.meters = meters;
+        this.metrics = metrics;
         this.limits = limits;
-        this.lines = new BrokerLines(client, clock, limits.addressesMax());
+        this.lines = new NotifierConnections(client, clock, limits.addressesMax());
         this.thread = new ThreadPoolExecutor(
                 1,
                 1,
@@ -77,7 +77,7 @@ public final class BrokerNotifier implements AutoCloseable {
             int told = change.recipients().size();
             if (unsent.addAndGet(told) > limits.unsentMax() || !handedOver(change, deadline)) {
                 unsent.addAndGet(-told);
-                meters.notices(NoticeResult.DROPPED, told);
+                metrics.notices(NoticeResult.DROPPED, told);
             }
         }
     }
@@ -103,7 +103,7 @@ public final class BrokerNotifier implements AutoCloseable {
         for (BrokerAddress recipient : change.recipients()) {
             lines.send(recipient, change.request(), deadline).whenComplete((result, fault) -> {
                 unsent.decrementAndGet();
-                meters.notices(fault == null ? result : NoticeResult.FAILED, 1);
+                metrics.notices(fault == null ? result : NoticeResult.FAILED, 1);
                 if (fault != null) {
                     LOG.warn(
                             "event=notice-failed broker={} recipient={} reason=\"{}\"",

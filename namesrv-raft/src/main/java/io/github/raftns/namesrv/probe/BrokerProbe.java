@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentMap;
 public final class BrokerProbe implements Prober, AutoCloseable {
     private final Ports ports;
     private final Duration redialAfter;
-    private final ConcurrentMap<BrokerAddress, BrokerLine> lines = new ConcurrentHashMap<>();
+    private final ConcurrentMap<BrokerAddress, ProbeConnection> lines = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     /** @param client borrowed; its limits are those of the connections */
@@ -47,7 +47,8 @@ public final class BrokerProbe implements Prober, AutoCloseable {
         } catch (IllegalArgumentException notAnAddress) {
             return CompletableFuture.completedStage(ProbeResult.UNREACHABLE);
         }
-        BrokerLine line = lines.computeIfAbsent(address, unused -> new BrokerLine(ports, target, redialAfter));
+        ProbeConnection line =
+                lines.computeIfAbsent(address, unused -> new ProbeConnection(ports, target, redialAfter));
         if (closed) {
             hangUp(address);
         }
@@ -65,7 +66,7 @@ public final class BrokerProbe implements Prober, AutoCloseable {
 
     /** Addresses with an open connection. */
     public int size() {
-        return (int) lines.values().stream().filter(BrokerLine::isOpen).count();
+        return (int) lines.values().stream().filter(ProbeConnection::isOpen).count();
     }
 
     /** Hangs up on all; whoever is asked later is unreachable. */
@@ -76,7 +77,7 @@ public final class BrokerProbe implements Prober, AutoCloseable {
     }
 
     private void hangUp(BrokerAddress address) {
-        BrokerLine line = lines.remove(address);
+        ProbeConnection line = lines.remove(address);
         if (line != null) {
             line.close();
         }

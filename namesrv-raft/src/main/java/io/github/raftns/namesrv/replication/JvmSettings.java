@@ -7,11 +7,11 @@ import java.util.Map;
  * What JRaft and bolt can only be told through system properties, before its classes load, and once for the process.
  * What the operator set is left alone.
  */
-final class JvmSettings {
+public final class JvmSettings {
     private JvmSettings() {}
 
     /** @param dumps where JRaft writes what a SIGUSR2 asks for */
-    static void apply(Path dumps) {
+    public static void apply(Path dumps) {
         Map<String, String> settings = Map.of(
                 // where this pool rejects, heartbeats to a follower end for good
                 "jraft.rpc.closure.threadpool.size.max",

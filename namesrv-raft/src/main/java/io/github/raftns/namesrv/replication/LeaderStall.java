@@ -2,8 +2,9 @@ package io.github.raftns.namesrv.replication;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.PeerId;
-import io.github.raftns.namesrv.observe.Section;
-import io.github.raftns.namesrv.observe.SectionLooks;
+import io.github.raftns.namesrv.metrics.StallDetector;
+import io.github.raftns.namesrv.metrics.WatchedSection;
+import io.github.raftns.namesrv.replication.apply.FaultReporter;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
@@ -35,7 +36,7 @@ final class LeaderStall {
     private final LiveNode node;
     private final IntSupplier waiting;
     private final List<Work> works;
-    private final Faults faults;
+    private final FaultReporter faults;
     private final MonotonicClock clock;
     private final Executor worker;
     private final Duration patience;
@@ -52,8 +53,8 @@ final class LeaderStall {
     LeaderStall(
             LiveNode node,
             IntSupplier waiting,
-            List<Section> works,
-            Faults faults,
+            List<WatchedSection> works,
+            FaultReporter faults,
             MonotonicClock clock,
             Executor worker,
             Duration patience) {
@@ -129,11 +130,11 @@ final class LeaderStall {
 
     /** One kind of work, and since when the same piece of it has been under way. */
     private final class Work {
-        private final SectionLooks looks;
+        private final StallDetector looks;
         private long since;
 
-        Work(Section section) {
-            this.looks = new SectionLooks(section);
+        Work(WatchedSection section) {
+            this.looks = new StallDetector(section);
         }
 
         /** 0 when nothing is under way, or another piece than at the last look. */

@@ -6,6 +6,8 @@ import io.github.raftns.namesrv.command.CommandCodec;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.Refusal;
+import io.github.raftns.namesrv.replication.apply.Proposal;
+import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.time.Timers;
 import java.nio.ByteBuffer;
@@ -26,7 +28,7 @@ final class LogProposer implements Proposer {
     private final LiveNode node;
     private final int entryBytesMax;
     private final Semaphore free;
-    private final ProposalLine line;
+    private final ProposalWindow line;
     private final int capacity;
     private final Duration deadline;
     private final Timers timers;
@@ -38,7 +40,7 @@ final class LogProposer implements Proposer {
         this.entryBytesMax = config.limits().entryBytesMax();
         this.capacity = config.limits().proposalsInFlightMax();
         this.free = new Semaphore(capacity);
-        this.line = new ProposalLine(config.limits().unappliedBytesMax());
+        this.line = new ProposalWindow(config.limits().unappliedBytesMax());
         this.deadline = config.timing().proposalTimeout();
         this.timers = timers;
         this.completion = completion;

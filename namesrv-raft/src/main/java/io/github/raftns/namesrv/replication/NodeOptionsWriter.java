@@ -5,6 +5,11 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.option.ApplyTaskMode;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
+import io.github.raftns.namesrv.replication.config.Peers;
+import io.github.raftns.namesrv.replication.config.ReplicationConfig;
+import io.github.raftns.namesrv.replication.config.ReplicationTiming;
+import io.github.raftns.namesrv.replication.peer.LinkFilter;
+import io.github.raftns.namesrv.replication.peer.PeerNodeOptions;
 import java.time.Duration;
 
 /**

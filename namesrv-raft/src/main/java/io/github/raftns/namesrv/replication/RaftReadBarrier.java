@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import io.github.raftns.namesrv.read.ReadBarrier;
 import io.github.raftns.namesrv.read.ReadNotPossible;
 import io.github.raftns.namesrv.read.ReadPolicy;
+import io.github.raftns.namesrv.replication.apply.AppliedIndexes;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;

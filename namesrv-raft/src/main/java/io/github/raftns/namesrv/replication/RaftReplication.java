@@ -9,14 +9,38 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RaftClientService;
 import com.alipay.sofa.jraft.rpc.RpcClient;
 import io.github.raftns.namesrv.command.Proposer;
+import io.github.raftns.namesrv.leadership.ControllerApi;
 import io.github.raftns.namesrv.leadership.Forwarder;
-import io.github.raftns.namesrv.leadership.LeaderDesk;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.leadership.Witness;
 import io.github.raftns.namesrv.machine.StateFault;
 import io.github.raftns.namesrv.read.ReadBarrier;
 import io.github.raftns.namesrv.read.ReadPolicy;
+import io.github.raftns.namesrv.replication.apply.AppliedIndexes;
+import io.github.raftns.namesrv.replication.apply.ApplyLoop;
+import io.github.raftns.namesrv.replication.apply.ApplyPublisher;
+import io.github.raftns.namesrv.replication.apply.DigestHistory;
+import io.github.raftns.namesrv.replication.apply.FaultReporter;
+import io.github.raftns.namesrv.replication.apply.HistoryCheck;
+import io.github.raftns.namesrv.replication.apply.LeadershipEvents;
+import io.github.raftns.namesrv.replication.apply.ReplicatedState;
+import io.github.raftns.namesrv.replication.apply.Snapshots;
+import io.github.raftns.namesrv.replication.apply.StateListener;
+import io.github.raftns.namesrv.replication.apply.TakenSnapshot;
+import io.github.raftns.namesrv.replication.apply.WatchedApply;
+import io.github.raftns.namesrv.replication.apply.WatchedStores;
+import io.github.raftns.namesrv.replication.config.Peers;
+import io.github.raftns.namesrv.replication.config.ReplicationConfig;
+import io.github.raftns.namesrv.replication.peer.EnvelopeSerializer;
+import io.github.raftns.namesrv.replication.peer.LeaderContact;
+import io.github.raftns.namesrv.replication.peer.LinkFilter;
+import io.github.raftns.namesrv.replication.peer.PeerForwarder;
+import io.github.raftns.namesrv.replication.peer.PeerNodeOptions;
+import io.github.raftns.namesrv.replication.peer.PeerRpcFactory;
+import io.github.raftns.namesrv.replication.peer.PeerServer;
+import io.github.raftns.namesrv.replication.peer.StandbyConnections;
+import io.github.raftns.namesrv.replication.peer.ThreadPools;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.store.StoreFault;
@@ -59,10 +83,10 @@ public final class RaftReplication implements AutoCloseable {
     private final LeadershipWatch watch;
     private final MonotonicClock clock;
     private final Timers timers;
-    private final ExecutorService completion = Workers.completing("replication-completion");
-    private final ExecutorService snapshotWorker = Workers.bounded("snapshot", 1, 1);
-    private final ExecutorService stallWorker = Workers.bounded("leader-stall", 1, 1);
-    private final Faults faults = new Faults();
+    private final ExecutorService completion = ThreadPools.completing("replication-completion");
+    private final ExecutorService snapshotWorker = ThreadPools.bounded("snapshot", 1, 1);
+    private final ExecutorService stallWorker = ThreadPools.bounded("leader-stall", 1, 1);
+    private final FaultReporter faults = new FaultReporter();
     private final DigestHistory digests = new DigestHistory();
     private final WatchedWork work = WatchedWork.begin();
     private final Node node;
@@ -119,14 +143,15 @@ public final class RaftReplication implements AutoCloseable {
     /**
      * Opens the state, joins the group and listens to peers. The listener's {@code reset} comes before anything else.
      *
-     * @param desk takes what followers send to a leader
-     * @param witness answers what a leader asks
+     * @param controller takes what followers send to a leader
+     * @param queryHandler answers what a leader asks
      * @throws ReplicationNotStarted with the reason; nothing is left running then
      */
-    public void start(StateListener listener, LeaderDesk desk, Witness witness) throws ReplicationNotStarted {
+    public void start(StateListener listener, ControllerApi controller, LivenessQueryHandler queryHandler)
+            throws ReplicationNotStarted {
         boolean started = false;
         try {
-            begin(listener, desk, witness);
+            begin(listener, controller, queryHandler);
             started = true;
         } catch (IOException | StoreFault | StateFault | IllegalStateException failure) {
             throw new ReplicationNotStarted(
@@ -139,7 +164,7 @@ public final class RaftReplication implements AutoCloseable {
         faults.tellTo(listener);
     }
 
-    private void begin(StateListener listener, LeaderDesk desk, Witness witness)
+    private void begin(StateListener listener, ControllerApi controller, LivenessQueryHandler queryHandler)
             throws IOException, ReplicationNotStarted {
         toClose.push(this::stopCompletion);
         Files.createDirectories(config.logDirectory());
@@ -149,7 +174,7 @@ public final class RaftReplication implements AutoCloseable {
         toClose.push(state::close);
         LogStorageOptions.register(); // after the store, which loads RocksDB and can say why it may not
         HistoryCheck history = new HistoryCheck(state.applied());
-        Publication publication = new Publication(listener, digests, indexes, completion);
+        ApplyPublisher publication = new ApplyPublisher(listener, digests, indexes, completion);
         try (StoreSnapshot rows = state.snapshot()) {
             publication.reset(state.applied(), rows);
         }
@@ -166,7 +191,7 @@ public final class RaftReplication implements AutoCloseable {
                 work.applying());
         appliedBytes = loop::appliedBytes;
         toClose.push(snapshotWorker::shutdown);
-        startNode(loop, desk, witness);
+        startNode(loop, controller, queryHandler);
         ReplayBound replay = new ReplayBound(
                 indexes::applied,
                 snapshots::latest,
@@ -175,10 +200,11 @@ public final class RaftReplication implements AutoCloseable {
         toClose.push(replay.watch(timers)::cancel);
     }
 
-    private void startNode(ApplyLoop loop, LeaderDesk desk, Witness witness) throws ReplicationNotStarted {
+    private void startNode(ApplyLoop loop, ControllerApi controller, LivenessQueryHandler queryHandler)
+            throws ReplicationNotStarted {
         PeerNodeOptions options = NodeOptionsWriter.write(config, new WatchedApply(loop, work.applying()), links);
         options.setServiceFactory(new WatchedStorages(work.logWrites()));
-        PeerServer server = new PeerServer(config, desk, witness);
+        PeerServer server = new PeerServer(config, controller, queryHandler);
         client.init(options);
         toClose.push(forwarder::close);
         NodeManager.getInstance().addAddress(Peers.endpointOf(config.self()));
@@ -186,7 +212,8 @@ public final class RaftReplication implements AutoCloseable {
         toClose.push(this::stopNode);
         toClose.push(server::close);
         if (!node.init(options)) {
-            Faults.Fault fault = faults.first().orElse(new Faults.Fault("JRaft said why in the log", null));
+            FaultReporter.Fault fault =
+                    faults.first().orElse(new FaultReporter.Fault("JRaft said why in the log", null));
             throw new ReplicationNotStarted(
                     "node " + config.self().id() + " cannot start: " + fault.reason(), fault.cause());
         }
@@ -207,7 +234,7 @@ public final class RaftReplication implements AutoCloseable {
 
     private void keepConnections() {
         RaftClientService raft = ((NodeImpl) node).getRpcService();
-        ExecutorService worker = Workers.bounded("standby-connections", 1, 1);
+        ExecutorService worker = ThreadPools.bounded("standby-connections", 1, 1);
         StandbyConnections standby = new StandbyConnections(
                 config.members().stream()
                         .filter(member -> !member.equals(config.self()))
@@ -261,7 +288,7 @@ public final class RaftReplication implements AutoCloseable {
 
     /** What JRaft measures of itself, by its own names; empty until the node was started. */
     public SortedMap<String, Double> measures() {
-        return RaftMeasures.of(node.getNodeMetrics());
+        return RaftMetrics.of(node.getNodeMetrics());
     }
 
     /**

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.replication;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
-import io.github.raftns.namesrv.observe.Section;
+import io.github.raftns.namesrv.metrics.WatchedSection;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -15,10 +15,10 @@ import java.util.function.Supplier;
  */
 final class WatchedLog implements LogStorage {
     private final LogStorage log;
-    private final Section writes;
+    private final WatchedSection writes;
     private final LastReadEntry lastRead;
 
-    WatchedLog(LogStorage log, Section writes) {
+    WatchedLog(LogStorage log, WatchedSection writes) {
         this.log = log;
         this.writes = writes;
         this.lastRead = new LastReadEntry(log::getEntry);

@@ -3,13 +3,13 @@ package io.github.raftns.namesrv.replication;
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
-import io.github.raftns.namesrv.observe.Section;
+import io.github.raftns.namesrv.metrics.WatchedSection;
 
 /** JRaft's own storages, with a log whose writes are marked. */
 final class WatchedStorages extends DefaultJRaftServiceFactory {
-    private final Section logWrites;
+    private final WatchedSection logWrites;
 
-    WatchedStorages(Section logWrites) {
+    WatchedStorages(WatchedSection logWrites) {
         this.logWrites = logWrites;
     }
 

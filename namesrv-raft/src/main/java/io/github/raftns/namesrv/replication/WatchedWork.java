@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication;
 
-import io.github.raftns.namesrv.observe.Section;
+import io.github.raftns.namesrv.metrics.WatchedSection;
 
 /**
  * The work of replication that must come to an end, for a watchdog to look at.
@@ -10,8 +10,8 @@ import io.github.raftns.namesrv.observe.Section;
  * @param logWrites Raft's log on its way to the disk
  * @param stateWrites batches of the state on their way to the disk
  */
-public record WatchedWork(Section applying, Section logWrites, Section stateWrites) {
+public record WatchedWork(WatchedSection applying, WatchedSection logWrites, WatchedSection stateWrites) {
     static WatchedWork begin() {
-        return new WatchedWork(new Section(), new Section(), new Section());
+        return new WatchedWork(new WatchedSection(), new WatchedSection(), new WatchedSection());
     }
 }

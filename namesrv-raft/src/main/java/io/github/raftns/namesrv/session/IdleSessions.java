@@ -6,8 +6,8 @@ import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.SessionRecord;
 import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.observe.NodeMeters;
-import io.github.raftns.namesrv.view.RouteWindow;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.Term;
@@ -38,12 +38,12 @@ public final class IdleSessions {
 
     /** The rooms and ports it stands on. */
     public record Ports(
-            RouteWindow window,
+            RouteViewHolder window,
             LeadershipWatch leadership,
             Proposer proposer,
             MonotonicClock clock,
             Timers timers,
-            NodeMeters meters) {}
+            NodeMetrics meters) {}
 
     /** @param sinceNanos when it was first seen so, in time that this node has run */
     private record Seen(LogIndex used, long sinceNanos) {}

@@ -105,13 +105,13 @@ final class GroupEdit {
                 : before.recent().and(revision, touched);
     }
 
-    private GroupFace face() {
+    private BrokerGroupSummary face() {
         TreeMap<BrokerId, MemberRecord> live = new TreeMap<>(members);
         live.values().removeIf(MemberRecord::isFenced);
         if (live.isEmpty()) {
             return null;
         }
-        GroupFace fresh = GroupFace.of(row, live);
+        BrokerGroupSummary fresh = BrokerGroupSummary.of(row, live);
         return before != null && fresh.equals(before.face()) ? before.face() : fresh;
     }
 }

@@ -18,7 +18,7 @@ public final class GroupView {
     private final SortedMap<BrokerId, MemberRecord> members;
     private final int topicCount;
     private final int tombstoneCount;
-    private final GroupFace face;
+    private final BrokerGroupSummary summary;
     private final RecentTopics recent;
 
     GroupView(
@@ -26,13 +26,13 @@ public final class GroupView {
             SortedMap<BrokerId, MemberRecord> members,
             int topicCount,
             int tombstoneCount,
-            GroupFace face,
+            BrokerGroupSummary summary,
             RecentTopics recent) {
         this.row = row;
         this.members = members;
         this.topicCount = topicCount;
         this.tombstoneCount = tombstoneCount;
-        this.face = face;
+        this.summary = summary;
         this.recent = recent;
     }
 
@@ -87,7 +87,7 @@ public final class GroupView {
 
     /** Whether a member is left that answers show: none that is fenced counts (design D12). */
     public boolean hasLiveMember() {
-        return face != null;
+        return summary != null;
     }
 
     public boolean isMasked() {
@@ -96,12 +96,12 @@ public final class GroupView {
 
     /** What its live member with the lowest id says (decision 0002); false when it says nothing or there is none. */
     public boolean actingMaster() {
-        return face != null && face.group().actingMaster();
+        return summary != null && summary.group().actingMaster();
     }
 
     /** What its live member with the lowest id says (decision 0002); null when it says nothing or there is none. */
     public String zone() {
-        return face == null ? null : face.group().zone();
+        return summary == null ? null : summary.group().zone();
     }
 
     /** Of the group's own row and those of its members. */
@@ -114,8 +114,8 @@ public final class GroupView {
     }
 
     /** Null when there is no live member. */
-    GroupFace face() {
-        return face;
+    BrokerGroupSummary face() {
+        return summary;
     }
 
     RecentTopics recent() {

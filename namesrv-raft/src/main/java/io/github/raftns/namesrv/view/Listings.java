@@ -35,10 +35,10 @@ final class Listings {
         SortedMap<BrokerName, RouteGroup> shown = new TreeMap<>();
         SortedMap<ClusterName, SortedSet<BrokerName>> clusters = new TreeMap<>();
         view.groupMap().forEach((name, group) -> {
-            GroupFace face = group.face();
-            if (face != null) {
-                shown.put(name, face.group());
-                face.clusters().forEach(cluster -> clusters.computeIfAbsent(cluster, any -> new TreeSet<>())
+            BrokerGroupSummary summary = group.face();
+            if (summary != null) {
+                shown.put(name, summary.group());
+                summary.clusters().forEach(cluster -> clusters.computeIfAbsent(cluster, any -> new TreeSet<>())
                         .add(name));
             }
         });
@@ -80,12 +80,12 @@ final class Listings {
         SortedSet<String> names = new TreeSet<>();
         BrokerAddress asked = null;
         for (GroupView group : view.groups()) {
-            GroupFace face = group.face();
-            if (face != null) {
+            BrokerGroupSummary summary = group.face();
+            if (summary != null) {
                 names.add(group.name().value());
-                face.clusters().forEach(cluster -> names.add(cluster.value()));
+                summary.clusters().forEach(cluster -> names.add(cluster.value()));
                 if (asked == null) {
-                    SortedMap<BrokerId, BrokerAddress> live = face.group().addresses();
+                    SortedMap<BrokerId, BrokerAddress> live = summary.group().addresses();
                     asked = live.get(live.firstKey());
                 }
             }

@@ -31,23 +31,23 @@ import java.util.function.Predicate;
 final class RouteAssembly {
     private RouteAssembly() {}
 
-    static TopicRoute whole(TopicRows rows, GroupFace[] faces, RouteOptions options) {
-        return route(rows, faces, options, face -> true);
+    static TopicRoute whole(TopicRows rows, BrokerGroupSummary[] faces, RouteOptions options) {
+        return route(rows, faces, options, summary -> true);
     }
 
-    static TopicRoute inZone(TopicRows rows, GroupFace[] faces, RouteOptions options, String zone) {
-        return route(rows, faces, options, face -> face.servesZone(zone, options));
+    static TopicRoute inZone(TopicRows rows, BrokerGroupSummary[] faces, RouteOptions options, String zone) {
+        return route(rows, faces, options, summary -> summary.servesZone(zone, options));
     }
 
     private static TopicRoute route(
-            TopicRows rows, GroupFace[] faces, RouteOptions options, Predicate<GroupFace> shown) {
+            TopicRows rows, BrokerGroupSummary[] faces, RouteOptions options, Predicate<BrokerGroupSummary> shown) {
         List<RouteGroup> groups = new ArrayList<>(faces.length);
         List<RouteQueues> queues = new ArrayList<>(faces.length);
         SortedMap<BrokerAddress, List<String>> filterServers = new TreeMap<>();
         SortedMap<BrokerName, TopicMapping> mappings = new TreeMap<>();
         for (int i = 0; i < faces.length; i++) {
-            GroupFace face = faces[i];
-            if (face == null) {
+            BrokerGroupSummary summary = faces[i];
+            if (summary == null) {
                 continue;
             }
             TopicSettings settings = rows.settings(i);
@@ -57,18 +57,18 @@ final class RouteAssembly {
                         settings.mapping(),
                         (one, other) -> other.epoch() > one.epoch() ? other : one);
             }
-            if (shown.test(face)) {
-                groups.add(face.shown(options));
-                queues.add(queues(rows.broker(i), settings, face));
-                filterServers.putAll(face.filterServers());
+            if (shown.test(summary)) {
+                groups.add(summary.shown(options));
+                queues.add(queues(rows.broker(i), settings, summary));
+                filterServers.putAll(summary.filterServers());
             }
         }
         String order = options.order() == null ? null : options.order().text();
         return new TopicRoute(groups, queues, filterServers, mappings, order);
     }
 
-    private static RouteQueues queues(BrokerName broker, TopicSettings settings, GroupFace face) {
-        Permission permission = face.clearsWrite() ? settings.permission().withoutWrite() : settings.permission();
+    private static RouteQueues queues(BrokerName broker, TopicSettings settings, BrokerGroupSummary summary) {
+        Permission permission = summary.clearsWrite() ? settings.permission().withoutWrite() : settings.permission();
         return new RouteQueues(
                 broker, settings.readQueues(), settings.writeQueues(), permission, settings.systemFlags());
     }

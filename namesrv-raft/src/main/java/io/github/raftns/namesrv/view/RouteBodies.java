@@ -22,7 +22,7 @@ final class RouteBodies {
      */
     private static final String FOREIGN_ZONE = "";
 
-    private final GroupFace[] faces;
+    private final BrokerGroupSummary[] faces;
     private final RouteOptions options;
     /**
      * Last basis that was seen to give these faces and options. Readers of different views may set it in turn; each
@@ -37,7 +37,7 @@ final class RouteBodies {
     private volatile Map<String, EncodedBody> zoned = Collections.emptyMap();
 
     /** Takes the array over. */
-    RouteBodies(GroupFace[] faces, RouteOptions options, RouteBasis basis) {
+    RouteBodies(BrokerGroupSummary[] faces, RouteOptions options, RouteBasis basis) {
         this.faces = faces;
         this.options = options;
         this.basis = basis;
@@ -96,14 +96,14 @@ final class RouteBodies {
     Optional<EncodedBody> body(TopicRows rows, BodyDialect dialect, String zone) {
         String seen = FOREIGN_ZONE;
         boolean anyLeftOut = false;
-        for (GroupFace face : faces) {
-            if (face == null) {
+        for (BrokerGroupSummary summary : faces) {
+            if (summary == null) {
                 continue;
             }
-            if (!face.servesZone(zone, options)) {
+            if (!summary.servesZone(zone, options)) {
                 anyLeftOut = true;
-            } else if (face.showsMaster(options) && seen.equals(FOREIGN_ZONE)) {
-                seen = "z" + face.group().zone();
+            } else if (summary.showsMaster(options) && seen.equals(FOREIGN_ZONE)) {
+                seen = "z" + summary.group().zone();
             }
         }
         if (!anyLeftOut) {
@@ -136,8 +136,8 @@ final class RouteBodies {
     }
 
     private boolean anyFace() {
-        for (GroupFace face : faces) {
-            if (face != null) {
+        for (BrokerGroupSummary summary : faces) {
+            if (summary != null) {
                 return true;
             }
         }

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
  * bytes, on whatever node and by whatever history.
  *
  * <p>Immutable but for caches of encoded bodies, which nobody can see; any thread, without locks. Keep it for one
- * answer, not longer: it holds everything its successors have dropped. Handlers take it from {@link RouteWindow#view()}
+ * answer, not longer: it holds everything its successors have dropped. Handlers take it from {@link RouteViewHolder#view()}
  * once an answer, so that the answer is one consistent cut (design R2).
  */
 public final class RouteView {
@@ -159,9 +159,9 @@ public final class RouteView {
 
     /** The body of a reply to 901; without addresses when the broker name is unknown. */
     public EncodedBody memberGroup(ClusterName requested, BrokerName name) {
-        GroupFace face = face(name);
+        BrokerGroupSummary summary = face(name);
         SortedMap<BrokerId, BrokerAddress> addresses =
-                face == null ? Collections.emptySortedMap() : face.group().addresses();
+                summary == null ? Collections.emptySortedMap() : summary.group().addresses();
         return MemberGroupBody.encode(requested, name, addresses);
     }
 
@@ -295,7 +295,7 @@ public final class RouteView {
     }
 
     /** What routes show of the group; null when it has no live member. */
-    GroupFace face(BrokerName name) {
+    BrokerGroupSummary face(BrokerName name) {
         GroupView group = groups.get(name);
         return group == null ? null : group.face();
     }

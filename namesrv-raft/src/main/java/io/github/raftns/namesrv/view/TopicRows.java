@@ -122,8 +122,8 @@ final class TopicRows {
     }
 
     /** By row; null where the broker name has no live member. */
-    private GroupFace[] faces(RouteView view) {
-        GroupFace[] faces = new GroupFace[brokers.length];
+    private BrokerGroupSummary[] faces(RouteView view) {
+        BrokerGroupSummary[] faces = new BrokerGroupSummary[brokers.length];
         for (int i = 0; i < brokers.length; i++) {
             faces[i] = view.face(brokers[i]);
         }

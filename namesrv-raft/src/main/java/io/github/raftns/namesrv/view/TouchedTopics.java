@@ -81,7 +81,7 @@ public final class TouchedTopics implements RouteChange.Visitor {
         }
     }
 
-    /** Whether the routes of the group are the same with either, as far as {@link GroupFace} shows members. */
+    /** Whether the routes of the group are the same with either, as far as {@link BrokerGroupSummary} shows members. */
     private static boolean showsAlike(MemberRecord one, MemberRecord other) {
         boolean oneShown = one != null && !one.isFenced();
         boolean otherShown = other != null && !other.isFenced();

@@ -16,7 +16,7 @@ import java.util.Objects;
  * namespace that it touches is copied once, however many of its rows change. Rows of one batch may come in any order.
  * The removal of a row that is not there changes nothing.
  *
- * <p>Used by {@link RouteWindow} for one batch, on its thread.
+ * <p>Used by {@link RouteViewHolder} for one batch, on its thread.
  */
 final class ViewEdit implements RouteChange.Visitor {
     private final RouteView before;
@@ -146,8 +146,8 @@ final class ViewEdit implements RouteChange.Visitor {
             } else if (old != null) {
                 nextGroups.remove(edit.name());
             }
-            GroupFace oldFace = old == null ? null : old.face();
-            GroupFace freshFace = fresh == null ? null : fresh.face();
+            BrokerGroupSummary oldFace = old == null ? null : old.face();
+            BrokerGroupSummary freshFace = fresh == null ? null : fresh.face();
             facesChanged |= !Objects.equals(oldFace, freshFace);
             presenceChanged |= (oldFace == null) != (freshFace == null);
             brokerCount += (fresh == null ? 0 : fresh.members().size())

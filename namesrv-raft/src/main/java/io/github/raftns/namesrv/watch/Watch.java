@@ -5,8 +5,8 @@ import io.github.raftns.rpc.server.Peer;
 import java.util.List;
 
 /**
- * One watch, and how far it was told: a position in the {@link TouchLog} and no message, so it takes the same memory
- * however slow its watcher is. Owned by the thread of the {@link WatchDesk}.
+ * One watch, and how far it was told: a position in the {@link TopicChangeLog} and no message, so it takes the same memory
+ * however slow its watcher is. Owned by the thread of the {@link WatchManager}.
  *
  * <pre>
  * state      is told                              leaves when                          to
@@ -96,14 +96,14 @@ final class Watch {
     }
 
     /** Goes on after an index, or with a picture, where there is none or what changed since is not known. */
-    void begin(TouchLog log, long afterIndex) {
+    void begin(TopicChangeLog log, long afterIndex) {
         index = afterIndex;
         if (afterIndex > log.index()) {
             state = State.AHEAD;
             return;
         }
-        long known = afterIndex == 0 ? TouchLog.UNKNOWN : log.after(afterIndex);
-        if (known == TouchLog.UNKNOWN) {
+        long known = afterIndex == 0 ? TopicChangeLog.UNKNOWN : log.after(afterIndex);
+        if (known == TopicChangeLog.UNKNOWN) {
             beginAnew(log);
         } else {
             state = State.FOLLOWING;
@@ -114,16 +114,16 @@ final class Watch {
     }
 
     /** Everything is to be told. */
-    void beginAnew(TouchLog log) {
+    void beginAnew(TopicChangeLog log) {
         state = State.PICTURE;
-        position = TouchLog.BEGINNING;
+        position = TopicChangeLog.BEGINNING;
         goneSince = log.end();
         reset = true;
         due = true;
     }
 
     /** Whether its watcher knows more than this node does; if the node has caught up meanwhile, it goes on. */
-    boolean isAhead(TouchLog log) {
+    boolean isAhead(TopicChangeLog log) {
         if (state == State.AHEAD && underWay == null && index <= log.index()) {
             begin(log, index);
         }
@@ -143,7 +143,7 @@ final class Watch {
     }
 
     /** Whether it can be told something, and has not been yet. */
-    boolean isDue(TouchLog log) {
+    boolean isDue(TopicChangeLog log) {
         return underWay == null && state != State.AHEAD && (due || (topics == null && position < log.end()));
     }
 
@@ -165,7 +165,7 @@ final class Watch {
      * What it is to be told now, though it be nothing but the index. {@link #answered} or {@link #unsaid} follows, unless
      * it is oneway.
      */
-    Message tell(TouchLog log, int topicsMax, long nowNanos) {
+    Message tell(TopicChangeLog log, int topicsMax, long nowNanos) {
         if (state != State.AHEAD && !log.knowsSince(Math.max(position, goneSince))) {
             beginAnew(log);
         }
@@ -187,7 +187,7 @@ final class Watch {
         return topics > 0 && topics <= ONEWAY_TOPICS_MAX && !message.reset() && !message.more();
     }
 
-    private Message next(TouchLog log, int topicsMax) {
+    private Message next(TopicChangeLog log, int topicsMax) {
         if (topics != null) {
             List<TopicName> touched = reset
                     ? topics
@@ -196,7 +196,7 @@ final class Watch {
                             .toList();
             return new Message(touched, reset, false, log.index(), log.end());
         }
-        TouchLog.Page page = log.read(position, goneSince, topicsMax);
+        TopicChangeLog.Page page = log.read(position, goneSince, topicsMax);
         boolean more = state == State.PICTURE && page.next() < log.end();
         // what is still to be told may have changed before as well, where only its last change is kept
         long toldUpTo = page.next() < log.end() ? index : log.index();

@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 /** Who is on the list of a node that asks three, by what they say. */
 class AddressListTest {
     private static final Duration WITHIN = Duration.ofSeconds(5);
-    private static final MemberWord WELL = new MemberWord(true, 400);
+    private static final MemberStatus WELL = new MemberStatus(true, 400);
 
     private final ManualTime time = new ManualTime();
-    private final Map<Member, MemberWord> words = new HashMap<>();
+    private final Map<Member, MemberStatus> words = new HashMap<>();
     private List<Member> members = List.of(Nodes.N1, Nodes.N2, Nodes.N3);
     private final AddressList list = new AddressList(
             () -> members,
@@ -30,7 +30,7 @@ class AddressListTest {
 
     @BeforeEach
     void allAreWell() {
-        words.put(Nodes.N1, new MemberWord(true, 0));
+        words.put(Nodes.N1, new MemberStatus(true, 0));
         words.put(Nodes.N2, WELL);
         words.put(Nodes.N3, WELL);
         list.start(time);
@@ -53,7 +53,7 @@ class AddressListTest {
 
     @Test
     void aMemberThatSaysItIsNotReadyLeavesAtOnce() {
-        words.put(Nodes.N2, new MemberWord(false, 400));
+        words.put(Nodes.N2, new MemberStatus(false, 400));
         time.advance(AddressList.INTERVAL);
         assertListed(Nodes.N1, Nodes.N3);
     }
@@ -61,12 +61,12 @@ class AddressListTest {
     @Test
     void aMemberThatAnswersAndHearsNoLeaderLeavesInTimeAndComesBack() {
         for (int second = 1; second <= WITHIN.toSeconds(); second++) {
-            words.put(Nodes.N2, new MemberWord(true, second * 1_000L));
+            words.put(Nodes.N2, new MemberStatus(true, second * 1_000L));
             time.advance(Duration.ofSeconds(1));
         }
         assertListed(Nodes.N1, Nodes.N3);
 
-        words.put(Nodes.N2, new MemberWord(true, -1)); // started anew, and still alone
+        words.put(Nodes.N2, new MemberStatus(true, -1)); // started anew, and still alone
         time.advance(Duration.ofSeconds(1));
         assertListed(Nodes.N1, Nodes.N3);
 
@@ -85,7 +85,7 @@ class AddressListTest {
 
     @Test
     void aNodeThatHearsNoLeaderNamesTheMajorityThatDoes() {
-        words.put(Nodes.N1, new MemberWord(true, 60_000)); // the one that asks
+        words.put(Nodes.N1, new MemberStatus(true, 60_000)); // the one that asks
         time.advance(Duration.ofSeconds(1));
         assertListed(Nodes.N2, Nodes.N3);
     }
@@ -93,19 +93,19 @@ class AddressListTest {
     @Test
     void withoutALeaderThoseThatAnswerAreListedAndAHungOneIsNot() {
         words.remove(Nodes.N1);
-        words.put(Nodes.N2, new MemberWord(true, 20_000));
-        words.put(Nodes.N3, new MemberWord(true, 20_000));
+        words.put(Nodes.N2, new MemberStatus(true, 20_000));
+        words.put(Nodes.N3, new MemberStatus(true, 20_000));
         time.advance(WITHIN);
         assertListed(Nodes.N2, Nodes.N3);
 
-        words.put(Nodes.N2, new MemberWord(true, 0)); // elected; nobody has heard of it yet
+        words.put(Nodes.N2, new MemberStatus(true, 0)); // elected; nobody has heard of it yet
         time.advance(AddressList.INTERVAL);
         assertListed(Nodes.N2, Nodes.N3);
     }
 
     @Test
     void withoutAnybodyWellAllAreListed() {
-        words.replaceAll((member, word) -> new MemberWord(false, -1));
+        words.replaceAll((member, word) -> new MemberStatus(false, -1));
         time.advance(Duration.ofSeconds(1));
         assertListed(Nodes.N1, Nodes.N2, Nodes.N3);
         words.clear();
@@ -118,7 +118,7 @@ class AddressListTest {
         words.remove(Nodes.N2);
         time.advance(WITHIN);
         assertListed(Nodes.N1, Nodes.N3);
-        Map<Member, MemberWord> later = Map.copyOf(words);
+        Map<Member, MemberStatus> later = Map.copyOf(words);
         words.clear(); // the answers to its first questions are under way
         time.freeze(Duration.ofMinutes(1));
         assertListed(Nodes.N1, Nodes.N2, Nodes.N3);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class StatusProbeTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final MemberWord WELL = new MemberWord(true, 0);
+    private static final MemberStatus WELL = new MemberStatus(true, 0);
 
     private final ManualTime time = new ManualTime();
     private final EventLoops loops = EventLoops.start("status-probe", 1);
@@ -80,7 +80,7 @@ class StatusProbeTest {
 
     @Test
     void aConnectionThatBringsNoAnswerIsGivenUp() throws Exception {
-        Future<Optional<MemberWord>> asked = ask();
+        Future<Optional<MemberStatus>> asked = ask();
         calls.take();
         time.advance(TIMEOUT);
 
@@ -90,7 +90,7 @@ class StatusProbeTest {
 
     @Test
     void soIsOneThatLeadsToAnotherNode() throws Exception {
-        Future<Optional<MemberWord>> asked = ask();
+        Future<Optional<MemberStatus>> asked = ask();
         answerAs(Nodes.N2);
 
         assertThat(asked.get()).isEmpty();
@@ -99,8 +99,8 @@ class StatusProbeTest {
 
     @Test
     void ofTwoQuestionsAtOnceOneConnectionStays() throws Exception {
-        Future<Optional<MemberWord>> one = ask();
-        Future<Optional<MemberWord>> other = ask();
+        Future<Optional<MemberStatus>> one = ask();
+        Future<Optional<MemberStatus>> other = ask();
         answerAs(member);
         answerAs(member);
 
@@ -109,12 +109,12 @@ class StatusProbeTest {
         await().until(() -> node.connectionCount() == 1);
     }
 
-    private Future<Optional<MemberWord>> ask() {
+    private Future<Optional<MemberStatus>> ask() {
         return probe.ask(member, TIMEOUT).toCompletableFuture();
     }
 
     private Peer askWithSuccess() throws Exception {
-        Future<Optional<MemberWord>> asked = ask();
+        Future<Optional<MemberStatus>> asked = ask();
         Peer from = answerAs(member);
         assertThat(asked.get()).contains(WELL);
         return from;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.github.raftns.client.api.ClusterListener;
 import io.github.raftns.client.call.Calls;
+import io.github.raftns.client.cluster.ClusterLimits;
+import io.github.raftns.client.cluster.Dialer;
+import io.github.raftns.client.cluster.Transport;
 import io.github.raftns.client.leader.AddressSource;
-import io.github.raftns.client.leader.ClusterLimits;
-import io.github.raftns.client.leader.Dialer;
-import io.github.raftns.client.leader.Wire;
 import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.client.registration.BrokerProfile;
 import io.github.raftns.client.registration.BrokerRegistration;
@@ -124,7 +124,7 @@ class KeptRegistrationTest {
         List<HostPort> addresses = cluster.numbers().stream()
                 .map(node -> cluster.member(node).remoting())
                 .toList();
-        io.github.raftns.client.leader.Cluster nodes = new io.github.raftns.client.leader.Cluster(
+        io.github.raftns.client.cluster.Cluster nodes = new io.github.raftns.client.cluster.Cluster(
                 ice,
                 AddressSource.fixed(addresses),
                 ClusterLimits.of(Duration.ofSeconds(3), Duration.ofSeconds(10)),
@@ -172,22 +172,22 @@ class KeptRegistrationTest {
         }
 
         @Override
-        public CompletableFuture<Wire> dial(HostPort address, Duration timeout) {
-            return dialer.dial(address, timeout).thenApply(wire -> new IcyWire(address, wire));
+        public CompletableFuture<Transport> dial(HostPort address, Duration timeout) {
+            return dialer.dial(address, timeout).thenApply(transport -> new IcyWire(address, transport));
         }
 
-        private final class IcyWire implements Wire {
+        private final class IcyWire implements Transport {
             private final HostPort node;
-            private final Wire wire;
+            private final Transport transport;
 
-            IcyWire(HostPort node, Wire wire) {
+            IcyWire(HostPort node, Transport transport) {
                 this.node = node;
-                this.wire = wire;
+                this.transport = transport;
             }
 
             @Override
             public CompletableFuture<IncomingResponse> send(OutgoingRequest request, Duration timeout) {
-                return frozen.contains(node) ? unanswered(timeout) : wire.send(request, timeout);
+                return frozen.contains(node) ? unanswered(timeout) : transport.send(request, timeout);
             }
 
             private CompletableFuture<IncomingResponse> unanswered(Duration timeout) {
@@ -200,22 +200,22 @@ class KeptRegistrationTest {
 
             @Override
             public boolean isOpen() {
-                return wire.isOpen();
+                return transport.isOpen();
             }
 
             @Override
             public void answerBy(int code, RequestAnswerer answerer) {
-                wire.answerBy(code, answerer);
+                transport.answerBy(code, answerer);
             }
 
             @Override
             public CompletableFuture<Void> onClose() {
-                return wire.onClose();
+                return transport.onClose();
             }
 
             @Override
             public void close() {
-                wire.close();
+                transport.close();
             }
         }
     }

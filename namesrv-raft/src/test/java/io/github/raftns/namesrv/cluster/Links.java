@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.cluster;
 
 import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.replication.LinkFilter;
+import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 

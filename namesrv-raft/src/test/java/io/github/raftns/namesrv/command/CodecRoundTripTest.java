@@ -16,7 +16,7 @@ class CodecRoundTripTest {
     }
 
     @Provide
-    Arbitrary<Intent> intents() {
+    Arbitrary<ControllerRequest> intents() {
         return Vocabulary.intents();
     }
 
@@ -37,11 +37,11 @@ class CodecRoundTripTest {
     }
 
     @Property(tries = 300)
-    void anIntentIsReadBackEqual(@ForAll("intents") Intent intent) {
-        byte[] bytes = IntentCodec.encode(intent);
+    void anIntentIsReadBackEqual(@ForAll("intents") ControllerRequest request) {
+        byte[] bytes = ControllerRequestCodec.encode(request);
 
-        assertThat(IntentCodec.decode(amidOthers(bytes))).isEqualTo(intent);
-        assertThat(IntentCodec.encode(IntentCodec.decode(ByteBuffer.wrap(bytes))))
+        assertThat(ControllerRequestCodec.decode(amidOthers(bytes))).isEqualTo(request);
+        assertThat(ControllerRequestCodec.encode(ControllerRequestCodec.decode(ByteBuffer.wrap(bytes))))
                 .isEqualTo(bytes);
     }
 

@@ -63,7 +63,7 @@ class DamagedBytesTest {
 
     @Provide
     Arbitrary<byte[]> intents() {
-        return goldenOrAny(Golden.intents().values(), Vocabulary.intents(), IntentCodec::encode);
+        return goldenOrAny(Golden.intents().values(), Vocabulary.intents(), ControllerRequestCodec::encode);
     }
 
     @Provide
@@ -86,7 +86,7 @@ class DamagedBytesTest {
     @Property(tries = 2000)
     void aDamagedIntentIsAnIntentOrRefused(
             @ForAll("intents") byte[] original, @ForAll @From("damages") List<Damage> damages) {
-        check(damaged(original, damages), IntentCodec::decode, IntentCodec::encode);
+        check(damaged(original, damages), ControllerRequestCodec::decode, ControllerRequestCodec::encode);
     }
 
     @Property(tries = 2000)
@@ -98,7 +98,7 @@ class DamagedBytesTest {
     @Property(tries = 1000)
     void randomBytesAreAValueOrRefused(@ForAll @Size(max = 60) byte[] bytes) {
         check(bytes, CommandCodec::decode, CommandCodec::encode);
-        check(bytes, IntentCodec::decode, IntentCodec::encode);
+        check(bytes, ControllerRequestCodec::decode, ControllerRequestCodec::encode);
         check(bytes, OutcomeCodec::decode, OutcomeCodec::encode);
     }
 

@@ -153,21 +153,29 @@ final class Golden {
         return commands;
     }
 
-    static SortedMap<String, Intent> intents() {
-        SortedMap<String, Intent> intents = new TreeMap<>();
-        intents.put("intent-1-register", new Intent.Register(fullRegistration().registration()));
+    static SortedMap<String, ControllerRequest> intents() {
+        SortedMap<String, ControllerRequest> intents = new TreeMap<>();
+        intents.put(
+                "intent-1-register",
+                new ControllerRequest.Register(fullRegistration().registration()));
         intents.put(
                 "intent-1-difference",
-                new Intent.Register(fullRegistration().registration(), new Base(new Epoch(7), new LogIndex(300))));
-        intents.put("intent-1-update", new Intent.Update(fullRegistration().registration(), new Epoch(300)));
-        intents.put("intent-1-direct", new Intent.Direct(new UnregisterBroker(BROKER, new Epoch(7))));
-        intents.put("intent-1-direct-put-kv", new Intent.Direct(new PutKv(ORDER, new KvValue(""))));
+                new ControllerRequest.Register(
+                        fullRegistration().registration(), new Base(new Epoch(7), new LogIndex(300))));
         intents.put(
-                "intent-1-worded", new Intent.Register(fullRegistration().registration(), null, new Wording(-1, 300)));
-        intents.put("intent-1-offer", new Intent.Offer(BROKER.key(), new Wording(Long.MIN_VALUE, 7)));
+                "intent-1-update",
+                new ControllerRequest.Update(fullRegistration().registration(), new Epoch(300)));
+        intents.put("intent-1-direct", new ControllerRequest.Direct(new UnregisterBroker(BROKER, new Epoch(7))));
+        intents.put("intent-1-direct-put-kv", new ControllerRequest.Direct(new PutKv(ORDER, new KvValue(""))));
+        intents.put(
+                "intent-1-worded",
+                new ControllerRequest.Register(fullRegistration().registration(), null, new RegistrationHash(-1, 300)));
+        intents.put(
+                "intent-1-offer", new ControllerRequest.Offer(BROKER.key(), new RegistrationHash(Long.MIN_VALUE, 7)));
         intents.put(
                 "intent-1-confirm",
-                new Intent.Confirm(new BrokerKey(new BrokerName("broker-a"), new BrokerId(-1)), new Epoch(300)));
+                new ControllerRequest.Confirm(
+                        new BrokerKey(new BrokerName("broker-a"), new BrokerId(-1)), new Epoch(300)));
         return intents;
     }
 

@@ -41,11 +41,11 @@ class GoldenBytesTest {
     @ParameterizedTest
     @MethodSource("intents")
     void anIntentIsWrittenAndReadAsEver(String file) throws IOException {
-        Intent intent = Golden.intents().get(file);
-        String written = hex(IntentCodec.encode(intent));
+        ControllerRequest request = Golden.intents().get(file);
+        String written = hex(ControllerRequestCodec.encode(request));
 
         assertThat(written).as("%s: %s", file, written).isEqualTo(golden(file));
-        assertThat(IntentCodec.decode(bytes(file))).isEqualTo(intent);
+        assertThat(ControllerRequestCodec.decode(bytes(file))).isEqualTo(request);
     }
 
     @ParameterizedTest

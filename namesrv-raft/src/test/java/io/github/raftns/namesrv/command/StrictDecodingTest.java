@@ -292,7 +292,7 @@ class StrictDecodingTest {
                 "is missing or blank", whole.toBuilder().setBrokerName(" "),
                 "Epoch is negative", whole.toBuilder().setEpoch(-1));
         broken.forEach((word, standing) -> assertThatThrownBy(
-                        () -> IntentCodec.decode(ByteBuffer.wrap(IntentWire.IntentEnvelope.newBuilder()
+                        () -> ControllerRequestCodec.decode(ByteBuffer.wrap(IntentWire.IntentEnvelope.newBuilder()
                                 .setFormat(1)
                                 .setConfirm(standing)
                                 .build()
@@ -305,11 +305,11 @@ class StrictDecodingTest {
     @Test
     void anUpdateHasChangesAndNamesWhatItUpdates() throws InvalidProtocolBufferException {
         IntentWire.IntentEnvelope whole = IntentWire.IntentEnvelope.parseFrom(
-                IntentCodec.encode(Golden.intents().get("intent-1-update")));
+                ControllerRequestCodec.encode(Golden.intents().get("intent-1-update")));
         Map<String, IntentWire.Update.Builder> broken = Map.of(
                 "Update.changes", whole.getUpdate().toBuilder().clearChanges(),
                 "Update.epoch", whole.getUpdate().toBuilder().clearEpoch());
-        broken.forEach((word, update) -> assertThatThrownBy(() -> IntentCodec.decode(ByteBuffer.wrap(
+        broken.forEach((word, update) -> assertThatThrownBy(() -> ControllerRequestCodec.decode(ByteBuffer.wrap(
                         whole.toBuilder().setUpdate(update).build().toByteArray())))
                 .as(word)
                 .isInstanceOf(CommandFormatException.class)
@@ -323,7 +323,7 @@ class StrictDecodingTest {
         byte[] outcome =
                 OutcomeWire.OutcomeEnvelope.newBuilder().setFormat(3).build().toByteArray();
 
-        assertThatThrownBy(() -> IntentCodec.decode(ByteBuffer.wrap(intent)))
+        assertThatThrownBy(() -> ControllerRequestCodec.decode(ByteBuffer.wrap(intent)))
                 .isInstanceOf(CommandFormatException.class)
                 .hasMessageContaining("format 3");
         assertThatThrownBy(() -> OutcomeCodec.decode(ByteBuffer.wrap(outcome)))

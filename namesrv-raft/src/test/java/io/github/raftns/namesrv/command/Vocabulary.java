@@ -232,24 +232,24 @@ public final class Vocabulary {
                 .as((values, initial) -> new ChangeSettings(new TreeMap<>(values), initial));
     }
 
-    static Arbitrary<Intent> intents() {
-        Arbitrary<Intent> register = registrations().map(Intent.Register::new);
-        Arbitrary<Intent> update = Combinators.combine(registrations(), counts())
-                .as((changes, epoch) -> new Intent.Update(changes, new Epoch(epoch)));
-        Arbitrary<Intent> difference = Combinators.combine(registrations(), counts(), counts())
-                .as((registration, epoch, revision) ->
-                        new Intent.Register(registration, new Base(new Epoch(epoch), new LogIndex(revision))));
-        Arbitrary<Intent> direct = commands().map(Intent.Direct::new);
-        Arbitrary<Intent> confirm = Combinators.combine(names(), numbers(), counts())
-                .as((name, id, epoch) ->
-                        new Intent.Confirm(new BrokerKey(new BrokerName(name), new BrokerId(id)), new Epoch(epoch)));
-        Arbitrary<Wording> wordings =
-                Combinators.combine(Arbitraries.longs(), Arbitraries.longs()).as(Wording::new);
-        Arbitrary<Intent> worded = Combinators.combine(registrations(), wordings)
-                .as((registration, wording) -> new Intent.Register(registration, null, wording));
-        Arbitrary<Intent> offer = Combinators.combine(names(), numbers(), wordings)
-                .as((name, id, wording) ->
-                        new Intent.Offer(new BrokerKey(new BrokerName(name), new BrokerId(id)), wording));
+    static Arbitrary<ControllerRequest> intents() {
+        Arbitrary<ControllerRequest> register = registrations().map(ControllerRequest.Register::new);
+        Arbitrary<ControllerRequest> update = Combinators.combine(registrations(), counts())
+                .as((changes, epoch) -> new ControllerRequest.Update(changes, new Epoch(epoch)));
+        Arbitrary<ControllerRequest> difference = Combinators.combine(registrations(), counts(), counts())
+                .as((registration, epoch, revision) -> new ControllerRequest.Register(
+                        registration, new Base(new Epoch(epoch), new LogIndex(revision))));
+        Arbitrary<ControllerRequest> direct = commands().map(ControllerRequest.Direct::new);
+        Arbitrary<ControllerRequest> confirm = Combinators.combine(names(), numbers(), counts())
+                .as((name, id, epoch) -> new ControllerRequest.Confirm(
+                        new BrokerKey(new BrokerName(name), new BrokerId(id)), new Epoch(epoch)));
+        Arbitrary<RegistrationHash> wordings =
+                Combinators.combine(Arbitraries.longs(), Arbitraries.longs()).as(RegistrationHash::new);
+        Arbitrary<ControllerRequest> worded = Combinators.combine(registrations(), wordings)
+                .as((registration, hash) -> new ControllerRequest.Register(registration, null, hash));
+        Arbitrary<ControllerRequest> offer = Combinators.combine(names(), numbers(), wordings)
+                .as((name, id, hash) ->
+                        new ControllerRequest.Offer(new BrokerKey(new BrokerName(name), new BrokerId(id)), hash));
         return Arbitraries.oneOf(register, difference, worded, offer, update, direct, confirm);
     }
 

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.observe.Health;
+import io.github.raftns.namesrv.metrics.Health;
 import io.github.raftns.rpc.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -6,8 +6,8 @@ import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.UnfenceBroker;
 import io.github.raftns.namesrv.command.UnregisterBroker;
-import io.github.raftns.namesrv.leadership.Inquiry;
-import io.github.raftns.namesrv.leadership.Testimony;
+import io.github.raftns.namesrv.leadership.LivenessQuery;
+import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -214,11 +214,12 @@ class ConfirmationTest {
         world.pass(700);
         world.behaves("a", ProbeResult.ANSWERED);
 
-        Testimony said =
+        LivenessReply said =
                 world.desk.testify(inquiry(epoch, true)).toCompletableFuture().join();
 
         assertThat(said)
-                .isEqualTo(new Testimony(Nodes.N1.id(), List.of(new Testimony.Statement(a, epoch, 700, 2, true))));
+                .isEqualTo(
+                        new LivenessReply(Nodes.N1.id(), List.of(new LivenessReply.Statement(a, epoch, 700, 2, true))));
     }
 
     @Test
@@ -227,7 +228,7 @@ class ConfirmationTest {
         world.follows();
         world.pass(1_000);
         world.behaves("a", ProbeResult.SILENT);
-        CompletableFuture<Testimony> said =
+        CompletableFuture<LivenessReply> said =
                 world.desk.testify(inquiry(epoch, true)).toCompletableFuture();
         int before = world.addresses.tidied();
 
@@ -244,7 +245,7 @@ class ConfirmationTest {
     void aMemberThatDoesNotKnowTheRegistrationSaysNothingOfIt() {
         world.registered("a");
 
-        Testimony said = world.desk
+        LivenessReply said = world.desk
                 .testify(inquiry(new Epoch(99), true))
                 .toCompletableFuture()
                 .join();
@@ -252,7 +253,7 @@ class ConfirmationTest {
         assertThat(said.statements()).isEmpty();
     }
 
-    private Inquiry inquiry(Epoch epoch, boolean dial) {
-        return new Inquiry(Nodes.N2.id(), world.log.term(), List.of(new Inquiry.Suspect(a, epoch, dial)));
+    private LivenessQuery inquiry(Epoch epoch, boolean dial) {
+        return new LivenessQuery(Nodes.N2.id(), world.log.term(), List.of(new LivenessQuery.Suspect(a, epoch, dial)));
     }
 }

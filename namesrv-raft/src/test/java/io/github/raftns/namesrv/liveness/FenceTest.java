@@ -6,10 +6,10 @@ import io.github.raftns.namesrv.command.FenceBroker;
 import io.github.raftns.namesrv.command.FenceCause;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.RegisterBroker;
-import io.github.raftns.namesrv.leadership.Inquiry;
-import io.github.raftns.namesrv.leadership.SignsOfLife;
-import io.github.raftns.namesrv.leadership.Testimony;
-import io.github.raftns.namesrv.observe.Transition;
+import io.github.raftns.namesrv.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.leadership.LivenessQuery;
+import io.github.raftns.namesrv.leadership.LivenessReply;
+import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -68,10 +68,10 @@ class FenceTest {
     void oneThatCannotBeDialledIsAskedOnItsChannelAndFencedWhenItHangs() {
         Epoch epoch = onAChannel("a");
         world.pass(30_000); // says nothing, and answers
-        assertThat(world.desk.describe(key("a"), epoch).path()).isEqualTo(Path.CHANNEL);
+        assertThat(world.desk.describe(key("a"), epoch).path()).isEqualTo(ProbePath.CHANNEL);
         assertThat(world.verdicts()).isEmpty();
 
-        line = ChannelLine.Word.SILENT;
+        line = ChannelProbe.Word.SILENT;
         world.pass(9_000);
         assertThat(world.isFenced("a")).isFalse();
         world.pass(3_000);
@@ -79,7 +79,7 @@ class FenceTest {
         assertThat(world.verdicts()).singleElement().isInstanceOfSatisfying(FenceBroker.class, fence -> assertThat(
                         fence.cause())
                 .isEqualTo(FenceCause.CHANNEL_SILENT));
-        line = ChannelLine.Word.ANSWERED;
+        line = ChannelProbe.Word.ANSWERED;
         world.pass(2_000);
         assertThat(world.isFenced("a")).isFalse();
     }
@@ -87,7 +87,7 @@ class FenceTest {
     @Test
     void aChannelOnWhichItCouldNotBeAskedSaysNothing() {
         onAChannel("a");
-        line = ChannelLine.Word.UNKNOWN;
+        line = ChannelProbe.Word.UNKNOWN;
 
         world.pass(100_000);
 
@@ -96,7 +96,7 @@ class FenceTest {
 
     @Test
     void aChannelThatNeverAnsweredFencesNobody() {
-        line = ChannelLine.Word.SILENT;
+        line = ChannelProbe.Word.SILENT;
         onAChannel("a");
 
         world.pass(100_000);
@@ -133,15 +133,15 @@ class FenceTest {
         world.pass(500);
 
         assertThat(testimony(epoch).answers()).isTrue();
-        line = ChannelLine.Word.SILENT;
+        line = ChannelProbe.Word.SILENT;
         assertThat(testimony(epoch).answers()).isFalse();
     }
 
-    private Testimony.Statement testimony(Epoch epoch) {
+    private LivenessReply.Statement testimony(Epoch epoch) {
         return world.testimony("a", epoch).get(0);
     }
 
-    private ChannelLine.Word line = ChannelLine.Word.ANSWERED;
+    private ChannelProbe.Word line = ChannelProbe.Word.ANSWERED;
     private int asked;
 
     /** Registered on a channel, at an address that cannot be dialled. */
@@ -155,9 +155,9 @@ class FenceTest {
     private void opened(String name, Epoch epoch) {
         world.desk.opened(key(name), epoch, 1, timeout -> {
             asked++;
-            CompletableFuture<ChannelLine.Word> word = new CompletableFuture<>();
-            if (line == ChannelLine.Word.SILENT) {
-                world.time.after(timeout, () -> word.complete(ChannelLine.Word.SILENT));
+            CompletableFuture<ChannelProbe.Word> word = new CompletableFuture<>();
+            if (line == ChannelProbe.Word.SILENT) {
+                world.time.after(timeout, () -> word.complete(ChannelProbe.Word.SILENT));
             } else {
                 word.complete(line);
             }
@@ -199,9 +199,9 @@ class FenceTest {
         Epoch epoch = world.proven("a");
         world.behaves("a", ProbeResult.SILENT);
         for (int i = 0; i < 10; i++) {
-            world.desk.heard(new SignsOfLife(
+            world.desk.heard(new HeartbeatReport(
                     Nodes.N2.id(),
-                    List.of(new SignsOfLife.Heard(
+                    List.of(new HeartbeatReport.Heard(
                             LivenessWorld.of("a").identity().key(), epoch, 400)),
                     List.of()));
             world.pass(5_000);
@@ -220,7 +220,7 @@ class FenceTest {
 
         assertThat(world.forwarder.inquired())
                 .isNotEmpty()
-                .allSatisfy(asked -> assertThat(asked.inquiry().suspects()).allMatch(Inquiry.Suspect::dial));
+                .allSatisfy(asked -> assertThat(asked.inquiry().suspects()).allMatch(LivenessQuery.Suspect::dial));
         assertThat(world.verdicts()).isEmpty();
     }
 
@@ -377,9 +377,9 @@ class FenceTest {
         world.behaves("a", ProbeResult.SILENT);
         world.pass(3_000);
         for (long passed = 0; passed < 8_500; passed += 500) {
-            world.desk.heard(new SignsOfLife(
+            world.desk.heard(new HeartbeatReport(
                     Nodes.N2.id(),
-                    List.of(new SignsOfLife.Heard(
+                    List.of(new HeartbeatReport.Heard(
                             LivenessWorld.of("a").identity().key(), epoch, 3_400 + passed - passed / 100)),
                     List.of()));
             world.pass(500);

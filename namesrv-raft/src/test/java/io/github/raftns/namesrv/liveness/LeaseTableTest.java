@@ -147,8 +147,8 @@ class LeaseTableTest {
         return leases.expiredAt(at(seconds)).stream().map(Lease::broker).toList();
     }
 
-    private static Roll.Registered registered(BrokerKey key, long epoch, long timeoutMillis) {
-        return new Roll.Registered(
+    private static BrokerDirectory.Registered registered(BrokerKey key, long epoch, long timeoutMillis) {
+        return new BrokerDirectory.Registered(
                 key,
                 new Epoch(epoch),
                 new BrokerAddress("127.0.0.1:1"),
@@ -158,8 +158,8 @@ class LeaseTableTest {
                 false);
     }
 
-    private static Sighting sighting(BrokerKey key, long epoch, long seconds) {
-        return new Sighting(key, new Epoch(epoch), at(seconds), new NodeId("n1"));
+    private static LastContact sighting(BrokerKey key, long epoch, long seconds) {
+        return new LastContact(key, new Epoch(epoch), at(seconds), new NodeId("n1"));
     }
 
     /** Over the overflow of the clock's numbers after a minute. */

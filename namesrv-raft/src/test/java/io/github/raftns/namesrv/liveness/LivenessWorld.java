@@ -7,12 +7,12 @@ import io.github.raftns.namesrv.command.ExpireBroker;
 import io.github.raftns.namesrv.command.FenceBroker;
 import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.command.UnfenceBroker;
-import io.github.raftns.namesrv.ingress.ViewRoll;
-import io.github.raftns.namesrv.leadership.Inquiry;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.leadership.Testimony;
-import io.github.raftns.namesrv.observe.NodeMeters;
-import io.github.raftns.namesrv.observe.Transition;
+import io.github.raftns.namesrv.leadership.LivenessQuery;
+import io.github.raftns.namesrv.leadership.LivenessReply;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.metrics.Transition;
+import io.github.raftns.namesrv.node.ViewBrokerDirectory;
 import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.namesrv.testing.Addresses;
 import io.github.raftns.namesrv.testing.Brokers;
@@ -20,8 +20,8 @@ import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RememberedPaths;
-import io.github.raftns.namesrv.testing.ScriptedBacklog;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
+import io.github.raftns.namesrv.testing.ScriptedEventLoopLag;
 import io.github.raftns.namesrv.testing.ScriptedForwarder;
 import io.github.raftns.rpc.model.Epoch;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -38,7 +38,7 @@ import java.util.function.Consumer;
  */
 final class LivenessWorld {
     /** A channel on which nothing can be asked. */
-    static final ChannelLine NO_WORD = timeout -> CompletableFuture.completedStage(ChannelLine.Word.UNKNOWN);
+    static final ChannelProbe NO_WORD = timeout -> CompletableFuture.completedStage(ChannelProbe.Word.UNKNOWN);
 
     final ManualTime time = new ManualTime();
     final InMemoryLog log = new InMemoryLog();
@@ -46,21 +46,21 @@ final class LivenessWorld {
     final ScriptedForwarder forwarder = new ScriptedForwarder();
     final ScriptedBarrier barrier = new ScriptedBarrier();
     final Addresses addresses = new Addresses(time);
-    final ScriptedBacklog backlog = new ScriptedBacklog(time);
+    final ScriptedEventLoopLag backlog = new ScriptedEventLoopLag(time);
     final RememberedPaths paths = new RememberedPaths();
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    final LivenessDesk desk;
+    final LivenessService desk;
 
     LivenessWorld() {
         this(LivenessLimits.DEFAULT);
     }
 
     LivenessWorld(LivenessLimits limits) {
-        desk = new LivenessDesk(
-                new LivenessDesk.Ports(
+        desk = new LivenessService(
+                new LivenessService.Ports(
                         Nodes.N1.id(),
                         () -> List.of(Nodes.N1, Nodes.N2, Nodes.N3),
-                        new ViewRoll(log.window()),
+                        new ViewBrokerDirectory(log.window()),
                         leadership,
                         forwarder,
                         log,
@@ -71,7 +71,7 @@ final class LivenessWorld {
                         time,
                         time,
                         time,
-                        new NodeMeters(registry)),
+                        new NodeMetrics(registry)),
                 limits);
         desk.start();
         leads();
@@ -132,9 +132,11 @@ final class LivenessWorld {
     }
 
     /** What this node says of that broker when a leader has it dialled, which takes a second. */
-    List<Testimony.Statement> testimony(String name, Epoch epoch) {
-        Inquiry.Suspect suspect = new Inquiry.Suspect(of(name).identity().key(), epoch, true);
-        CompletableFuture<Testimony> given = desk.testify(new Inquiry(Nodes.N2.id(), log.term(), List.of(suspect)))
+    List<LivenessReply.Statement> testimony(String name, Epoch epoch) {
+        LivenessQuery.Suspect suspect =
+                new LivenessQuery.Suspect(of(name).identity().key(), epoch, true);
+        CompletableFuture<LivenessReply> given = desk.testify(
+                        new LivenessQuery(Nodes.N2.id(), log.term(), List.of(suspect)))
                 .toCompletableFuture();
         pass(1_000);
         return given.join().statements();
@@ -148,10 +150,10 @@ final class LivenessWorld {
     void nextTestimonies(int channels, boolean answers, long heardAgeMillis) {
         forwarder.holdInquiries(true);
         answer = inquired -> inquired.word()
-                .complete(Optional.of(new Testimony(
+                .complete(Optional.of(new LivenessReply(
                         inquired.member().id(),
                         inquired.inquiry().suspects().stream()
-                                .map(each -> new Testimony.Statement(
+                                .map(each -> new LivenessReply.Statement(
                                         each.broker(), each.epoch(), heardAgeMillis, channels, answers))
                                 .toList())));
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.namesrv.command.ClusterSettings;
 import io.github.raftns.namesrv.config.ConfigFile;
-import io.github.raftns.namesrv.ingress.ConfigRefused;
+import io.github.raftns.namesrv.handler.ConfigRefused;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

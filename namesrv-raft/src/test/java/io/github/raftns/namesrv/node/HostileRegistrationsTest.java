@@ -17,7 +17,7 @@ import io.github.raftns.namesrv.machine.StateMachine;
 import io.github.raftns.namesrv.machine.StateRows;
 import io.github.raftns.namesrv.view.GroupView;
 import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.namesrv.view.RouteWindow;
+import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -79,17 +79,17 @@ class HostileRegistrationsTest {
     void noRegistrationIsPoison(@ForAll("histories") List<Command> history) {
         try (MemoryStore store = new MemoryStore()) {
             StateMachine machine = new StateMachine(store);
-            RouteWindow window = new RouteWindow();
+            RouteViewHolder views = new RouteViewHolder();
             for (Command command : history) {
-                apply(machine, window, command);
-                endOneMember(machine, window, command);
+                apply(machine, views, command);
+                endOneMember(machine, views, command);
             }
-            RouteView followed = window.view();
+            RouteView followed = views.view();
             StateDigest[] counted = {StateDigest.EMPTY};
             followed.forEachRow(put -> counted[0] = counted[0].plus(StateRows.digestOf(put)));
             assertThat(counted[0]).isEqualTo(machine.applied().digest()).isEqualTo(StateRows.recount(store));
 
-            RouteWindow fresh = new RouteWindow();
+            RouteViewHolder fresh = new RouteViewHolder();
             fresh.reset(StateRows.appliedPoint(store), sink -> StateRows.forEach(store, sink));
             assertThat(bodies(fresh.view(), history)).isEqualTo(bodies(followed, history));
         }
@@ -99,7 +99,7 @@ class HostileRegistrationsTest {
     void aGroupOfThousandsIsNoPoison(@ForAll("names") String name) {
         try (MemoryStore store = new MemoryStore()) {
             StateMachine machine = new StateMachine(store);
-            RouteWindow window = new RouteWindow();
+            RouteViewHolder views = new RouteViewHolder();
             Batch batch = machine.begin();
             int members = 1_000;
             for (int i = 0; i < members; i++) {
@@ -111,9 +111,9 @@ class HostileRegistrationsTest {
                 batch.apply(new LogIndex(i + 1L), TERM, new RegisterBroker(plain(broker), null, true, 0));
             }
             AppliedBatch applied = batch.commit();
-            window.publish(applied.applied(), applied.changes());
-            assertThat(window.view().brokerCount()).isEqualTo(members);
-            assertThat(window.view().clusterInfo().length()).isPositive();
+            views.publish(applied.applied(), applied.changes());
+            assertThat(views.view().brokerCount()).isEqualTo(members);
+            assertThat(views.view().clusterInfo().length()).isPositive();
         }
     }
 
@@ -128,17 +128,14 @@ class HostileRegistrationsTest {
         }
         TopicTable table = new TopicTable(new DataVersion(0, 1, 1), reported, FilterServers.UNSAID);
         BrokerIdentity broker = new BrokerIdentity(
-                new ClusterName("c"),
-                new BrokerName("b"),
-                new BrokerId(0),
-                new BrokerAddress("127.255.255.255:10911"));
+                new ClusterName("c"), new BrokerName("b"), new BrokerId(0), new BrokerAddress("127.255.255.255:10911"));
         try (MemoryStore store = new MemoryStore()) {
-            RouteWindow window = new RouteWindow();
+            RouteViewHolder views = new RouteViewHolder();
             Registration registration = new Registration(broker, null, 0, ActingMaster.ENABLED, null, table);
-            apply(new StateMachine(store), window, new RegisterBroker(registration, null, true, 0));
+            apply(new StateMachine(store), views, new RegisterBroker(registration, null, true, 0));
 
-            assertThat(window.view().topicCount()).isEqualTo(topics);
-            assertThat(window.view().route(new TopicName(oneHash(1)), false, null))
+            assertThat(views.view().topicCount()).isEqualTo(topics);
+            assertThat(views.view().route(new TopicName(oneHash(1)), false, null))
                     .isNotNull();
         }
     }
@@ -152,19 +149,19 @@ class HostileRegistrationsTest {
         return name.toString();
     }
 
-    private static void apply(StateMachine machine, RouteWindow window, Command command) {
+    private static void apply(StateMachine machine, RouteViewHolder views, Command command) {
         Batch batch = machine.begin();
         LogIndex next = new LogIndex(machine.applied().index().value() + 1);
         batch.apply(next, TERM, CommandCodec.decode(ByteBuffer.wrap(CommandCodec.encode(command))));
         AppliedBatch applied = batch.commit();
-        window.publish(applied.applied(), applied.changes());
+        views.publish(applied.applied(), applied.changes());
     }
 
     /** Now and then, so that groups, masks and tombstones are left without members too. */
-    private static void endOneMember(StateMachine machine, RouteWindow window, Command command) {
+    private static void endOneMember(StateMachine machine, RouteViewHolder views, Command command) {
         int choice = Math.floorMod(command.hashCode(), 4);
         List<MemberRecord> members = new ArrayList<>();
-        for (GroupView group : window.view().groups()) {
+        for (GroupView group : views.view().groups()) {
             members.addAll(group.members().values());
         }
         if (choice > 1 || members.isEmpty()) {
@@ -173,7 +170,7 @@ class HostileRegistrationsTest {
         MemberRecord member = members.get(0);
         apply(
                 machine,
-                window,
+                views,
                 choice == 0
                         ? new ExpireBroker(member.key(), member.epoch(), TERM)
                         : new UnregisterBroker(member.identity(), member.epoch()));

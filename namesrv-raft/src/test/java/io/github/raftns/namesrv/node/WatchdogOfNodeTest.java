@@ -8,7 +8,7 @@ import io.github.raftns.namesrv.command.PutKv;
 import io.github.raftns.namesrv.config.ConfigFile;
 import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.replication.FailingStores;
-import io.github.raftns.namesrv.replication.LinkFilter;
+import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.testing.DatagramReceiver;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;

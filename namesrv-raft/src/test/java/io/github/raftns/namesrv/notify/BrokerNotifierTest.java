@@ -11,12 +11,12 @@ import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.machine.AppliedBatch;
 import io.github.raftns.namesrv.machine.Batch;
 import io.github.raftns.namesrv.machine.StateMachine;
-import io.github.raftns.namesrv.observe.NodeMeters;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.ListeningBroker;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.namesrv.view.RouteWindow;
+import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.model.LogIndex;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Timeout;
 class BrokerNotifierTest {
     private final MemoryStore store = new MemoryStore();
     private final StateMachine machine = new StateMachine(store);
-    private final RouteWindow window = new RouteWindow();
+    private final RouteViewHolder views = new RouteViewHolder();
     private final LeadershipWatch leadership = new LeadershipWatch();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final SystemTime time = new SystemTime("notify-test");
@@ -145,7 +145,7 @@ class BrokerNotifierTest {
     }
 
     private BrokerNotifier notifier(NoticeLimits limits) {
-        return new BrokerNotifier(leadership, client, time, new NodeMeters(registry), limits);
+        return new BrokerNotifier(leadership, client, time, new NodeMetrics(registry), limits);
     }
 
     private void settled() {
@@ -159,15 +159,15 @@ class BrokerNotifierTest {
 
     private void come(long id, String address) {
         apply(new RegisterBroker(Brokers.broker("b", id).at(address).registration(), null, true, 0));
-        told += window.view().brokerCount() - 1;
+        told += views.view().brokerCount() - 1;
     }
 
     private void apply(Command command) {
-        RouteView before = window.view();
+        RouteView before = views.view();
         Batch batch = machine.begin();
         batch.apply(new LogIndex(before.at().index().value() + 1), new Term(1), command);
         AppliedBatch applied = batch.commit();
-        window.publish(applied.applied(), applied.changes());
+        views.publish(applied.applied(), applied.changes());
         notifier.applied(before, applied.changes());
     }
 }

@@ -17,7 +17,7 @@ import io.github.raftns.namesrv.machine.Batch;
 import io.github.raftns.namesrv.machine.StateMachine;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.namesrv.view.RouteWindow;
+import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -39,7 +39,7 @@ class MinimumIdRuleTest {
 
     private final MemoryStore store = new MemoryStore();
     private final StateMachine machine = new StateMachine(store);
-    private final RouteWindow window = new RouteWindow();
+    private final RouteViewHolder views = new RouteViewHolder();
 
     @BeforeEach
     void switchOn() {
@@ -182,7 +182,7 @@ class MinimumIdRuleTest {
             batch.apply(new LogIndex(1), TERM, comes(broker(1)));
             batch.apply(new LogIndex(2), TERM, comes(broker(0)));
             assertThat(MinimumIdRule.changes(
-                            new RouteWindow().view(), batch.commit().changes()))
+                            new RouteViewHolder().view(), batch.commit().changes()))
                     .isEmpty();
         }
     }
@@ -253,7 +253,7 @@ class MinimumIdRuleTest {
     }
 
     private MemberRecord member(Brokers broker) {
-        return window.view().member(broker.identity().key());
+        return views.view().member(broker.identity().key());
     }
 
     private static Command switched(boolean on) {
@@ -262,14 +262,14 @@ class MinimumIdRuleTest {
 
     /** What is to be told of the commands, applied as one batch. */
     private List<String> applied(Command... commands) {
-        RouteView before = window.view();
+        RouteView before = views.view();
         Batch batch = machine.begin();
         long index = before.at().index().value();
         for (Command command : commands) {
             batch.apply(new LogIndex(++index), TERM, command);
         }
         AppliedBatch applied = batch.commit();
-        window.publish(applied.applied(), applied.changes());
+        views.publish(applied.applied(), applied.changes());
         List<String> told = new ArrayList<>();
         for (MinimumIdChange change : MinimumIdRule.changes(before, applied.changes())) {
             told.add(text(change));

@@ -144,7 +144,7 @@ class BrokerProbeTest {
         try (BlackHole hole = new BlackHole()) {
             CompletableFuture<ProbeResult> asked = ask(hole.address(), TIMEOUT);
             hole.open();
-            time.advance(BrokerLine.DIAL);
+            time.advance(ProbeConnection.DIAL);
             await().until(() -> asked.isDone() || probe.size() == 1);
             time.advance(TIMEOUT);
             return result(asked);
@@ -161,7 +161,7 @@ class BrokerProbeTest {
             CompletableFuture<ProbeResult> first = ask(hole.address(), TIMEOUT);
             CompletableFuture<ProbeResult> second = ask(hole.address(), TIMEOUT);
             hole.open();
-            time.advance(BrokerLine.DIAL);
+            time.advance(ProbeConnection.DIAL);
             await().until(() -> (first.isDone() && second.isDone()) || probe.size() == 1);
             time.advance(TIMEOUT);
             return result(first) == ProbeResult.SILENT && result(second) == ProbeResult.SILENT;

@@ -15,7 +15,7 @@ import io.github.raftns.rpc.model.TopicTable;
 import java.util.stream.IntStream;
 
 /** Commands that change the state, for tests that do not care how. */
-final class Brokers {
+public final class Brokers {
     private Brokers() {}
 
     static Registration registration(String name) {
@@ -24,12 +24,12 @@ final class Brokers {
         return new Registration(broker, null, 0, ActingMaster.UNSAID, null, TopicTable.EMPTY);
     }
 
-    static Command registerWithTopics(String name, int topics) {
+    public static Command registerWithTopics(String name, int topics) {
         String[] names = IntStream.range(0, topics).mapToObj(i -> "topic-" + i).toArray(String[]::new);
         return new RegisterBroker(broker(name).with(names).registration(), null, true, 0);
     }
 
-    static Command register(String name) {
+    public static Command register(String name) {
         return new RegisterBroker(registration(name), null, true, 0);
     }
 }

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.PeerId;
-import io.github.raftns.namesrv.observe.Section;
+import io.github.raftns.namesrv.metrics.WatchedSection;
+import io.github.raftns.namesrv.replication.apply.FaultReporter;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,11 +24,11 @@ class LeaderStallTest {
     private final ManualTimers time = new ManualTimers();
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicInteger handed = new AtomicInteger();
-    private final Section logWrites = new Section();
-    private final Section applying = new Section();
+    private final WatchedSection logWrites = new WatchedSection();
+    private final WatchedSection applying = new WatchedSection();
     private final AtomicReference<Boolean> leading = new AtomicReference<>(true);
     private final AtomicReference<Executor> worker = new AtomicReference<>(Runnable::run);
-    private final Faults faults = new Faults();
+    private final FaultReporter faults = new FaultReporter();
 
     @BeforeEach
     void watch() {

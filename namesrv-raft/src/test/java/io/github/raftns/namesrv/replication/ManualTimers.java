@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Time that stands still until a test moves it; tasks run on the moving thread. */
-final class ManualTimers implements Timers, MonotonicClock {
+public final class ManualTimers implements Timers, MonotonicClock {
     private final List<Task> tasks = new ArrayList<>();
     private long now;
 
@@ -34,11 +34,11 @@ final class ManualTimers implements Timers, MonotonicClock {
         return () -> tasks.remove(task);
     }
 
-    int pending() {
+    public int pending() {
         return tasks.size();
     }
 
-    void advance(Duration step) {
+    public void advance(Duration step) {
         long end = now + step.toNanos();
         while (true) {
             Task next = tasks.stream()

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.replication;
 import io.github.raftns.namesrv.command.AppliedPoint;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.namesrv.machine.StateRows;
+import io.github.raftns.namesrv.replication.apply.StateListener;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.StoreSnapshot;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Keeps the names of the members as a view would, from what the port says, and all else that it says. */
-class RecordingListener implements StateListener {
+public class RecordingListener implements StateListener {
     private final Set<String> brokers = new ConcurrentSkipListSet<>();
     private final AtomicInteger resets = new AtomicInteger();
     private final AtomicReference<AppliedPoint> applied = new AtomicReference<>(AppliedPoint.START);
@@ -56,12 +57,12 @@ class RecordingListener implements StateListener {
         }
     }
 
-    Set<String> brokers() {
+    public Set<String> brokers() {
         return Set.copyOf(brokers);
     }
 
     /** Of the thread that told of the last batch. */
-    int priority() {
+    public int priority() {
         return priority;
     }
 
@@ -78,11 +79,11 @@ class RecordingListener implements StateListener {
     }
 
     /** Handles of marked states, oldest first; whoever takes one closes it. */
-    BlockingQueue<StoreSnapshot> marks() {
+    public BlockingQueue<StoreSnapshot> marks() {
         return marks;
     }
 
-    void closeMarks() {
+    public void closeMarks() {
         for (StoreSnapshot mark = marks.poll(); mark != null; mark = marks.poll()) {
             mark.close();
         }

@@ -3,18 +3,20 @@ package io.github.raftns.namesrv.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.command.Command;
-import io.github.raftns.namesrv.command.Intent;
+import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.leadership.Inquiry;
-import io.github.raftns.namesrv.leadership.LeaderDesk;
+import io.github.raftns.namesrv.leadership.ControllerApi;
+import io.github.raftns.namesrv.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.leadership.LivenessQuery;
+import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
+import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.leadership.ReportReply;
-import io.github.raftns.namesrv.leadership.SignsOfLife;
-import io.github.raftns.namesrv.leadership.Testimony;
-import io.github.raftns.namesrv.leadership.Witness;
 import io.github.raftns.namesrv.read.ReadNotPossible;
 import io.github.raftns.namesrv.read.ReadPolicy;
+import io.github.raftns.namesrv.replication.config.ReplicationConfig;
+import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.SystemTime;
 import java.time.Duration;
@@ -27,7 +29,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /** One running node of a {@link ReplicaGroup}; its desk proposes what is forwarded to it. */
-final class Replica implements AutoCloseable, LeaderDesk, Witness {
+public final class Replica implements AutoCloseable, ControllerApi, LivenessQueryHandler {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final ReplicationConfig config;
@@ -35,7 +37,7 @@ final class Replica implements AutoCloseable, LeaderDesk, Witness {
     private final RecordingListener listener = new RecordingListener();
     private final SystemTime time;
     private final RaftReplication replication;
-    private final List<Inquiry> inquiries = new CopyOnWriteArrayList<>();
+    private final List<LivenessQuery> inquiries = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> dials = new CompletableFuture<>();
 
     Replica(ReplicationConfig config, FailingStores stores, LinkFilter links) {
@@ -48,15 +50,15 @@ final class Replica implements AutoCloseable, LeaderDesk, Witness {
         replication.start(listener, this, this);
     }
 
-    Member member() {
+    public Member member() {
         return config.self();
     }
 
-    ReplicationConfig config() {
+    public ReplicationConfig config() {
         return config;
     }
 
-    RaftReplication replication() {
+    public RaftReplication replication() {
         return replication;
     }
 
@@ -69,7 +71,7 @@ final class Replica implements AutoCloseable, LeaderDesk, Witness {
     }
 
     /** Proposes and waits for the word. */
-    Outcome propose(Command command) {
+    public Outcome propose(Command command) {
         return word(replication.proposer().propose(command));
     }
 
@@ -81,10 +83,11 @@ final class Replica implements AutoCloseable, LeaderDesk, Witness {
     }
 
     Outcome forward(Member leader, Command command) {
-        return word(replication.forwarder().forward(leader, new Intent.Direct(command), PATIENCE.dividedBy(4)));
+        return word(
+                replication.forwarder().forward(leader, new ControllerRequest.Direct(command), PATIENCE.dividedBy(4)));
     }
 
-    static Outcome word(CompletionStage<Outcome> outcome) {
+    public static Outcome word(CompletionStage<Outcome> outcome) {
         return outcome.toCompletableFuture()
                 .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
@@ -109,20 +112,22 @@ final class Replica implements AutoCloseable, LeaderDesk, Witness {
     }
 
     @Override
-    public CompletionStage<Outcome> handle(Intent intent) {
-        return replication.proposer().propose(((Intent.Direct) intent).command());
+    public CompletionStage<Outcome> handle(ControllerRequest request) {
+        return replication.proposer().propose(((ControllerRequest.Direct) request).command());
     }
 
     @Override
-    public ReportReply heard(SignsOfLife signs) {
+    public HeartbeatReportResult heard(HeartbeatReport report) {
         return watch.current().isLeader()
-                ? new ReportReply(
-                        true, watch.current().term(), new LogIndex(signs.heard().size()))
-                : ReportReply.NOT_ACCEPTED;
+                ? new HeartbeatReportResult(
+                        true,
+                        watch.current().term(),
+                        new LogIndex(report.heard().size()))
+                : HeartbeatReportResult.NOT_ACCEPTED;
     }
 
     /** What was asked of this node so far. */
-    List<Inquiry> inquiries() {
+    public List<LivenessQuery> inquiries() {
         return List.copyOf(inquiries);
     }
 
@@ -132,36 +137,36 @@ final class Replica implements AutoCloseable, LeaderDesk, Witness {
     }
 
     /** Heard each suspect as many milliseconds ago as its epoch says; never, of epoch 1. */
-    Testimony testimonyOn(Inquiry inquiry) {
-        return new Testimony(
+    LivenessReply testimonyOn(LivenessQuery query) {
+        return new LivenessReply(
                 member().id(),
-                inquiry.suspects().stream()
-                        .map(suspect -> new Testimony.Statement(
+                query.suspects().stream()
+                        .map(suspect -> new LivenessReply.Statement(
                                 suspect.broker(),
                                 suspect.epoch(),
                                 suspect.epoch().index() == 1
                                         ? -1
                                         : suspect.epoch().index(),
-                                inquiry.suspects().size(),
+                                query.suspects().size(),
                                 suspect.dial()))
                         .toList());
     }
 
     @Override
-    public CompletionStage<Testimony> testify(Inquiry inquiry) {
-        inquiries.add(inquiry);
-        boolean dialling = inquiry.suspects().stream().anyMatch(Inquiry.Suspect::dial);
+    public CompletionStage<LivenessReply> testify(LivenessQuery query) {
+        inquiries.add(query);
+        boolean dialling = query.suspects().stream().anyMatch(LivenessQuery.Suspect::dial);
         CompletableFuture<Void> ready = dialling ? dials : CompletableFuture.completedFuture(null);
-        return ready.thenApply(none -> testimonyOn(inquiry));
+        return ready.thenApply(none -> testimonyOn(query));
     }
 
-    CompletableFuture<Optional<Testimony>> ask(Member member, Inquiry inquiry) {
-        return replication.forwarder().ask(member, inquiry, PATIENCE).toCompletableFuture();
+    CompletableFuture<Optional<LivenessReply>> ask(Member member, LivenessQuery query) {
+        return replication.forwarder().ask(member, query, PATIENCE).toCompletableFuture();
     }
 
     /** Asks and waits for what is said. */
-    Optional<Testimony> told(Member member, Inquiry inquiry) {
-        return ask(member, inquiry)
+    public Optional<LivenessReply> told(Member member, LivenessQuery query) {
+        return ask(member, query)
                 .orTimeout(PATIENCE.toMillis() * 2, TimeUnit.MILLISECONDS)
                 .join();
     }

@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.namesrv.command.StateDigest;
 import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.leadership.NodeId;
+import io.github.raftns.namesrv.replication.config.ReplicationConfig;
+import io.github.raftns.namesrv.replication.config.ReplicationLimits;
+import io.github.raftns.namesrv.replication.config.ReplicationTiming;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.testing.FreePorts;
@@ -28,7 +31,7 @@ import java.util.UUID;
  * Three nodes in one process, on real sockets and real disks, and the words that tests speak with them: stop, start,
  * cut, heal. Every wait is bounded by a multiple of the election timeout.
  */
-final class ReplicaGroup implements AutoCloseable {
+public final class ReplicaGroup implements AutoCloseable {
     static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
     static final Duration STABLE = ELECTION_TIMEOUT.multipliedBy(40);
     private static final Duration LOOK = Duration.ofMillis(20);
@@ -59,7 +62,7 @@ final class ReplicaGroup implements AutoCloseable {
     }
 
     /** A group of one node, for what concerns one node alone. */
-    static ReplicaGroup single(Path directory) {
+    public static ReplicaGroup single(Path directory) {
         return started(directory, 1, ReplicationLimits.DEFAULT);
     }
 
@@ -164,7 +167,7 @@ final class ReplicaGroup implements AutoCloseable {
     }
 
     /** The one node that leads, and whom all who speak with it take for the leader. */
-    Replica leader() {
+    public Replica leader() {
         return leaderAmong(running.values());
     }
 

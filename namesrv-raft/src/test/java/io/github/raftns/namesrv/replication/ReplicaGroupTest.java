@@ -6,19 +6,21 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.namesrv.command.ChangePermission;
 import io.github.raftns.namesrv.command.Command;
-import io.github.raftns.namesrv.command.Intent;
+import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.MarkState;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
-import io.github.raftns.namesrv.leadership.Inquiry;
+import io.github.raftns.namesrv.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.leadership.LivenessQuery;
+import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.leadership.NodeId;
-import io.github.raftns.namesrv.leadership.ReportReply;
-import io.github.raftns.namesrv.leadership.SignsOfLife;
-import io.github.raftns.namesrv.leadership.Testimony;
 import io.github.raftns.namesrv.machine.StateMachine;
 import io.github.raftns.namesrv.machine.StateRows;
 import io.github.raftns.namesrv.read.ReadPolicy;
+import io.github.raftns.namesrv.replication.config.ReplicationConfig;
+import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.testing.BlackHole;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Epoch;
@@ -141,15 +143,15 @@ class ReplicaGroupTest {
                     .await(new ReadPolicy.AtLeast(1), ReplicaGroup.STABLE) // what the leader will say it has
                     .toCompletableFuture()
                     .join();
-            SignsOfLife signs = new SignsOfLife(
+            HeartbeatReport report = new HeartbeatReport(
                     follower.member().id(),
-                    List.of(new SignsOfLife.Heard(
+                    List.of(new HeartbeatReport.Heard(
                             Brokers.registration("b").broker().key(), new Epoch(7), 120)),
-                    List.of(new SignsOfLife.HungUp(
+                    List.of(new HeartbeatReport.HungUp(
                             Brokers.registration("c").broker().key(), new Epoch(8), 3)));
-            ReportReply reply = follower.replication()
+            HeartbeatReportResult reply = follower.replication()
                     .forwarder()
-                    .report(leader.member(), signs, ReplicaGroup.STABLE)
+                    .report(leader.member(), report, ReplicaGroup.STABLE)
                     .toCompletableFuture()
                     .join();
 
@@ -161,8 +163,8 @@ class ReplicaGroupTest {
         }
     }
 
-    private static Inquiry inquiry(Replica from, boolean dial) {
-        return new Inquiry(
+    private static LivenessQuery inquiry(Replica from, boolean dial) {
+        return new LivenessQuery(
                 from.member().id(),
                 new Term(3),
                 List.of(
@@ -171,8 +173,8 @@ class ReplicaGroupTest {
                         suspect("c", Long.MAX_VALUE, false)));
     }
 
-    private static Inquiry.Suspect suspect(String name, long epoch, boolean dial) {
-        return new Inquiry.Suspect(Brokers.registration(name).broker().key(), new Epoch(epoch), dial);
+    private static LivenessQuery.Suspect suspect(String name, long epoch, boolean dial) {
+        return new LivenessQuery.Suspect(Brokers.registration(name).broker().key(), new Epoch(epoch), dial);
     }
 
     @Test
@@ -180,7 +182,7 @@ class ReplicaGroupTest {
         try (ReplicaGroup group = ReplicaGroup.started(directory)) {
             Replica leader = group.leader();
             Replica member = group.others(leader).get(0);
-            List<CompletableFuture<Optional<Testimony>>> dialling = new ArrayList<>();
+            List<CompletableFuture<Optional<LivenessReply>>> dialling = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
                 dialling.add(leader.ask(member.member(), inquiry(leader, true)));
             }
@@ -192,7 +194,7 @@ class ReplicaGroupTest {
             assertThat(dialling).noneMatch(CompletableFuture::isDone);
 
             member.endDials();
-            for (CompletableFuture<Optional<Testimony>> asked : dialling) {
+            for (CompletableFuture<Optional<LivenessReply>> asked : dialling) {
                 assertThat(asked.join()).contains(member.testimonyOn(inquiry(leader, true)));
             }
         }
@@ -206,7 +208,7 @@ class ReplicaGroupTest {
             List<Replica> members = group.others(leader);
             Member lost = new Member(
                     new NodeId("lost"), new HostPort("127.0.0.1", 1), new HostPort("127.0.0.1", hole.port()));
-            List<CompletableFuture<Optional<Testimony>>> nothing = new ArrayList<>();
+            List<CompletableFuture<Optional<LivenessReply>>> nothing = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
                 nothing.add(leader.ask(lost, inquiry(leader, false)));
             }
@@ -724,7 +726,7 @@ class ReplicaGroupTest {
                     .forwarder()
                     .forward(
                             leader.member(),
-                            new Intent.Direct(new ChangePermission(new BrokerName("nobody"), false, 1)),
+                            new ControllerRequest.Direct(new ChangePermission(new BrokerName("nobody"), false, 1)),
                             ReplicaGroup.STABLE));
             assertThat(word.holds()).isTrue();
         }

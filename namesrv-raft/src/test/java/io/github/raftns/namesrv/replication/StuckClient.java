@@ -10,7 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A client that blocks whoever speaks to one peer, as bolt may while it connects, and gives the others one answer. */
-final class StuckClient implements RpcClient {
+public final class StuckClient implements RpcClient {
     private final Endpoint dead;
     private final Object answer;
     private final CountDownLatch end = new CountDownLatch(1);
@@ -18,24 +18,24 @@ final class StuckClient implements RpcClient {
     private final AtomicInteger sent = new AtomicInteger();
     private volatile boolean opened;
 
-    StuckClient(Endpoint dead, Object answer) {
+    public StuckClient(Endpoint dead, Object answer) {
         this.dead = dead;
         this.answer = answer;
     }
 
     /** From now on the peer can be reached, also by those who wait. */
-    void open() {
+    public void open() {
         opened = true;
         end.countDown();
     }
 
     /** Messages that were sent, to whomever. */
-    int sent() {
+    public int sent() {
         return sent.get();
     }
 
     /** Callers that are being blocked. */
-    int stuck() {
+    public int stuck() {
         return stuck.get();
     }
 

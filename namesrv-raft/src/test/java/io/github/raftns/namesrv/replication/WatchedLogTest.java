@@ -7,7 +7,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
-import io.github.raftns.namesrv.observe.Section;
+import io.github.raftns.namesrv.metrics.WatchedSection;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class WatchedLogTest {
-    private final Section writes = new Section();
+    private final WatchedSection writes = new WatchedSection();
     private final Set<String> marked = new TreeSet<>();
     private final List<String> called = new ArrayList<>();
     private boolean failing;

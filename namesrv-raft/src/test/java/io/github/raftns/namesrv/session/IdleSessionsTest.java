@@ -8,7 +8,7 @@ import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.PutKv;
 import io.github.raftns.namesrv.command.SequencedWrite;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.observe.NodeMeters;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Nodes;
@@ -38,7 +38,7 @@ class IdleSessionsTest {
     void start() {
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         new IdleSessions(
-                        new IdleSessions.Ports(log.window(), leadership, log, time, time, new NodeMeters(registry)),
+                        new IdleSessions.Ports(log.window(), leadership, log, time, time, new NodeMetrics(registry)),
                         new SessionLimits(IDLE, LOOK))
                 .start();
     }

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.Refusal;
-import io.github.raftns.namesrv.observe.Transition;
+import io.github.raftns.namesrv.metrics.Transition;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,27 +1,27 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.ExpireBroker;
 import io.github.raftns.namesrv.command.FenceBroker;
-import io.github.raftns.namesrv.command.Intent;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
+import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.command.UnregisterBroker;
-import io.github.raftns.namesrv.command.Wording;
+import io.github.raftns.namesrv.leadership.ControllerApi;
 import io.github.raftns.namesrv.leadership.Forwarder;
-import io.github.raftns.namesrv.leadership.Inquiry;
-import io.github.raftns.namesrv.leadership.LeaderDesk;
+import io.github.raftns.namesrv.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.leadership.LivenessQuery;
+import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.leadership.ReportReply;
-import io.github.raftns.namesrv.leadership.SignsOfLife;
-import io.github.raftns.namesrv.leadership.Testimony;
+import io.github.raftns.namesrv.liveness.BrokerDirectory;
 import io.github.raftns.namesrv.liveness.LivenessLimits;
-import io.github.raftns.namesrv.liveness.Roll;
 import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.namesrv.probe.Prober;
 import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.namesrv.view.RouteWindow;
+import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -112,8 +112,8 @@ final class Faulty {
     static Fittings roll(int divisor, int factor) {
         return new Fittings() {
             @Override
-            public Roll roll(Roll real) {
-                return new Roll() {
+            public BrokerDirectory roll(BrokerDirectory real) {
+                return new BrokerDirectory() {
                     @Override
                     public Cut take() {
                         Cut cut = real.take();
@@ -181,27 +181,27 @@ final class Faulty {
         }
 
         @Override
-        public CompletionStage<Outcome> forward(Member leader, Intent intent, Duration timeout) {
-            return real.forward(leader, intent, timeout);
+        public CompletionStage<Outcome> forward(Member leader, ControllerRequest request, Duration timeout) {
+            return real.forward(leader, request, timeout);
         }
 
         @Override
-        public CompletionStage<ReportReply> report(Member leader, SignsOfLife signs, Duration timeout) {
-            return real.report(leader, signs, timeout);
+        public CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout) {
+            return real.report(leader, report, timeout);
         }
 
         @Override
-        public CompletionStage<Optional<Testimony>> ask(Member member, Inquiry inquiry, Duration timeout) {
-            return real.ask(member, inquiry, timeout);
+        public CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout) {
+            return real.ask(member, query, timeout);
         }
     }
 
     /** What a member says that knows nothing. */
-    private static Testimony nothing(Member member, Inquiry inquiry) {
-        return new Testimony(
+    private static LivenessReply nothing(Member member, LivenessQuery query) {
+        return new LivenessReply(
                 member.id(),
-                inquiry.suspects().stream()
-                        .map(each -> new Testimony.Statement(each.broker(), each.epoch(), -1, 0, false))
+                query.suspects().stream()
+                        .map(each -> new LivenessReply.Statement(each.broker(), each.epoch(), -1, 0, false))
                         .toList());
     }
 
@@ -212,8 +212,8 @@ final class Faulty {
         }
 
         @Override
-        public CompletionStage<Optional<Testimony>> ask(Member member, Inquiry inquiry, Duration timeout) {
-            return super.ask(member, inquiry, timeout).thenApply(any -> Optional.of(nothing(member, inquiry)));
+        public CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout) {
+            return super.ask(member, query, timeout).thenApply(any -> Optional.of(nothing(member, query)));
         }
     }
 
@@ -224,8 +224,8 @@ final class Faulty {
         }
 
         @Override
-        public CompletionStage<Optional<Testimony>> ask(Member member, Inquiry inquiry, Duration timeout) {
-            return CompletableFuture.completedStage(Optional.of(nothing(member, inquiry)));
+        public CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout) {
+            return CompletableFuture.completedStage(Optional.of(nothing(member, query)));
         }
     }
 
@@ -236,49 +236,50 @@ final class Faulty {
         }
 
         @Override
-        public CompletionStage<ReportReply> report(Member leader, SignsOfLife signs, Duration timeout) {
-            return super.report(leader, new SignsOfLife(signs.from(), List.of(), signs.hungUp()), timeout);
+        public CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout) {
+            return super.report(leader, new HeartbeatReport(report.from(), List.of(), report.hungUp()), timeout);
         }
     }
 
     /** Whoever was heard once is told of in every report, as heard just now. */
     static final class EverYoung extends PassedOn {
-        private final Map<BrokerKey, SignsOfLife.Heard> ever = new HashMap<>();
+        private final Map<BrokerKey, HeartbeatReport.Heard> ever = new HashMap<>();
 
         EverYoung(Forwarder real) {
             super(real);
         }
 
         @Override
-        public CompletionStage<ReportReply> report(Member leader, SignsOfLife signs, Duration timeout) {
-            for (SignsOfLife.Heard each : signs.heard()) {
-                ever.put(each.broker(), new SignsOfLife.Heard(each.broker(), each.epoch(), 0));
+        public CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout) {
+            for (HeartbeatReport.Heard each : report.heard()) {
+                ever.put(each.broker(), new HeartbeatReport.Heard(each.broker(), each.epoch(), 0));
             }
             return super.report(
-                    leader, new SignsOfLife(signs.from(), List.copyOf(ever.values()), signs.hungUp()), timeout);
+                    leader, new HeartbeatReport(report.from(), List.copyOf(ever.values()), report.hungUp()), timeout);
         }
     }
 
     /** A leader's desk that makes something else of what comes. */
     interface Desk {
-        CompletionStage<Outcome> handle(LeaderDesk real, Proposer proposer, RouteView shown, Intent intent);
+        CompletionStage<Outcome> handle(
+                ControllerApi real, Proposer proposer, RouteView shown, ControllerRequest request);
     }
 
-    static LeaderDesk desk(Desk change, LeaderDesk real, Proposer proposer, RouteWindow window) {
-        return new LeaderDesk() {
+    static ControllerApi desk(Desk change, ControllerApi real, Proposer proposer, RouteViewHolder views) {
+        return new ControllerApi() {
             @Override
-            public CompletionStage<Outcome> handle(Intent intent) {
-                return change.handle(real, proposer, window.view(), intent);
+            public CompletionStage<Outcome> handle(ControllerRequest request) {
+                return change.handle(real, proposer, views.view(), request);
             }
 
             @Override
-            public Runnable expect(BrokerKey broker, Wording wording) {
-                return real.expect(broker, wording);
+            public Runnable expect(BrokerKey broker, RegistrationHash hash) {
+                return real.expect(broker, hash);
             }
 
             @Override
-            public ReportReply heard(SignsOfLife signs) {
-                return real.heard(signs);
+            public HeartbeatReportResult heard(HeartbeatReport report) {
+                return real.heard(report);
             }
         };
     }

@@ -2,15 +2,15 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.Proposer;
-import io.github.raftns.namesrv.ingress.DoorLimits;
+import io.github.raftns.namesrv.leadership.ControllerApi;
 import io.github.raftns.namesrv.leadership.Forwarder;
-import io.github.raftns.namesrv.leadership.LeaderDesk;
+import io.github.raftns.namesrv.liveness.BrokerDirectory;
 import io.github.raftns.namesrv.liveness.LivenessLimits;
-import io.github.raftns.namesrv.liveness.Roll;
 import io.github.raftns.namesrv.probe.Prober;
 import io.github.raftns.namesrv.read.ReadBarrier;
+import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.namesrv.view.RouteWindow;
+import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.server.Ending;
 import io.github.raftns.rpc.server.PeerAnswer;
@@ -36,7 +36,7 @@ interface Fittings {
         return real;
     }
 
-    default Roll roll(Roll real) {
+    default BrokerDirectory roll(BrokerDirectory real) {
         return real;
     }
 
@@ -44,7 +44,7 @@ interface Fittings {
         return real;
     }
 
-    default DoorLimits door(DoorLimits real) {
+    default HandlerLimits door(HandlerLimits real) {
         return real;
     }
 
@@ -52,7 +52,7 @@ interface Fittings {
         return real;
     }
 
-    default LeaderDesk desk(LeaderDesk real, Proposer proposer, RouteWindow window) {
+    default ControllerApi desk(ControllerApi real, Proposer proposer, RouteViewHolder views) {
         return real;
     }
 

@@ -1,16 +1,16 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.command.Intent;
+import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.StateDigest;
-import io.github.raftns.namesrv.leadership.Inquiry;
+import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.machine.AppliedBatch;
 import io.github.raftns.namesrv.machine.Batch;
 import io.github.raftns.namesrv.machine.StateMachine;
 import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.namesrv.view.RouteWindow;
+import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -70,7 +70,7 @@ final class Ground implements Overhears {
     private final Map<Question, Long> asked = new HashMap<>();
     private final List<StateDigest> digests = new ArrayList<>();
     private final StateMachine machine = new StateMachine(new MemoryStore());
-    private final RouteWindow window = new RouteWindow();
+    private final RouteViewHolder views = new RouteViewHolder();
     private final List<String> answersContradicted = new ArrayList<>();
     private long connections;
     private int applied;
@@ -100,7 +100,7 @@ final class Ground implements Overhears {
     }
 
     RouteView view() {
-        return window.view();
+        return views.view();
     }
 
     StateDigest digestAt(int index) {
@@ -118,7 +118,7 @@ final class Ground implements Overhears {
         Outcome outcome = batch.apply(
                 new LogIndex(applied + 1L), entry.term(), fittings.read(entry.command(), entry.term(), before));
         AppliedBatch done = batch.commit();
-        window.publish(done.applied(), done.changes());
+        views.publish(done.applied(), done.changes());
         applied++;
         digests.add(done.applied().digest());
         noteStays();
@@ -127,9 +127,7 @@ final class Ground implements Overhears {
 
     private void noteStays() {
         Map<BrokerKey, MemberRecord> members = new HashMap<>();
-        window.view()
-                .groups()
-                .forEach(group -> group.members().values().forEach(each -> members.put(each.key(), each)));
+        views.view().groups().forEach(group -> group.members().values().forEach(each -> members.put(each.key(), each)));
         stays.forEach((key, list) -> {
             Stay last = list.get(list.size() - 1);
             MemberRecord now = members.get(key);
@@ -174,22 +172,22 @@ final class Ground implements Overhears {
 
     /** What a broker said some time ago reaches a leader now, which cannot know when it was said. */
     @Override
-    public void forwarded(Intent intent) {
-        if (intent instanceof Intent.Confirm confirm) {
+    public void forwarded(ControllerRequest request) {
+        if (request instanceof ControllerRequest.Confirm confirm) {
             echoes.put(confirm.broker(), world.now());
-        } else if (intent instanceof Intent.Offer offer) {
+        } else if (request instanceof ControllerRequest.Offer offer) {
             echoes.put(offer.broker(), world.now());
-        } else if (intent instanceof Intent.Register register) {
+        } else if (request instanceof ControllerRequest.Register register) {
             echoes.put(register.registration().broker().key(), world.now());
-        } else if (intent instanceof Intent.Update update) {
+        } else if (request instanceof ControllerRequest.Update update) {
             echoes.put(update.changes().broker().key(), world.now());
         }
     }
 
     @Override
-    public void handedOver(SimulatedNode by, Intent intent) {
-        forwarded(intent);
-        if (intent instanceof Intent.Register register) {
+    public void handedOver(SimulatedNode by, ControllerRequest request) {
+        forwarded(request);
+        if (request instanceof ControllerRequest.Register register) {
             handedOver.put(new Turn(register.registration().broker(), by.number()), world.now());
         }
     }
@@ -206,8 +204,8 @@ final class Ground implements Overhears {
     }
 
     @Override
-    public void asked(SimulatedNode leader, Member member, Inquiry inquiry) {
-        inquiry.suspects()
+    public void asked(SimulatedNode leader, Member member, LivenessQuery query) {
+        query.suspects()
                 .forEach(each ->
                         asked.put(new Question(leader.number(), member, each.broker(), each.epoch()), world.now()));
     }

@@ -1,17 +1,17 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.command.Intent;
-import io.github.raftns.namesrv.leadership.Inquiry;
+import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.Member;
 
 /** Hears what nodes say to each other. */
 interface Overhears {
     /** This has reached another node. */
-    default void forwarded(Intent intent) {}
+    default void forwarded(ControllerRequest request) {}
 
     /** That node gives it to the leader, itself or another, whether it arrives or not. */
-    default void handedOver(SimulatedNode by, Intent intent) {}
+    default void handedOver(SimulatedNode by, ControllerRequest request) {}
 
     /** That leader asks a member before a verdict, whether the question arrives or not. */
-    default void asked(SimulatedNode leader, Member member, Inquiry inquiry) {}
+    default void asked(SimulatedNode leader, Member member, LivenessQuery query) {}
 }

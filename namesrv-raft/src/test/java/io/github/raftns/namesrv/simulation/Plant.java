@@ -2,25 +2,25 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.command.Base;
 import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.DropTopics;
 import io.github.raftns.namesrv.command.ExpireBroker;
 import io.github.raftns.namesrv.command.FenceBroker;
-import io.github.raftns.namesrv.command.Intent;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.command.UnregisterBroker;
-import io.github.raftns.namesrv.ingress.DoorLimits;
+import io.github.raftns.namesrv.leadership.ControllerApi;
 import io.github.raftns.namesrv.leadership.Forwarder;
-import io.github.raftns.namesrv.leadership.LeaderDesk;
 import io.github.raftns.namesrv.liveness.LivenessLimits;
 import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.namesrv.probe.Prober;
 import io.github.raftns.namesrv.read.ReadBarrier;
 import io.github.raftns.namesrv.read.ReadNotPossible;
 import io.github.raftns.namesrv.read.ReadPolicy;
+import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.namesrv.view.RouteWindow;
+import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
@@ -132,16 +132,16 @@ enum Plant {
         }
 
         @Override
-        public LeaderDesk desk(LeaderDesk real, Proposer proposer, RouteWindow window) {
+        public ControllerApi desk(ControllerApi real, Proposer proposer, RouteViewHolder views) {
             return Faulty.desk(
-                    (desk, log, shown, intent) -> desk.handle(
-                            intent instanceof Intent.Direct direct
+                    (controller, log, shown, request) -> controller.handle(
+                            request instanceof ControllerRequest.Direct direct
                                             && direct.command() instanceof UnregisterBroker goodbye
-                                    ? new Intent.Direct(Faulty.ofPresentEpoch(goodbye, shown))
-                                    : intent),
+                                    ? new ControllerRequest.Direct(Faulty.ofPresentEpoch(goodbye, shown))
+                                    : request),
                     real,
                     proposer,
-                    window);
+                    views);
         }
 
         @Override
@@ -163,8 +163,8 @@ enum Plant {
     /** A node answers renewals by its own state however old that is. */
     STALE_RENEWAL_ANSWERED(() -> new Fittings() {
         @Override
-        public DoorLimits door(DoorLimits real) {
-            return new DoorLimits(
+        public HandlerLimits door(HandlerLimits real) {
+            return new HandlerLimits(
                     real.maxStaleness(),
                     real.unknownTopicHold(),
                     Duration.ofDays(1),
@@ -184,18 +184,23 @@ enum Plant {
     /** Every registration is taken for a whole table. */
     ABSENCE_READ_AS_REMOVAL(() -> new Fittings() {
         @Override
-        public LeaderDesk desk(LeaderDesk real, Proposer proposer, RouteWindow window) {
+        public ControllerApi desk(ControllerApi real, Proposer proposer, RouteViewHolder views) {
             return Faulty.desk(
-                    (desk, log, before, intent) -> desk.handle(intent).thenCompose(outcome -> {
-                        boolean stands = outcome.holds() && intent instanceof Intent.Register;
-                        return stands
-                                ? dropOthers(((Intent.Register) intent).registration(), window.view(), log)
-                                        .thenApply(any -> outcome)
-                                : CompletableFuture.completedStage(outcome);
-                    }),
+                    (controller, log, before, request) -> controller
+                            .handle(request)
+                            .thenCompose(outcome -> {
+                                boolean stands = outcome.holds() && request instanceof ControllerRequest.Register;
+                                return stands
+                                        ? dropOthers(
+                                                        ((ControllerRequest.Register) request).registration(),
+                                                        views.view(),
+                                                        log)
+                                                .thenApply(any -> outcome)
+                                        : CompletableFuture.completedStage(outcome);
+                            }),
                     real,
                     proposer,
-                    window);
+                    views);
         }
     }),
 

@@ -1,52 +1,52 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.admission.Gate;
-import io.github.raftns.namesrv.admission.GateLimits;
+import io.github.raftns.namesrv.admission.AdmissionController;
+import io.github.raftns.namesrv.admission.AdmissionLimits;
 import io.github.raftns.namesrv.command.AppliedPoint;
 import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.namesrv.command.ClusterSettings;
-import io.github.raftns.namesrv.command.Intent;
+import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
-import io.github.raftns.namesrv.command.Wording;
-import io.github.raftns.namesrv.ingress.ChangeSubmitter;
-import io.github.raftns.namesrv.ingress.Condition;
-import io.github.raftns.namesrv.ingress.DeskLimits;
-import io.github.raftns.namesrv.ingress.Door;
-import io.github.raftns.namesrv.ingress.DoorLimits;
-import io.github.raftns.namesrv.ingress.Isolation;
-import io.github.raftns.namesrv.ingress.LoopDelays;
-import io.github.raftns.namesrv.ingress.NodeConfiguration;
-import io.github.raftns.namesrv.ingress.NodeFacts;
-import io.github.raftns.namesrv.ingress.RegistrationDesk;
-import io.github.raftns.namesrv.ingress.RequestRouter;
-import io.github.raftns.namesrv.ingress.Standstill;
-import io.github.raftns.namesrv.ingress.SubmitLimits;
-import io.github.raftns.namesrv.ingress.ViewRoll;
+import io.github.raftns.namesrv.command.RegistrationHash;
+import io.github.raftns.namesrv.controller.Controller;
+import io.github.raftns.namesrv.controller.ControllerLimits;
+import io.github.raftns.namesrv.forwarding.SubmitLimits;
+import io.github.raftns.namesrv.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.handler.NodeConfiguration;
+import io.github.raftns.namesrv.handler.RequestRouter;
+import io.github.raftns.namesrv.health.EventLoopLagMonitor;
+import io.github.raftns.namesrv.health.IsolationMonitor;
+import io.github.raftns.namesrv.health.NodeCondition;
+import io.github.raftns.namesrv.health.PauseDetector;
+import io.github.raftns.namesrv.leadership.ControllerApi;
 import io.github.raftns.namesrv.leadership.Forwarder;
-import io.github.raftns.namesrv.leadership.LeaderDesk;
+import io.github.raftns.namesrv.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.leadership.NodeId;
-import io.github.raftns.namesrv.leadership.ReportReply;
-import io.github.raftns.namesrv.leadership.SignsOfLife;
-import io.github.raftns.namesrv.liveness.LivenessDesk;
 import io.github.raftns.namesrv.liveness.LivenessLimits;
+import io.github.raftns.namesrv.liveness.LivenessService;
 import io.github.raftns.namesrv.machine.AppliedBatch;
 import io.github.raftns.namesrv.machine.Batch;
 import io.github.raftns.namesrv.machine.StateMachine;
-import io.github.raftns.namesrv.observe.NodeMeters;
-import io.github.raftns.namesrv.observe.Transition;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.metrics.Transition;
+import io.github.raftns.namesrv.node.ViewBrokerDirectory;
 import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.namesrv.probe.Prober;
 import io.github.raftns.namesrv.read.ReadBarrier;
 import io.github.raftns.namesrv.read.StateAudit;
+import io.github.raftns.namesrv.request.HandlerLimits;
+import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.RememberedPaths;
-import io.github.raftns.namesrv.view.RouteWindow;
-import io.github.raftns.namesrv.watch.WatchDesk;
+import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.namesrv.watch.WatchLimits;
+import io.github.raftns.namesrv.watch.WatchManager;
 import io.github.raftns.rpc.codec.BodyLimits;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -107,10 +107,10 @@ final class SimulatedNode {
     // of one process
     private NodeTime time;
     private StateMachine machine;
-    private RouteWindow window;
+    private RouteViewHolder views;
     private LeadershipWatch leadership;
-    private LivenessDesk liveness;
-    private LeaderDesk desk;
+    private LivenessService liveness;
+    private ControllerApi controller;
     private RequestRouter router;
     private Transitions transitions;
     private long contactNanos;
@@ -162,9 +162,9 @@ final class SimulatedNode {
     }
 
     /** Tables are small here: one node offers them as if they were large. */
-    private DoorLimits doorLimits() {
-        DoorLimits real = DoorLimits.DEFAULT;
-        return new DoorLimits(
+    private HandlerLimits doorLimits() {
+        HandlerLimits real = HandlerLimits.DEFAULT;
+        return new HandlerLimits(
                 real.maxStaleness(),
                 real.unknownTopicHold(),
                 real.renewalFreshness(),
@@ -194,41 +194,41 @@ final class SimulatedNode {
         return leadership.current();
     }
 
-    LivenessDesk liveness() {
+    LivenessService liveness() {
         return liveness;
     }
 
     /** For this node's own work. */
-    private LeaderDesk overheard(LeaderDesk own) {
-        return new LeaderDesk() {
+    private ControllerApi overheard(ControllerApi own) {
+        return new ControllerApi() {
             @Override
-            public CompletionStage<Outcome> handle(Intent intent) {
-                ear.handedOver(SimulatedNode.this, intent);
-                return own.handle(intent);
+            public CompletionStage<Outcome> handle(ControllerRequest request) {
+                ear.handedOver(SimulatedNode.this, request);
+                return own.handle(request);
             }
 
             @Override
-            public Runnable expect(BrokerKey broker, Wording wording) {
-                return own.expect(broker, wording);
+            public Runnable expect(BrokerKey broker, RegistrationHash hash) {
+                return own.expect(broker, hash);
             }
 
             @Override
-            public ReportReply heard(SignsOfLife signs) {
-                return own.heard(signs);
+            public HeartbeatReportResult heard(HeartbeatReport report) {
+                return own.heard(report);
             }
         };
     }
 
-    LeaderDesk desk() {
-        return desk;
+    ControllerApi desk() {
+        return controller;
     }
 
     StateMachine machine() {
         return machine;
     }
 
-    RouteWindow window() {
-        return window;
+    RouteViewHolder window() {
+        return views;
     }
 
     boolean isUp() {
@@ -251,7 +251,7 @@ final class SimulatedNode {
     void start(int kept) {
         time = new NodeTime(world, rate);
         machine = new StateMachine(new MemoryStore());
-        window = new RouteWindow();
+        views = new RouteViewHolder();
         leadership = new LeadershipWatch();
         everHeard = false;
         known = kept;
@@ -269,18 +269,18 @@ final class SimulatedNode {
 
     private void build() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        NodeMeters meters = new NodeMeters(registry);
+        NodeMetrics metrics = new NodeMetrics(registry);
         transitions = new Transitions(registry);
         Executor here = task -> time.run(task);
         Proposer proposer = fittings.proposer(raft.proposer(this));
         ReadBarrier barrier = fittings.barrier(raft.barrier(this));
         Forwarder forwarder = fittings.forwarder(new Wire(this, nodes, links, ear));
-        LoopDelays noLoops = new LoopDelays(List.of(), time);
-        liveness = new LivenessDesk(
-                new LivenessDesk.Ports(
+        EventLoopLagMonitor noLoops = new EventLoopLagMonitor(List.of(), time);
+        liveness = new LivenessService(
+                new LivenessService.Ports(
                         member().id(),
                         () -> members,
-                        fittings.roll(new ViewRoll(window)),
+                        fittings.roll(new ViewBrokerDirectory(views)),
                         leadership,
                         forwarder,
                         proposer,
@@ -291,54 +291,64 @@ final class SimulatedNode {
                         fittings.livenessClock(this, time),
                         time,
                         time,
-                        meters),
+                        metrics),
                 fittings.limits(LIMITS));
-        desk = fittings.desk(
-                new RegistrationDesk(
-                        new RegistrationDesk.Ports(
-                                window, leadership, proposer, barrier, liveness, time, time, here, meters),
-                        DeskLimits.DEFAULT),
+        controller = fittings.desk(
+                new Controller(
+                        new Controller.Ports(views, leadership, proposer, barrier, liveness, time, time, here, metrics),
+                        ControllerLimits.DEFAULT),
                 proposer,
-                window);
-        ChangeSubmitter submitter = new ChangeSubmitter(
-                new ChangeSubmitter.Ports(
-                        member().id(), leadership, overheard(desk), forwarder, barrier, time, time, here, meters),
+                views);
+        WriteSubmitter submitter = new WriteSubmitter(
+                new WriteSubmitter.Ports(
+                        member().id(),
+                        leadership,
+                        overheard(controller),
+                        forwarder,
+                        barrier,
+                        time,
+                        time,
+                        here,
+                        metrics),
                 SubmitLimits.DEFAULT);
-        Isolation isolation = new Isolation(this::leaderAge, DoorLimits.DEFAULT.maxStaleness(), meters);
-        Standstill standstill = new Standstill(time);
+        IsolationMonitor isolation =
+                new IsolationMonitor(this::leaderAge, HandlerLimits.DEFAULT.maxStaleness(), metrics);
+        PauseDetector pauses = new PauseDetector(time);
         router = new RequestRouter(
-                new Door(
-                        new NodeFacts("simulated", member(), number, "1", members),
+                new HandlerContext(
+                        new NodeInfo("simulated", member(), number, "1", members),
                         new NoConfiguration(),
-                        window,
+                        views,
                         leadership,
                         this::leaderAge,
-                        () -> new Condition(true, List.of()),
+                        () -> new NodeCondition(true, List.of()),
                         submitter,
                         barrier,
                         liveness,
                         isolation,
-                        standstill,
+                        pauses,
                         noLoops,
                         new NoAudit(),
-                        nobodyWatches(meters),
+                        nobodyWatches(metrics),
                         new RegistrationBodyDecoder(BodyLimits.defaults()),
-                        new Gate(GateLimits.DEFAULT, meters),
+                        new AdmissionController(AdmissionLimits.DEFAULT, metrics),
                         time,
                         time,
                         here,
-                        meters),
+                        metrics),
                 fittings.door(doorLimits()));
         liveness.start();
-        time.every(Standstill.BEAT, standstill::beat);
-        time.every(Isolation.LOOK, isolation::look);
+        time.every(PauseDetector.BEAT, pauses::beat);
+        time.every(IsolationMonitor.LOOK, isolation::look);
     }
 
     /** On a time that stands still: what it would do is no part of the game. */
-    private WatchDesk nobodyWatches(NodeMeters meters) {
+    private WatchManager nobodyWatches(NodeMetrics metrics) {
         ManualTime still = new ManualTime();
-        return new WatchDesk(
-                window.view(), new WatchDesk.Ports(still, still, () -> false, () -> {}, meters), WatchLimits.DEFAULT);
+        return new WatchManager(
+                views.view(),
+                new WatchManager.Ports(still, still, () -> false, () -> {}, metrics),
+                WatchLimits.DEFAULT);
     }
 
     /** The process ends; its connections are reset by whoever keeps them. */
@@ -483,10 +493,10 @@ final class SimulatedNode {
             Outcome outcome = batch.apply(
                     new LogIndex(applied + 1L),
                     entry.term(),
-                    fittings.read(entry.command(), entry.term(), window.view()));
+                    fittings.read(entry.command(), entry.term(), views.view()));
             AppliedBatch done = batch.commit();
             applied++;
-            window.publish(done.applied(), done.changes());
+            views.publish(done.applied(), done.changes());
             afterApply.accept(this);
             tellWaiting(applied, outcome);
         }

@@ -8,7 +8,7 @@ import io.github.raftns.namesrv.command.FenceBroker;
 import io.github.raftns.namesrv.command.MarkState;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.observe.Transition;
+import io.github.raftns.namesrv.metrics.Transition;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.observe.Transition;
+import io.github.raftns.namesrv.metrics.Transition;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.LongStream;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.command.MemberRecord;
-import io.github.raftns.namesrv.liveness.Path;
+import io.github.raftns.namesrv.liveness.ProbePath;
 import io.github.raftns.namesrv.view.GroupView;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -58,7 +58,7 @@ final class TheKilledLeaveSoon implements Invariant {
                 && disturbed < before
                 && leaderless.subSet(before, broker.since()).isEmpty() // else its registrations had no good answer
                 && scene.nodes().stream().allMatch(node -> scene.exchangeSince(node, leader) <= before)
-                && leader.liveness().describe(member.key(), member.epoch()).path() == Path.ADDRESS;
+                && leader.liveness().describe(member.key(), member.epoch()).path() == ProbePath.ADDRESS;
         if (wasSeen && now > Math.max(broker.since(), leader.officeSince()) + SOON) {
             throw new Violation(
                     "L1 c",

@@ -1,13 +1,13 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.command.Intent;
+import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.leadership.Forwarder;
-import io.github.raftns.namesrv.leadership.Inquiry;
+import io.github.raftns.namesrv.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.leadership.LivenessQuery;
+import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.leadership.ReportReply;
-import io.github.raftns.namesrv.leadership.SignsOfLife;
-import io.github.raftns.namesrv.leadership.Testimony;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,22 +29,22 @@ final class Wire implements Forwarder {
     }
 
     @Override
-    public CompletionStage<Outcome> forward(Member leader, Intent intent, Duration timeout) {
-        ear.handedOver(self, intent);
+    public CompletionStage<Outcome> forward(Member leader, ControllerRequest request, Duration timeout) {
+        ear.handedOver(self, request);
         return call(leader, timeout, new Outcome.Unknown("no word of the leader"), node -> {
-            ear.forwarded(intent);
-            return node.desk().handle(intent);
+            ear.forwarded(request);
+            return node.desk().handle(request);
         });
     }
 
     @Override
-    public CompletionStage<ReportReply> report(Member leader, SignsOfLife signs, Duration timeout) {
+    public CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout) {
         NodeTime time = self.time();
         return call(
                         leader,
                         timeout,
-                        ReportReply.NOT_ACCEPTED,
-                        node -> CompletableFuture.completedStage(node.desk().heard(signs)))
+                        HeartbeatReportResult.NOT_ACCEPTED,
+                        node -> CompletableFuture.completedStage(node.desk().heard(report)))
                 .whenComplete((reply, never) -> {
                     if (reply.accepted() && time.isRunning()) {
                         self.heardLeader();
@@ -53,10 +53,10 @@ final class Wire implements Forwarder {
     }
 
     @Override
-    public CompletionStage<Optional<Testimony>> ask(Member member, Inquiry inquiry, Duration timeout) {
-        ear.asked(self, member, inquiry);
+    public CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout) {
+        ear.asked(self, member, query);
         return call(member, timeout, Optional.empty(), node -> node.liveness()
-                .testify(inquiry)
+                .testify(query)
                 .thenApply(Optional::of));
     }
 

@@ -9,7 +9,7 @@ import io.github.raftns.namesrv.machine.Batch;
 import io.github.raftns.namesrv.machine.StateMachine;
 import io.github.raftns.namesrv.machine.StateRows;
 import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.namesrv.view.RouteWindow;
+import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.store.memory.MemoryStore;
@@ -31,7 +31,7 @@ public final class InMemoryLog implements Proposer {
 
     private final MemoryStore store = new MemoryStore();
     private final StateMachine machine = new StateMachine(store);
-    private final RouteWindow window = new RouteWindow();
+    private final RouteViewHolder views = new RouteViewHolder();
     private final List<Command> entries = new ArrayList<>();
     private final Deque<Proposal> waiting = new ArrayDeque<>();
     private final Deque<Outcome> answersInstead = new ArrayDeque<>();
@@ -41,8 +41,8 @@ public final class InMemoryLog implements Proposer {
     private Follower follower = (before, changes, after) -> {};
     private boolean held;
 
-    public RouteWindow window() {
-        return window;
+    public RouteViewHolder window() {
+        return views;
     }
 
     /** All entries so far. */
@@ -75,9 +75,9 @@ public final class InMemoryLog implements Proposer {
         Batch batch = machine.begin();
         Outcome outcome = batch.apply(index, term, command);
         AppliedBatch applied = batch.commit();
-        RouteView before = window.view();
-        window.publish(applied.applied(), applied.changes());
-        follower.applied(before, applied.changes(), window.view());
+        RouteView before = views.view();
+        views.publish(applied.applied(), applied.changes());
+        follower.applied(before, applied.changes(), views.view());
         entries.add(command);
         return outcome;
     }

@@ -1,21 +1,21 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.namesrv.liveness.PathKeeper;
-import io.github.raftns.namesrv.liveness.ProvenPath;
+import io.github.raftns.namesrv.liveness.ReachabilityStore;
+import io.github.raftns.namesrv.liveness.ReachableAddress;
 import java.util.Collection;
 import java.util.List;
 
 /** Proven paths in memory. For one thread. */
-public final class RememberedPaths implements PathKeeper {
-    private List<ProvenPath> paths = List.of();
+public final class RememberedPaths implements ReachabilityStore {
+    private List<ReachableAddress> paths = List.of();
 
     @Override
-    public Collection<ProvenPath> read() {
+    public Collection<ReachableAddress> read() {
         return paths;
     }
 
     @Override
-    public void keep(Collection<ProvenPath> next) {
+    public void keep(Collection<ReachableAddress> next) {
         paths = List.copyOf(next);
     }
 }

@@ -1,13 +1,13 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.namesrv.command.Intent;
+import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.leadership.Forwarder;
-import io.github.raftns.namesrv.leadership.Inquiry;
+import io.github.raftns.namesrv.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.leadership.LivenessQuery;
+import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.leadership.ReportReply;
-import io.github.raftns.namesrv.leadership.SignsOfLife;
-import io.github.raftns.namesrv.leadership.Testimony;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,20 +18,21 @@ import java.util.concurrent.CompletionStage;
 /** The way to the leader, whose answers the test gives. For one thread. */
 public final class ScriptedForwarder implements Forwarder {
     /** @param timeout what the sender would wait */
-    public record Forwarded(Member leader, Intent intent, Duration timeout, CompletableFuture<Outcome> word) {}
+    public record Forwarded(
+            Member leader, ControllerRequest intent, Duration timeout, CompletableFuture<Outcome> word) {}
 
     /** @param word to be completed by the test */
-    public record Reported(Member leader, SignsOfLife signs, CompletableFuture<ReportReply> word) {}
+    public record Reported(Member leader, HeartbeatReport signs, CompletableFuture<HeartbeatReportResult> word) {}
 
     /** @param word to be completed by the test */
     public record Inquired(
-            Member member, Inquiry inquiry, Duration timeout, CompletableFuture<Optional<Testimony>> word) {
+            Member member, LivenessQuery inquiry, Duration timeout, CompletableFuture<Optional<LivenessReply>> word) {
         /** Nobody was heard, nobody is connected, and nobody answers. */
-        public Testimony nothingKnown() {
-            return new Testimony(
+        public LivenessReply nothingKnown() {
+            return new LivenessReply(
                     member.id(),
                     inquiry.suspects().stream()
-                            .map(each -> new Testimony.Statement(each.broker(), each.epoch(), -1, 0, false))
+                            .map(each -> new LivenessReply.Statement(each.broker(), each.epoch(), -1, 0, false))
                             .toList());
         }
     }
@@ -65,25 +66,25 @@ public final class ScriptedForwarder implements Forwarder {
     }
 
     @Override
-    public CompletionStage<Outcome> forward(Member leader, Intent intent, Duration timeout) {
-        Forwarded next = new Forwarded(leader, intent, timeout, new CompletableFuture<>());
+    public CompletionStage<Outcome> forward(Member leader, ControllerRequest request, Duration timeout) {
+        Forwarded next = new Forwarded(leader, request, timeout, new CompletableFuture<>());
         forwarded.add(next);
         return next.word();
     }
 
     @Override
-    public CompletionStage<ReportReply> report(Member leader, SignsOfLife signs, Duration timeout) {
+    public CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout) {
         if (failing) {
             throw new IllegalStateException("failing");
         }
-        Reported next = new Reported(leader, signs, new CompletableFuture<>());
+        Reported next = new Reported(leader, report, new CompletableFuture<>());
         reported.add(next);
         return next.word();
     }
 
     @Override
-    public CompletionStage<Optional<Testimony>> ask(Member member, Inquiry inquiry, Duration timeout) {
-        Inquired next = new Inquired(member, inquiry, timeout, new CompletableFuture<>());
+    public CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout) {
+        Inquired next = new Inquired(member, query, timeout, new CompletableFuture<>());
         inquired.add(next);
         if (!holdsInquiries) {
             next.word().complete(Optional.of(next.nothingKnown()));

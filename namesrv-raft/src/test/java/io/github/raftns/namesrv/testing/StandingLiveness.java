@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.testing;
 
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.leadership.ReportReply;
-import io.github.raftns.namesrv.leadership.SignsOfLife;
+import io.github.raftns.namesrv.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.liveness.LeaderLiveness;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -14,8 +14,8 @@ import java.util.concurrent.CompletionStage;
 /** A leader's liveness for which every registration stands. Stateless. */
 public final class StandingLiveness implements LeaderLiveness {
     @Override
-    public ReportReply heard(SignsOfLife signs) {
-        return new ReportReply(true, new Term(1), new LogIndex(77));
+    public HeartbeatReportResult heard(HeartbeatReport report) {
+        return new HeartbeatReportResult(true, new Term(1), new LogIndex(77));
     }
 
     @Override

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Byte for byte. */
 class ListingsTest {
-    private final RouteWindow window = new RouteWindow();
+    private final RouteViewHolder views = new RouteViewHolder();
     private long index;
 
     @Test
@@ -120,19 +120,19 @@ class ListingsTest {
 
     private void publish(RouteChange... changes) {
         index++;
-        window.publish(at(index), List.of(changes));
+        views.publish(at(index), List.of(changes));
     }
 
     private String cluster(String name) {
-        return text(window.view().topicsOfCluster(new ClusterName(name)));
+        return text(views.view().topicsOfCluster(new ClusterName(name)));
     }
 
     private String unit(UnitTopicsRequest.Kind kind) {
-        return text(window.view().unitTopics(kind));
+        return text(views.view().unitTopics(kind));
     }
 
     private String system() {
-        return text(window.view().systemTopics());
+        return text(views.view().systemTopics());
     }
 
     private static String text(EncodedBody body) {

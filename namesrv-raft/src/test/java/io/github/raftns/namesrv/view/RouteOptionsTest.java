@@ -29,7 +29,7 @@ class RouteOptionsTest {
     private static final RouteChange ACTING = setting(ClusterSetting.SUPPORT_ACTING_MASTER, true);
     private static final String SYNC_TOPIC = "rmq_sys_SYNC_BROKER_MEMBER_b1";
 
-    private final RouteWindow window = new RouteWindow();
+    private final RouteViewHolder views = new RouteViewHolder();
     private long index;
 
     @Test
@@ -115,8 +115,8 @@ class RouteOptionsTest {
         publish(ACTING, group("b1"), slave(1, "h:2"), slave(2, "h:3"), topic("b1", "T"), topic("b1", SYNC_TOPIC));
 
         assertThat(route(SYNC_TOPIC, false, null)).contains("{1:\"h:2\",2:\"h:3\"}", "\"perm\":4");
-        assertThat(text(window.view().clusterInfo())).contains("{1:\"h:2\",2:\"h:3\"}");
-        assertThat(text(window.view().memberGroup(new ClusterName("CL"), new BrokerName("b1"))))
+        assertThat(text(views.view().clusterInfo())).contains("{1:\"h:2\",2:\"h:3\"}");
+        assertThat(text(views.view().memberGroup(new ClusterName("CL"), new BrokerName("b1"))))
                 .contains("{1:\"h:2\",2:\"h:3\"}");
     }
 
@@ -157,7 +157,7 @@ class RouteOptionsTest {
 
     private void publish(RouteChange... changes) {
         index++;
-        window.publish(at(index), List.of(changes));
+        views.publish(at(index), List.of(changes));
     }
 
     private String route(String topic, boolean standardJson, String zone) {
@@ -165,7 +165,7 @@ class RouteOptionsTest {
     }
 
     private EncodedBody body(String topic, boolean standardJson, String zone) {
-        return window.view().route(new TopicName(topic), standardJson, zone).orElseThrow();
+        return views.view().route(new TopicName(topic), standardJson, zone).orElseThrow();
     }
 
     private static String text(EncodedBody body) {

@@ -22,16 +22,16 @@ class RouteViewHistoryTest {
     void aViewAfterAnyHistoryEqualsOneBuiltFromItsRows(
             @ForAll long seed, @ForAll @IntRange(min = 1, max = 25) int batches) {
         RouteHistory history = new RouteHistory(seed);
-        RouteWindow window = new RouteWindow();
+        RouteViewHolder viewHolder = new RouteViewHolder();
         for (int i = 1; i <= batches; i++) {
-            window.publish(Rows.at(i), history.nextBatch());
+            viewHolder.publish(Rows.at(i), history.nextBatch());
 
-            RouteView view = window.view();
+            RouteView view = viewHolder.view();
             RouteHistory.assertSameRows(Rows.rows(view), history.rows());
             history.assertCounts(view);
             List<RouteChange> shuffled = new ArrayList<>(history.rows());
             Collections.shuffle(shuffled, new Random(seed + i));
-            RouteWindow other = new RouteWindow();
+            RouteViewHolder other = new RouteViewHolder();
             other.reset(Rows.at(i), shuffled::forEach);
             RouteHistory.assertSameRows(Rows.rows(other.view()), history.rows());
             history.assertCounts(other.view());
@@ -42,25 +42,25 @@ class RouteViewHistoryTest {
     @Property(tries = 200)
     void whatAViewSaysHasChangedSinceAnEarlierOneIsAllThatHas(@ForAll long seed) {
         RouteHistory history = new RouteHistory(seed);
-        RouteWindow window = new RouteWindow();
+        RouteViewHolder viewHolder = new RouteViewHolder();
         List<RouteView> earlier = new ArrayList<>();
         for (int i = 1; i <= 2 * RecentTopics.STEPS_MAX; i++) {
-            window.publish(Rows.at(i), history.nextBatch());
-            earlier.add(window.view());
-            earlier.forEach(view -> RouteHistory.assertTellsChanges(view, window.view()));
+            viewHolder.publish(Rows.at(i), history.nextBatch());
+            earlier.add(viewHolder.view());
+            earlier.forEach(view -> RouteHistory.assertTellsChanges(view, viewHolder.view()));
         }
     }
 
     @Property(tries = 100)
     void everyOldViewKeepsItsAnswersWhicheverViewWasAskedLast(@ForAll long seed) {
         RouteHistory history = new RouteHistory(seed);
-        RouteWindow window = new RouteWindow();
+        RouteViewHolder viewHolder = new RouteViewHolder();
         List<RouteView> views = new ArrayList<>();
         List<Map<String, Optional<EncodedBody>>> expected = new ArrayList<>();
         for (int i = 1; i <= 12; i++) {
-            window.publish(Rows.at(i), history.nextBatch());
-            views.add(window.view());
-            expected.add(history.answers(Rows.rebuilt(window.view())));
+            viewHolder.publish(Rows.at(i), history.nextBatch());
+            views.add(viewHolder.view());
+            expected.add(history.answers(Rows.rebuilt(viewHolder.view())));
         }
         Random order = new Random(seed);
         for (int ask = 0; ask < 40; ask++) {
@@ -72,14 +72,14 @@ class RouteViewHistoryTest {
     @Property(tries = 100)
     void theTagOfARouteChangesWhenItsStandardBytesDoAndOnlyThen(@ForAll long seed) {
         RouteHistory history = new RouteHistory(seed);
-        RouteWindow window = new RouteWindow();
+        RouteViewHolder viewHolder = new RouteViewHolder();
         Map<String, Optional<EncodedBody>> routes = new HashMap<>();
         for (int i = 1; i <= 25; i++) {
-            window.publish(Rows.at(i), history.nextBatch());
+            viewHolder.publish(Rows.at(i), history.nextBatch());
             for (String topic : RouteHistory.TOPICS) {
                 TopicName name = new TopicName(topic);
-                Optional<EncodedBody> route = window.view().route(name, true, null);
-                String tag = window.view().routeTag(name);
+                Optional<EncodedBody> route = viewHolder.view().route(name, true, null);
+                String tag = viewHolder.view().routeTag(name);
                 assertThat(tag.isEmpty()).isEqualTo(route.isEmpty());
                 assertThat(routes.computeIfAbsent(topic + tag, any -> route)).isEqualTo(route);
                 assertThat(routes.entrySet())
@@ -94,17 +94,17 @@ class RouteViewHistoryTest {
     void aResetShowsTheNewRowsAndNoneOfTheOld(@ForAll long seed) {
         RouteHistory old = new RouteHistory(seed);
         RouteHistory fresh = new RouteHistory(seed + 1);
-        RouteWindow window = new RouteWindow();
+        RouteViewHolder viewHolder = new RouteViewHolder();
         for (int i = 1; i <= 5; i++) {
-            window.publish(Rows.at(i), old.nextBatch());
-            assertThat(old.answers(window.view())).isNotEmpty();
+            viewHolder.publish(Rows.at(i), old.nextBatch());
+            assertThat(old.answers(viewHolder.view())).isNotEmpty();
             fresh.nextBatch();
         }
 
-        window.reset(Rows.at(9), fresh.rows()::forEach);
+        viewHolder.reset(Rows.at(9), fresh.rows()::forEach);
 
-        assertThat(window.view().at()).isEqualTo(Rows.at(9));
-        RouteHistory.assertSameRows(Rows.rows(window.view()), fresh.rows());
-        assertThat(fresh.answers(window.view())).isEqualTo(fresh.answers(Rows.rebuilt(window.view())));
+        assertThat(viewHolder.view().at()).isEqualTo(Rows.at(9));
+        RouteHistory.assertSameRows(Rows.rows(viewHolder.view()), fresh.rows());
+        assertThat(fresh.answers(viewHolder.view())).isEqualTo(fresh.answers(Rows.rebuilt(viewHolder.view())));
     }
 }

@@ -30,7 +30,7 @@ class RouteViewRaceTest {
     @Timeout(60)
     void whateverRacesEachAnswerIsThatOfTheViewItWasReadFrom() throws Exception {
         RouteHistory history = new RouteHistory(20_261_130);
-        RouteWindow window = new RouteWindow();
+        RouteViewHolder viewHolder = new RouteViewHolder();
         AtomicBoolean over = new AtomicBoolean();
         CountDownLatch enough = new CountDownLatch(READERS);
         ExecutorService readers = Executors.newFixedThreadPool(READERS);
@@ -38,12 +38,12 @@ class RouteViewRaceTest {
             List<Future<Integer>> reads = new ArrayList<>();
             for (int reader = 0; reader < READERS; reader++) {
                 Random random = new Random(reader);
-                reads.add(readers.submit(() -> readUntil(over, window, random, enough)));
+                reads.add(readers.submit(() -> readUntil(over, viewHolder, random, enough)));
             }
             int batches = 0;
             while (enough.getCount() > 0 && reads.stream().noneMatch(Future::isDone)) {
                 batches++;
-                window.publish(Rows.at(batches), history.nextBatch());
+                viewHolder.publish(Rows.at(batches), history.nextBatch());
             }
             over.set(true);
             for (Future<Integer> read : reads) {
@@ -55,23 +55,23 @@ class RouteViewRaceTest {
             over.set(true);
             readers.shutdownNow();
         }
-        RouteHistory.assertSameRows(Rows.rows(window.view()), history.rows());
+        RouteHistory.assertSameRows(Rows.rows(viewHolder.view()), history.rows());
     }
 
     /** One topic entry and its cache under readers of views that differ in a group: the tightest race there is. */
     @Test
     @Timeout(60)
     void readersOfDifferentViewsNeverGetEachOthersBodies() throws Exception {
-        RouteWindow window = new RouteWindow();
+        RouteViewHolder viewHolder = new RouteViewHolder();
         TopicName topic = new TopicName("T");
-        window.publish(Rows.at(1), List.of(Rows.group("b1"), Rows.topic("b1", "T")));
+        viewHolder.publish(Rows.at(1), List.of(Rows.group("b1"), Rows.topic("b1", "T")));
         List<RouteView> views = new ArrayList<>();
         List<EncodedBody> bodies = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
-            window.publish(
+            viewHolder.publish(
                     Rows.at(2 + i), List.of(Rows.member("b1", 0, "h:" + i).put()));
-            views.add(window.view());
-            bodies.add(Rows.rebuilt(window.view()).route(topic, false, null).orElseThrow());
+            views.add(viewHolder.view());
+            bodies.add(Rows.rebuilt(viewHolder.view()).route(topic, false, null).orElseThrow());
         }
         ExecutorService readers = Executors.newFixedThreadPool(READERS);
         try {
@@ -98,11 +98,11 @@ class RouteViewRaceTest {
     }
 
     /** Asks the current view, then an older one again, and compares each with a view that shares no cache with any other. */
-    private static int readUntil(AtomicBoolean over, RouteWindow window, Random random, CountDownLatch enough) {
-        RouteView older = window.view();
+    private static int readUntil(AtomicBoolean over, RouteViewHolder viewHolder, Random random, CountDownLatch enough) {
+        RouteView older = viewHolder.view();
         int read = 0;
         do {
-            RouteView view = window.view();
+            RouteView view = viewHolder.view();
             assertAnswers(view, random);
             assertAnswers(older, random);
             if (random.nextInt(3) == 0) {

@@ -25,26 +25,26 @@ class RouteViewScaleTest {
 
     @Test
     void threeMillionRowsAreBuiltChangedAndAsked() {
-        RouteWindow window = new RouteWindow();
+        RouteViewHolder views = new RouteViewHolder();
         long start = System.nanoTime();
-        window.reset(at(1), RouteViewScaleTest::rows);
+        views.reset(at(1), RouteViewScaleTest::rows);
         report("reset of 3,000,000 rows, ms", start, 1_000_000);
-        assertThat(window.view().topicCount()).isEqualTo(TOPICS);
-        assertThat(window.view().group(new BrokerName("broker-7")).topicCount()).isEqualTo(TOPICS);
+        assertThat(views.view().topicCount()).isEqualTo(TOPICS);
+        assertThat(views.view().group(new BrokerName("broker-7")).topicCount()).isEqualTo(TOPICS);
 
         start = System.nanoTime();
         for (int i = 0; i < ONE_BY_ONE; i++) {
-            window.publish(
+            views.publish(
                     at(2 + i),
                     List.of(group("broker-7", "CL", 2 + i, false), Rows.topic("broker-7", topicName(i), 8, 6)));
         }
         report("publish of one topic, ns", start, ONE_BY_ONE);
-        assertThat(window.view()
+        assertThat(views.view()
                         .topic(new BrokerName("broker-7"), new TopicName(topicName(ONE_BY_ONE - 1)))
                         .config()
                         .readQueues())
                 .isEqualTo(8);
-        assertThat(window.view()
+        assertThat(views.view()
                         .topic(new BrokerName("broker-7"), new TopicName(topicName(ONE_BY_ONE)))
                         .config()
                         .readQueues())
@@ -56,11 +56,11 @@ class RouteViewScaleTest {
             registration.add(Rows.topic("new", topicName(i), 4, 6));
         }
         start = System.nanoTime();
-        window.publish(at(10_000), registration);
+        views.publish(at(10_000), registration);
         report("publish of a registration of 60,000 topics, ms", start, 1_000_000);
-        assertThat(window.view().group(new BrokerName("new")).topicCount()).isEqualTo(NEW_TOPICS);
+        assertThat(views.view().group(new BrokerName("new")).topicCount()).isEqualTo(NEW_TOPICS);
 
-        RouteView view = window.view();
+        RouteView view = views.view();
         List<TopicName> asked = new ArrayList<>();
         for (int i = 0; i < 20_000; i++) {
             asked.add(new TopicName(topicName(i * 7)));

@@ -26,7 +26,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RouteViewTest {
-    private final RouteWindow window = new RouteWindow();
+    private final RouteViewHolder views = new RouteViewHolder();
     private long index;
 
     @Test
@@ -282,10 +282,10 @@ class RouteViewTest {
 
     @Test
     void theViewDoesNotGoBack() {
-        window.publish(at(5), List.of());
+        views.publish(at(5), List.of());
 
-        assertThatThrownBy(() -> window.publish(at(4), List.of())).isInstanceOf(IllegalArgumentException.class);
-        window.publish(at(5), List.of());
+        assertThatThrownBy(() -> views.publish(at(4), List.of())).isInstanceOf(IllegalArgumentException.class);
+        views.publish(at(5), List.of());
         assertThat(view().at()).isEqualTo(at(5));
     }
 
@@ -359,12 +359,12 @@ class RouteViewTest {
     }
 
     private RouteView view() {
-        return window.view();
+        return views.view();
     }
 
     private void publish(RouteChange... changes) {
         index++;
-        window.publish(at(index), List.of(changes));
+        views.publish(at(index), List.of(changes));
     }
 
     private Optional<String> route(String topic) {

@@ -111,9 +111,9 @@ final class Rows {
 
     /** A view of the same rows that shares nothing with this one: no entry, no face, no cached body. */
     static RouteView rebuilt(RouteView view) {
-        RouteWindow window = new RouteWindow();
-        window.reset(view.at(), view::forEachRow);
-        return window.view();
+        RouteViewHolder views = new RouteViewHolder();
+        views.reset(view.at(), view::forEachRow);
+        return views.view();
     }
 
     record MemberSketch(

@@ -19,12 +19,12 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.lifecycle.BeforeTry;
 
 class TouchedTopicsTest {
-    private RouteWindow window;
+    private RouteViewHolder views;
     private int index;
 
     @BeforeTry
     void begin() {
-        window = new RouteWindow();
+        views = new RouteViewHolder();
         index = 0;
     }
 
@@ -37,17 +37,17 @@ class TouchedTopicsTest {
         for (int i = 0; i < earlier; i++) {
             publish(history.nextBatch());
         }
-        RouteView before = window.view();
+        RouteView before = views.view();
         List<RouteChange> changes = new ArrayList<>();
         List<RouteView> between = new ArrayList<>();
         for (int i = 0; i < batches; i++) {
             List<RouteChange> batch = history.nextBatch();
             changes.addAll(batch);
             publish(batch);
-            between.add(window.view());
+            between.add(views.view());
         }
 
-        Set<TopicName> touched = TouchedTopics.between(before, changes, window.view());
+        Set<TopicName> touched = TouchedTopics.between(before, changes, views.view());
 
         Map<String, Optional<EncodedBody>> old = RouteHistory.answers(before, new Random(seed));
         for (RouteView view : between) {
@@ -115,12 +115,12 @@ class TouchedTopicsTest {
     }
 
     private void publish(List<RouteChange> changes) {
-        window.publish(Rows.at(++index), changes);
+        views.publish(Rows.at(++index), changes);
     }
 
     private Set<TopicName> touched(RouteChange... changes) {
-        RouteView before = window.view();
+        RouteView before = views.view();
         publish(List.of(changes));
-        return TouchedTopics.between(before, List.of(changes), window.view());
+        return TouchedTopics.between(before, List.of(changes), views.view());
     }
 }

@@ -5,7 +5,7 @@ import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.command.RouteChange;
-import io.github.raftns.namesrv.observe.NodeMeters;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.ManualTime;
@@ -22,7 +22,7 @@ final class WatchedNode {
     final InMemoryLog log = new InMemoryLog();
     final ManualTime time = new ManualTime();
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    final WatchDesk desk;
+    final WatchManager desk;
     boolean isolated;
     private final List<RouteChange> unseen = new ArrayList<>();
     private RouteView unseenFrom;
@@ -33,9 +33,9 @@ final class WatchedNode {
     }
 
     WatchedNode(WatchLimits limits) {
-        desk = new WatchDesk(
+        desk = new WatchManager(
                 log.window().view(),
-                new WatchDesk.Ports(time, time, () -> isolated, () -> {}, new NodeMeters(registry)),
+                new WatchManager.Ports(time, time, () -> isolated, () -> {}, new NodeMetrics(registry)),
                 limits);
         log.follow(this::follow);
         desk.start();

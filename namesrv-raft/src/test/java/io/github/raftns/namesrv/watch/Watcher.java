@@ -49,9 +49,9 @@ final class Watcher implements Peer {
     // --- what he does
 
     /** Watches some topics, or all when none is named, from where he stopped. */
-    Watcher watch(WatchDesk desk, String... topics) {
+    Watcher watch(WatchManager manager, String... topics) {
         pictureUnderWay = false;
-        desk.watch(this, NUMBER, names(topics), index, replies::add);
+        manager.watch(this, NUMBER, names(topics), index, replies::add);
         return this;
     }
 

@@ -12,9 +12,9 @@ import java.util.Objects;
  *
  * @param strays mappings of topics that the body itself does not report: a table in chunks brings the mappings of all
  *     its topics with the last one. In no order; unmodifiable
- * @param imprint how its topics are written; {@link TableImprint#NONE} of a body that is not plain
+ * @param imprint how its topics are written; {@link TopicChecksums#NONE} of a body that is not plain
  */
-public record RegistrationBody(TopicTable table, List<TopicMapping> strays, TableImprint imprint) {
+public record RegistrationBody(TopicTable table, List<TopicMapping> strays, TopicChecksums imprint) {
     public RegistrationBody {
         Objects.requireNonNull(table, "table");
         Objects.requireNonNull(imprint, "imprint");

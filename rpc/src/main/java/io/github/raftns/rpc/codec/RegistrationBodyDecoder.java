@@ -71,7 +71,7 @@ public final class RegistrationBodyDecoder {
         checkChecksum(body, bodyCrc32);
         if (!body.hasRemaining()) {
             return new RegistrationBody(
-                    version < WRAPPED_BODY_VERSION ? TopicTable.EMPTY : NOTHING, List.of(), TableImprint.NONE);
+                    version < WRAPPED_BODY_VERSION ? TopicTable.EMPTY : NOTHING, List.of(), TopicChecksums.NONE);
         }
         RepeatedTakes takes = new RepeatedTakes(budget);
         TableCollector table = new TableCollector(limits, takes);
@@ -99,7 +99,7 @@ public final class RegistrationBodyDecoder {
             throw new BodyException(
                     BodyException.Kind.MALFORMED, "registration body: " + LenientJson.problem(unreadable), unreadable);
         }
-        return table.collected(TableImprint.NONE);
+        return table.collected(TopicChecksums.NONE);
     }
 
     /**
@@ -110,7 +110,8 @@ public final class RegistrationBodyDecoder {
      * @throws BodyException when that would fail as well
      */
     public Optional<RegistrationBody> decodeChanges(
-            ByteBuffer body, int version, int bodyCrc32, TableImprint former, BodyBudget budget) throws BodyException {
+            ByteBuffer body, int version, int bodyCrc32, TopicChecksums former, BodyBudget budget)
+            throws BodyException {
         if (version < WRAPPED_BODY_VERSION) {
             return Optional.empty();
         }

@@ -74,14 +74,14 @@ final class TableCollector {
         checkCount("mapped queues", ++mappedQueues, limits.mappedQueuesMax());
     }
 
-    RegistrationBody collected(TableImprint imprint) {
+    RegistrationBody collected(TopicChecksums checksums) {
         List<ReportedTopic> topics = new ArrayList<>(configs.size());
         for (TopicConfig config : configs.values()) {
             topics.add(new ReportedTopic(config, mappings.get(config.topic())));
         }
         List<TopicMapping> strays = new ArrayList<>(mappings.values());
         strays.removeIf(mapping -> configs.containsKey(mapping.topic()));
-        return new RegistrationBody(new TopicTable(version, topics, filterServers), strays, imprint);
+        return new RegistrationBody(new TopicTable(version, topics, filterServers), strays, checksums);
     }
 
     static TopicName topicName(String name, String where) throws BodyException {

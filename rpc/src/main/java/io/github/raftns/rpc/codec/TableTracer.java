@@ -13,7 +13,7 @@ import java.util.zip.CRC32C;
 final class TableTracer {
     private static final int FIRST_CAPACITY = 16;
 
-    private final TableImprint former;
+    private final TopicChecksums former;
     private final int unknownMax;
     private final CRC32 crc32 = new CRC32();
     private final CRC32C crc32c = new CRC32C();
@@ -24,7 +24,7 @@ final class TableTracer {
     private long[] sums;
     private int size;
 
-    private TableTracer(TableImprint former, int unknownMax) {
+    private TableTracer(TopicChecksums former, int unknownMax) {
         this.former = former;
         this.unknownMax = unknownMax;
         this.lengths = new int[Math.max(FIRST_CAPACITY, former.size() + FIRST_CAPACITY)];
@@ -33,11 +33,11 @@ final class TableTracer {
 
     /** Of a table that is read as a whole. */
     static TableTracer ofAll() {
-        return new TableTracer(TableImprint.NONE, Integer.MAX_VALUE);
+        return new TableTracer(TopicChecksums.NONE, Integer.MAX_VALUE);
     }
 
     /** @param unknownMax with more topics that are not as before the table is no longer nearly the same */
-    static TableTracer along(TableImprint former, int unknownMax) {
+    static TableTracer along(TopicChecksums former, int unknownMax) {
         return new TableTracer(former, unknownMax);
     }
 
@@ -76,8 +76,8 @@ final class TableTracer {
         return unknown <= unknownMax;
     }
 
-    TableImprint imprint() {
-        return new TableImprint(Arrays.copyOf(lengths, size), Arrays.copyOf(sums, size));
+    TopicChecksums imprint() {
+        return new TopicChecksums(Arrays.copyOf(lengths, size), Arrays.copyOf(sums, size));
     }
 
     private void add(int length, long sum) {

@@ -67,7 +67,7 @@ class ChangedRegistrationTest {
     @Example
     void anotherTableIsReadAsAWhole() throws BodyException {
         Random random = new Random(1);
-        TableImprint former = whole(body(IntStream.range(0, TOPICS)
+        TopicChecksums former = whole(body(IntStream.range(0, TOPICS)
                         .mapToObj(i -> topic("t" + i, random))
                         .toList()))
                 .imprint();

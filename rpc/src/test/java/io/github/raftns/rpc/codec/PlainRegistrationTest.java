@@ -91,7 +91,7 @@ class PlainRegistrationTest {
         TableCollector table = new TableCollector(BodyLimits.defaults(), BodyBudget.UNLIMITED);
         try {
             return PlainRegistration.read(ByteBuffer.wrap(body), table, TableTracer.ofAll())
-                    ? table.collected(TableImprint.NONE)
+                    ? table.collected(TopicChecksums.NONE)
                     : null;
         } catch (BodyException refused) {
             return null;
@@ -103,6 +103,6 @@ class PlainRegistrationTest {
         try (JsonParser parser = LenientJson.body(new BufferInput(ByteBuffer.wrap(body)))) {
             new RegistrationJson(parser, table).body(false);
         }
-        return table.collected(TableImprint.NONE);
+        return table.collected(TopicChecksums.NONE);
     }
 }

@@ -1,0 +1,82 @@
+package io.github.raftns.client.cluster;
+
+import io.github.raftns.client.leader.AddressSource;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.Timers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks at the source of addresses again and again, whatever happens to a look; a failed one changes nothing. Any thread.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
+final class AddressBook {
+    private static final Logger LOG = LoggerFactory.getLogger(AddressBook.class);
+
+    private static final Duration LOOK_TIMEOUT = Duration.ofSeconds(10);
+
+    private final AddressSource source;
+    private final Timers timers;
+    private final Consumer<List<HostPort>> reader;
+    private final AtomicBoolean looking = new AtomicBoolean();
+
+    private volatile String problem = "the source of addresses has not answered yet";
+
+    AddressBook(AddressSource source, Timers timers, Consumer<List<HostPort>> reader) {
+        this.source = source;
+        this.timers = timers;
+        this.reader = reader;
+    }
+
+    /** Looks now, unless a look is under way; returns at once. */
+    void look() {
+        if (!looking.compareAndSet(false, true)) {
+            return;
+        }
+        CompletableFuture<List<HostPort>> answer = ask().copy();
+        Timers.Timer deadline = timers.after(
+                LOOK_TIMEOUT,
+                () -> answer.completeExceptionally(
+                        new TimeoutException("no answer within " + LOOK_TIMEOUT.toSeconds() + " s")));
+        answer.whenComplete((addresses, fault) -> {
+            deadline.cancel();
+            looking.set(false);
+            if (fault != null) {
+                failed(String.valueOf(fault.getCause() == null ? fault : fault.getCause()));
+            } else if (addresses == null || addresses.isEmpty()) {
+                failed("it names no address");
+            } else {
+                problem = "";
+                reader.accept(addresses);
+            }
+        });
+    }
+
+    /** Why the last look found nothing; empty when it did. */
+    String problem() {
+        return problem;
+    }
+
+    @SuppressWarnings("IllegalCatch") // a source is its author's code: whatever it throws, the next look comes
+    private CompletableFuture<List<HostPort>> ask() {
+        try {
+            return Objects.requireNonNull(source.addresses(), "it gives no future");
+        } catch (Throwable fault) {
+            return CompletableFuture.failedFuture(fault);
+        }
+    }
+
+    private void failed(String why) {
+        if (problem.isEmpty()) {
+            LOG.warn("event=addresses-unknown, the last ones are kept: {}", why);
+        }
+        problem = "the source of addresses failed: " + why;
+    }
+}

@@ -1,0 +1,97 @@
+package io.github.raftns.client.cluster;
+
+import io.github.raftns.client.leader.AddressSource;
+import io.github.raftns.rpc.client.HostResolver;
+import io.github.raftns.rpc.client.WebText;
+import io.github.raftns.rpc.model.HostPort;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/**
+ * The text in which a user says where the cluster is.
+ *
+ * <pre>
+ * host:port;host:port     some nodes; commas do as well
+ * dns:///name:port        every address of the name is a node, as with a headless service
+ * http://host:port/path   the first line of the page is a list like the first one; nodes serve it at /rocketmq/nsaddr
+ * </pre>
+ */
+public final class AddressText {
+    private static final String DNS = "dns:";
+    private static final String DNS_NAME = "dns:///";
+    private static final String HTTP = "http://";
+    private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration DNS_PATIENCE = Duration.ofSeconds(2);
+
+    private AddressText() {}
+
+    /** @throws IllegalArgumentException with what is wrong and the forms there are */
+    public static void check(String text) {
+        read(text);
+    }
+
+    /**
+     * Reads it without looking anything up. What is given here is borrowed by the source.
+     *
+     * @throws IllegalArgumentException with what is wrong and the forms there are
+     */
+    public static AddressSource source(String text, HostResolver resolver, WebText web) {
+        return read(text).apply(resolver, web);
+    }
+
+    private static BiFunction<HostResolver, WebText, AddressSource> read(String text) {
+        String trimmed = text.strip();
+        if (trimmed.startsWith(DNS)) {
+            HostPort name = dnsName(trimmed);
+            return (resolver, web) -> dns(name, resolver);
+        }
+        if (trimmed.contains("://")) {
+            URI page = page(trimmed);
+            return (resolver, web) -> () -> web.fetch(page, PAGE_TIMEOUT).thenApply(AddressText::firstLine);
+        }
+        List<HostPort> nodes = list(trimmed);
+        return (resolver, web) -> AddressSource.fixed(nodes);
+    }
+
+    private static HostPort dnsName(String text) {
+        if (!text.startsWith(DNS_NAME)) {
+            throw new IllegalArgumentException("'" + text + "' is not dns:///name:port; no server can be named");
+        }
+        return HostPort.parse(text.substring(DNS_NAME.length()));
+    }
+
+    private static AddressSource dns(HostPort name, HostResolver resolver) {
+        return () -> resolver.resolve(name.host(), DNS_PATIENCE).thenApply(found -> found.stream()
+                .map(address -> new HostPort(address.getHostAddress(), name.port()))
+                .toList());
+    }
+
+    private static URI page(String text) {
+        URI page = URI.create(text);
+        if (!text.startsWith(HTTP) || page.getHost() == null) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is none of host:port;host:port, dns:///name:port and http://host:port/path");
+        }
+        return page;
+    }
+
+    private static List<HostPort> firstLine(String page) {
+        return list(page.strip().lines().findFirst().orElse(""));
+    }
+
+    private static List<HostPort> list(String text) {
+        List<HostPort> addresses = Arrays.stream(text.split("[;,]"))
+                .map(String::strip)
+                .filter(entry -> !entry.isEmpty())
+                .map(HostPort::parse)
+                .distinct()
+                .toList();
+        if (addresses.isEmpty()) {
+            throw new IllegalArgumentException("no address in '" + text + "'");
+        }
+        return addresses;
+    }
+}

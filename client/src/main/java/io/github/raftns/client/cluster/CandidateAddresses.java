@@ -1,0 +1,53 @@
+package io.github.raftns.client.cluster;
+
+import io.github.raftns.client.api.Member;
+import io.github.raftns.client.api.Standing;
+import io.github.raftns.rpc.model.HostPort;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides which addresses are worth asking. The cluster's own word counts: who is no member is not asked, wherever else
+ * his address stands. But an address that works is kept for its member even where the member names another, which may be
+ * one that clients cannot reach; and while nobody answers, every address ever named is worth a try.
+ */
+final class CandidateAddresses {
+    private CandidateAddresses() {}
+
+    /**
+     * @param members as the cluster says; empty = not known yet
+     * @param source what the source of addresses said last
+     * @param strangers addresses that were found to belong to no member
+     * @param nodes that are asked now
+     */
+    static Set<HostPort> of(
+            List<Member> members, List<HostPort> source, Set<HostPort> strangers, Collection<Node> nodes) {
+        Set<HostPort> wanted = new LinkedHashSet<>();
+        if (members.isEmpty() || nodes.stream().noneMatch(CandidateAddresses::answers)) {
+            wanted.addAll(source);
+            members.forEach(member -> wanted.add(member.address()));
+            return wanted;
+        }
+        boolean allAnswer = true;
+        for (Member member : members) {
+            Optional<Node> proven = nodes.stream()
+                    .filter(node -> node.id().equals(member.id()) && answers(node))
+                    .findFirst();
+            wanted.add(proven.map(Node::address).orElse(member.address()));
+            allAnswer &= proven.isPresent();
+        }
+        if (!allAnswer) {
+            // one of them may be an address of a member that cannot be reached by the one it names
+            source.stream().filter(address -> !strangers.contains(address)).forEach(wanted::add);
+        }
+        return wanted;
+    }
+
+    /** It did when it was asked last. */
+    static boolean answers(Node node) {
+        return node.standing().isBetterThan(Standing.SILENT) && node.standing() != Standing.NEW;
+    }
+}

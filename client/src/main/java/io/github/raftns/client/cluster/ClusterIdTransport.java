@@ -1,0 +1,76 @@
+package io.github.raftns.client.cluster;
+
+import io.github.raftns.rpc.client.RequestAnswerer;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.message.RequestCode;
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Says in each request which cluster it is for: the address of a node may have become another cluster's, whose answers
+ * have nothing to do with this one's, and which must not make its changes. Any thread.
+ */
+final class ClusterIdTransport implements Transport {
+    private final Transport transport;
+    private final Supplier<String> clusterId;
+
+    private ClusterIdTransport(Transport transport, Supplier<String> clusterId) {
+        this.transport = transport;
+        this.clusterId = clusterId;
+    }
+
+    /** @param clusterId empty while none is known */
+    @SuppressWarnings("FutureReturnValueIgnored") // its outcome goes to the one that is given
+    static Dialer dialer(Dialer dialer, Supplier<String> clusterId) {
+        return (address, timeout) -> {
+            CompletableFuture<Transport> dialled = new CompletableFuture<>();
+            dialer.dial(address, timeout).whenComplete((transport, problem) -> {
+                if (problem == null) {
+                    dialled.complete(new ClusterIdTransport(transport, clusterId));
+                } else {
+                    dialled.completeExceptionally(problem);
+                }
+            });
+            return dialled;
+        };
+    }
+
+    @Override
+    public boolean isOpen() {
+        return transport.isOpen();
+    }
+
+    @Override
+    public CompletableFuture<IncomingResponse> send(OutgoingRequest request, Duration timeout) {
+        String id = clusterId.get();
+        // the status tells which cluster a node belongs to now
+        return transport.send(
+                id.isEmpty() || request.code() == RequestCode.NODE_STATUS ? request : addressed(request, id), timeout);
+    }
+
+    private static OutgoingRequest addressed(OutgoingRequest request, String id) {
+        SortedMap<String, String> fields = new TreeMap<>(request.extFields());
+        fields.put(Marker.CLUSTER, id);
+        return new OutgoingRequest(request.code(), fields, request.body(), request.oneway());
+    }
+
+    @Override
+    public void answerBy(int code, RequestAnswerer answerer) {
+        transport.answerBy(code, answerer);
+    }
+
+    @Override
+    public CompletableFuture<Void> onClose() {
+        return transport.onClose();
+    }
+
+    @Override
+    public void close() {
+        transport.close();
+    }
+}

@@ -1,0 +1,36 @@
+package io.github.raftns.client.cluster;
+
+import io.github.raftns.client.api.NameServerException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** Gives long-lived uses, such as a subscription, a connection of their own. Any thread. */
+@FunctionalInterface
+public interface Connections {
+    /** Which node is wanted. */
+    enum Target {
+        /** Any that answers and has a leader. */
+        WELL("a node that is well"),
+        /** The leader of the newest term. */
+        LEADER("the leader");
+
+        private final String words;
+
+        Target(String words) {
+            this.words = words;
+        }
+
+        String words() {
+            return words;
+        }
+    }
+
+    /**
+     * Connects to one node, trying others while there is time; returns at once.
+     *
+     * @param timeout for the whole search
+     * @return fails with {@link NameServerException} when no such node could be connected to in time. Cancelling it closes
+     *     what comes of it
+     */
+    CompletableFuture<DedicatedConnection> open(Target target, Duration timeout);
+}

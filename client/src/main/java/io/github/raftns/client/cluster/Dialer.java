@@ -1,0 +1,30 @@
+package io.github.raftns.client.cluster;
+
+import io.github.raftns.rpc.client.RpcClient;
+import io.github.raftns.rpc.client.RpcException;
+import io.github.raftns.rpc.model.HostPort;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** Port: makes connections to nodes. Any thread; returns at once. */
+@FunctionalInterface
+@SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
+public interface Dialer {
+    /** Fails with {@link RpcException} when there is no connection within the timeout. */
+    CompletableFuture<Transport> dial(HostPort address, Duration timeout);
+
+    /** Over TCP, by all addresses of a host name. The client stays its owner's. */
+    static Dialer over(RpcClient rpc) {
+        return (address, timeout) -> {
+            CompletableFuture<Transport> dialled = new CompletableFuture<>();
+            rpc.connect(address, timeout).whenComplete((connection, problem) -> {
+                if (problem == null) {
+                    dialled.complete(new TcpTransport(connection));
+                } else {
+                    dialled.completeExceptionally(problem);
+                }
+            });
+            return dialled;
+        };
+    }
+}

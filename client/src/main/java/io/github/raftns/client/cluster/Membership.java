@@ -1,0 +1,212 @@
+package io.github.raftns.client.cluster;
+
+import io.github.raftns.client.api.Member;
+import io.github.raftns.client.api.Stamp;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.wire.NodeMember;
+import io.github.raftns.rpc.wire.NodeStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Which nodes there are and who leads them, by the cluster's own word. Any thread; what is known changes under the lock
+ * and is read without it.
+ */
+final class Membership {
+    private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+
+    /** Far more than a group that votes can have; each is connected to. */
+    static final int MEMBERS_MAX = 64;
+
+    /** As long as it takes to believe that the state was set back. */
+    private static final Duration GONE_AFTER = RollbackDetector.CERTAIN_AFTER;
+
+    /** While nobody else answers each is asked more often; after a longer silence nothing is known of ours either. */
+    private static final Duration HEARD_OFTEN = Duration.ofSeconds(10);
+
+    /** What {@link #arrange} has changed. */
+    record Change(List<Node> added, List<Node> gone) {}
+
+    private final Function<HostPort, Node> making;
+    private volatile View view = View.UNKNOWN;
+    private volatile List<Node> nodes = List.of();
+
+    /** What the source of addresses said last; guarded by this. */
+    private List<HostPort> source = List.of();
+    /** Addresses that belong to no member; guarded by this. */
+    private final Set<HostPort> strangers = new HashSet<>();
+    /** Only nodes of another cluster have answered for some time; guarded by this, as is the next one. */
+    private boolean deserted;
+
+    private long desertedSinceNanos;
+    private long foreignNanos; // the last answer of such a node
+
+    /** @param making a node that has not been asked yet */
+    Membership(Function<HostPort, Node> making) {
+        this.making = making;
+    }
+
+    View view() {
+        return view;
+    }
+
+    /** Those that are asked; unmodifiable. */
+    List<Node> nodes() {
+        return nodes;
+    }
+
+    /** The node that leads, whatever is thought of it; null when none is known to. */
+    Node leader() {
+        Optional<Member> leader = view.leader();
+        return leader.isEmpty() ? null : node(leader.get());
+    }
+
+    /** Of several addresses of a member the one that works best; null when there is none. */
+    private Node node(Member member) {
+        Node best = null;
+        for (Node node : nodes) {
+            boolean his = node.id().equals(member.id())
+                    || (node.id().isEmpty() && node.address().equals(member.address()));
+            if (his && (best == null || node.standing().isBetterThan(best.standing()))) {
+                best = node;
+            }
+        }
+        return best;
+    }
+
+    /**
+     * Takes in the term and the leader that an answer speaks of.
+     *
+     * @return whether they are news
+     */
+    boolean hear(Stamp stamp) {
+        if (!view.isBehind(stamp.term(), stamp.leader())) {
+            return false;
+        }
+        synchronized (this) {
+            if (!view.isBehind(stamp.term(), stamp.leader())) {
+                return false;
+            }
+            view = view.with(stamp.term(), stamp.leader());
+            if (stamp.leader().isPresent() && node(stamp.leader().get()) == null) {
+                List<Node> all = new ArrayList<>(nodes);
+                all.add(making.apply(stamp.leader().get().address()));
+                nodes = List.copyOf(all);
+            }
+            return true;
+        }
+    }
+
+    synchronized void found(List<HostPort> addresses) {
+        source = List.copyOf(addresses);
+    }
+
+    /**
+     * Whether the node belongs to another cluster, and ours is not gone: a node of it answers, or none has been missed for
+     * long. All may be away for a moment, and whoever went over then would change another cluster in good faith.
+     *
+     * @param cluster that the node says it belongs to
+     * @param now by a clock that stands still when this process does
+     */
+    synchronized boolean isForeign(Node node, String cluster, long now) {
+        String ours = view.clusterId();
+        boolean other = !ours.isEmpty() && !ours.equals(cluster);
+        if (!other || nodes.stream().anyMatch(one -> one != node && CandidateAddresses.answers(one))) {
+            deserted = false;
+            return other;
+        }
+        if (!deserted || now - foreignNanos > HEARD_OFTEN.toNanos()) {
+            deserted = true;
+            desertedSinceNanos = now;
+        }
+        foreignNanos = now;
+        return now - desertedSinceNanos < GONE_AFTER.toNanos();
+    }
+
+    /**
+     * Takes in what a node says of its cluster.
+     *
+     * @return whether it is another one than before: then nothing is left of what was known
+     */
+    synchronized boolean learn(Node node, NodeStatus status, Stamp stamp) {
+        String id = status.getClusterId();
+        boolean known = view.clusterId().equals(id);
+        boolean replaced = !known && !view.clusterId().isEmpty();
+        node.tellsCluster(id);
+        // what was heard before any node had told its cluster may be another one's
+        view = (known ? view : View.UNKNOWN).told(id, members(status), stamp);
+        if (!view.members().isEmpty() && !view.hasMember(stamp.node())) {
+            strangers.add(node.address());
+        }
+        return replaced;
+    }
+
+    /** Whether it has told that it belongs to this cluster, if any node has told one. */
+    boolean isOurs(Node node) {
+        String ours = view.clusterId();
+        return ours.isEmpty() || ours.equals(node.cluster());
+    }
+
+    /** Of terms, leaders and members nothing is known any more. */
+    synchronized void forget() {
+        view = View.UNKNOWN.told(view.clusterId(), List.of(), Stamp.NONE);
+        strangers.clear();
+    }
+
+    private static List<Member> members(NodeStatus status) {
+        List<Member> members = new ArrayList<>();
+        if (status.getMembersCount() > MEMBERS_MAX) {
+            LOG.warn(
+                    "event=too-many-members node={} members={}: it is not believed, at most {} are",
+                    status.getNodeId(),
+                    status.getMembersCount(),
+                    MEMBERS_MAX);
+            return members;
+        }
+        for (NodeMember member : status.getMembersList()) {
+            try {
+                members.add(new Member(member.getNodeId(), HostPort.parse(member.getRemotingAddress())));
+            } catch (IllegalArgumentException notAnAddress) {
+                LOG.warn("event=member-without-address member={}: {}", member.getNodeId(), notAnAddress.getMessage());
+            }
+        }
+        return members;
+    }
+
+    /** Brings the nodes in line with what is known. */
+    synchronized Change arrange() {
+        if (nodes.stream().noneMatch(CandidateAddresses::answers)) {
+            strangers.clear();
+        }
+        List<Node> next = new ArrayList<>();
+        List<Node> added = new ArrayList<>();
+        List<Node> gone = new ArrayList<>(nodes);
+        for (HostPort address : CandidateAddresses.of(view.members(), source, strangers, nodes)) {
+            Node node = at(address);
+            if (node == null) {
+                node = making.apply(address);
+                added.add(node);
+            }
+            gone.remove(node);
+            next.add(node);
+        }
+        nodes = List.copyOf(next);
+        return new Change(added, gone);
+    }
+
+    private Node at(HostPort address) {
+        for (Node node : nodes) {
+            if (node.address().equals(address)) {
+                return node;
+            }
+        }
+        return null;
+    }
+}

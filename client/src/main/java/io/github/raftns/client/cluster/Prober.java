@@ -1,0 +1,262 @@
+package io.github.raftns.client.cluster;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.client.api.Stamp;
+import io.github.raftns.client.api.Standing;
+import io.github.raftns.rpc.client.RpcException;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.time.Timers;
+import io.github.raftns.rpc.wire.NodeStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks nodes in the background what they are: those that are well in turn, one at a time, so that the cluster's members
+ * are known and connections stay warm; the others at growing intervals until they are well again. Any thread.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
+final class Prober {
+    private static final Logger LOG = LoggerFactory.getLogger(Prober.class);
+
+    private static final OutgoingRequest QUESTION =
+            OutgoingRequest.of(RequestCode.NODE_STATUS, new TreeMap<>(Map.of(Marker.REQUEST, "1")));
+    /** While nobody is there to spare, so that a node that comes back is found before the last one goes. */
+    private static final Duration WAIT_MAX_IN_NEED = Duration.ofSeconds(1);
+
+    /** A node that is not well again within this time has not been well in between. */
+    private static final Duration RELAPSE = Duration.ofMinutes(1);
+
+    /** What became of a question. */
+    interface Findings {
+        /** @param took from the question to this answer */
+        void told(Node node, NodeStatus status, Stamp stamp, Duration took);
+
+        /** It cannot be reached, or answers as nobody should. */
+        void failed(Node node, String reason);
+
+        /** @param sinceNanos when it was asked, by the {@link AwakeClock} */
+        void silent(Node node, long sinceNanos, Duration patience, String reason);
+
+        /** Whether the loss of one more node would be felt. */
+        boolean inNeed();
+    }
+
+    /** The questions to one node that is not well. Guarded by itself. */
+    private static final class Watch {
+        /** From one question to the next. */
+        private Duration interval;
+        /** For the answer. Grows too: where everything is slow, no node would ever be found well. */
+        private Duration patience;
+
+        private Timers.Timer next;
+    }
+
+    /** @param interval between the last questions before it was found well */
+    private record Recovery(Duration interval, long atNanos) {}
+
+    private final Timers timers;
+    private final AwakeClock clock;
+    private final ClusterLimits limits;
+    private final Stamps stamps;
+    private final Findings findings;
+    private final Map<Node, Watch> watches = new ConcurrentHashMap<>();
+    private final Map<Node, Recovery> recoveries = new ConcurrentHashMap<>();
+    /** Once, now. */
+    private final Set<Node> asked = ConcurrentHashMap.newKeySet();
+
+    Prober(Timers timers, AwakeClock clock, ClusterLimits limits, Stamps stamps, Findings findings) {
+        this.timers = timers;
+        this.clock = clock;
+        this.limits = limits;
+        this.stamps = stamps;
+        this.findings = findings;
+    }
+
+    /** Asks once, now, unless such a question is under way. */
+    void ask(Node node) {
+        if (asked.add(node)) {
+            ask(node, limits.questionTimeout(), () -> asked.remove(node));
+        }
+    }
+
+    /** Asks again and again until the node is well or forgotten. */
+    void watch(Node node) {
+        Watch fresh = begin(node);
+        if (fresh != null) {
+            again(node, fresh, fresh.interval, Duration.ZERO);
+        }
+    }
+
+    /** The same, beginning now. */
+    void greet(Node node) {
+        Watch fresh = begin(node);
+        if (fresh != null) {
+            probe(node, fresh);
+        }
+    }
+
+    /** Null when it is watched already. */
+    private Watch begin(Node node) {
+        Watch fresh = new Watch();
+        fresh.interval = first(node);
+        fresh.patience = limits.questionTimeout();
+        return watches.putIfAbsent(node, fresh) == null ? fresh : null;
+    }
+
+    /**
+     * A node that is now quick and now slow is found well ever more seldom: else reads would come to it and leave it many
+     * times a second.
+     */
+    private Duration first(Node node) {
+        Recovery last = recoveries.get(node);
+        boolean late = node.standing() == Standing.SLOW || node.standing() == Standing.SILENT;
+        return late && last != null && clock.nanoTime() - last.atNanos() < RELAPSE.toNanos()
+                ? shorter(last.interval().multipliedBy(2), limits.probeMax())
+                : limits.probeFirst();
+    }
+
+    /** It is asked no more. */
+    void forget(Node node) {
+        recoveries.remove(node);
+    }
+
+    /** Others are lost: whoever is back is to be found soon. */
+    void hurry(List<Node> nodes) {
+        for (Node node : nodes) {
+            Watch watch = watches.get(node);
+            if (watch != null) {
+                again(node, watch, limits.probeFirst(), Duration.ZERO);
+            }
+        }
+    }
+
+    /** @param passed since the last question */
+    private void again(Node node, Watch watch, Duration interval, Duration passed) {
+        synchronized (watch) {
+            if (watch.next != null) {
+                watch.next.cancel();
+            }
+            watch.interval = interval;
+            Duration wait = longer(limits.probeFirst(), interval.minus(passed));
+            watch.next = timers.after(jittered(wait), () -> probe(node, watch));
+        }
+    }
+
+    private void probe(Node node, Watch watch) {
+        long began = clock.nanoTime();
+        Duration patience;
+        synchronized (watch) {
+            patience = watch.patience;
+            watch.patience = shorter(patience.multipliedBy(2), limits.probeMax());
+        }
+        ask(node, patience, () -> {
+            if (node.isForgotten()) {
+                watches.remove(node);
+                return;
+            }
+            if (node.standing() == Standing.WELL) {
+                watches.remove(node);
+                synchronized (watch) {
+                    recoveries.put(node, new Recovery(watch.interval, clock.nanoTime()));
+                }
+                if (node.standing() != Standing.WELL) {
+                    watch(node); // it changed between the two looks
+                }
+                return;
+            }
+            Duration most = findings.inNeed() ? WAIT_MAX_IN_NEED : limits.probeMax();
+            Duration passed = Duration.ofNanos(clock.nanoTime() - began);
+            again(node, watch, shorter(watch.interval.multipliedBy(2), most), passed);
+        });
+    }
+
+    /** @param done runs after the outcome was taken in, whatever comes of that */
+    private void ask(Node node, Duration patience, Runnable done) {
+        long since = clock.nanoTime();
+        boolean silent = node.standing() == Standing.SILENT;
+        Duration connecting = longer(patience, limits.connectTimeout());
+        (silent ? node.connectAnew(connecting) : node.connect(connecting))
+                .thenCompose(transport -> put(node, transport, patience, silent))
+                .handle((answer, fault) -> {
+                    if (fault == null) {
+                        read(node, answer, Duration.ofNanos(clock.nanoTime() - since));
+                    } else {
+                        failed(node, since, patience, fault instanceof CompletionException ? fault.getCause() : fault);
+                    }
+                    return null;
+                })
+                .whenComplete((nothing, ours) -> {
+                    if (ours != null) {
+                        LOG.error("event=question-failed node={}", node, ours);
+                    }
+                    done.run();
+                });
+    }
+
+    /** @param anew by a connection of its own, which is kept if the node answers by it and by no other */
+    private static CompletableFuture<IncomingResponse> put(
+            Node node, Transport transport, Duration patience, boolean anew) {
+        CompletableFuture<IncomingResponse> answer = transport.send(QUESTION, patience);
+        return !anew
+                ? answer
+                : answer.whenComplete((given, fault) -> {
+                    if (fault == null && node.standing() == Standing.SILENT) {
+                        node.adopt(transport);
+                    } else {
+                        transport.close();
+                    }
+                });
+    }
+
+    private void failed(Node node, long since, Duration patience, Throwable fault) {
+        boolean silence = fault instanceof RpcException problem && problem.kind() == RpcException.Kind.TIMED_OUT;
+        if (silence || node.wire() != null) { // by which it may answer yet
+            findings.silent(node, since, patience, fault.getMessage());
+        } else {
+            findings.failed(node, fault.getMessage());
+        }
+    }
+
+    private void read(Node node, IncomingResponse answer, Duration took) {
+        if (answer.code() == ResponseCode.SYSTEM_BUSY) {
+            return; // says nothing for it, and nothing against it
+        }
+        Stamp stamp = stamps.read(answer.extFields());
+        if (!answer.isSuccess() || !stamp.isGiven()) {
+            findings.failed(node, "it answers code " + answer.code() + " as no node of raftns does");
+            return;
+        }
+        try {
+            findings.told(node, NodeStatus.parseFrom(answer.body().buffer()), stamp, took);
+        } catch (InvalidProtocolBufferException unreadable) {
+            findings.failed(node, "its status cannot be read: " + unreadable.getMessage());
+        }
+    }
+
+    /** So that clients that lost a node together do not return together. */
+    private static Duration jittered(Duration wait) {
+        return Duration.ofNanos(
+                (long) (wait.toNanos() * ThreadLocalRandom.current().nextDouble(0.75, 1.25)));
+    }
+
+    private static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) > 0 ? one : other;
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
+    }
+}

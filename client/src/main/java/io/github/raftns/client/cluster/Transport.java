@@ -1,0 +1,25 @@
+package io.github.raftns.client.cluster;
+
+import io.github.raftns.rpc.client.RequestAnswerer;
+import io.github.raftns.rpc.client.RpcException;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** One connection to one node, over TCP or in the memory of a test; never reconnects. Any thread. */
+public interface Transport {
+    boolean isOpen();
+
+    /** Any answer; fails with {@link RpcException} when none came. */
+    CompletableFuture<IncomingResponse> send(OutgoingRequest request, Duration timeout);
+
+    /** Who answers what the node asks under this code. */
+    void answerBy(int code, RequestAnswerer answerer);
+
+    /** Completes, normally, once the connection has ended, whoever ended it. */
+    CompletableFuture<Void> onClose();
+
+    /** Ends the connection; what is pending fails as {@link RpcException.Kind#CLOSED}. Returns at once. */
+    void close();
+}

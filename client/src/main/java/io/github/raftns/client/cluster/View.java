@@ -1,0 +1,56 @@
+package io.github.raftns.client.cluster;
+
+import io.github.raftns.client.api.Member;
+import io.github.raftns.client.api.Stamp;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Term;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the cluster says of itself. Only ever replaced by something newer.
+ *
+ * @param clusterId empty until a node has told it
+ * @param leader of the term
+ * @param members empty until a node has told them
+ * @param membersTerm in which they were told, and {@code membersIndex} how far the node was that told them
+ */
+record View(
+        String clusterId,
+        Term term,
+        Optional<Member> leader,
+        List<Member> members,
+        Term membersTerm,
+        LogIndex membersIndex) {
+    static final View UNKNOWN = new View("", Term.NONE, Optional.empty(), List.of(), Term.NONE, LogIndex.NONE);
+
+    View {
+        members = List.copyOf(members);
+    }
+
+    /** Whether this term, or a leader for it, is news. A newer term always wins; in one term there is one leader. */
+    boolean isBehind(Term other, Optional<Member> itsLeader) {
+        int order = other.compareTo(term);
+        return order > 0 || (order == 0 && leader.isEmpty() && itsLeader.isPresent());
+    }
+
+    View with(Term newer, Optional<Member> itsLeader) {
+        return new View(clusterId, newer, itsLeader, members, membersTerm, membersIndex);
+    }
+
+    /**
+     * What a node told of the cluster. Its list of members counts when it is at least as new as the known one, and never
+     * that of a node without a leader: it may have been removed without hearing of it.
+     */
+    View told(String id, List<Member> all, Stamp at) {
+        int order = at.term().compareTo(membersTerm);
+        boolean newer = order > 0 || (order == 0 && at.index().compareTo(membersIndex) >= 0);
+        return newer && at.leader().isPresent() && !all.isEmpty()
+                ? new View(id, term, leader, all, at.term(), at.index())
+                : new View(id, term, leader, members, membersTerm, membersIndex);
+    }
+
+    boolean hasMember(String id) {
+        return members.stream().anyMatch(member -> member.id().equals(id));
+    }
+}

@@ -1,0 +1,83 @@
+package io.github.raftns.namesrv.admission;
+
+/**
+ * How much may be in flight at once on one node.
+ *
+ * @param registrations 103 that are not known to add nothing, until they are answered
+ * @param registrationBytes memory of those: their bodies as received, and the tables unpacked from them
+ * @param waitingBytes of those, the bodies of new brokers that wait for others before them
+ * @param controls goodbyes and administration that changes the state
+ * @param listings replies that list the state and that a worker must encode; low, as they delay the registrations
+ *     behind them
+ * @param natives native requests
+ * @param reads native reads that wait until this node is fresh enough for them
+ */
+public record AdmissionLimits(
+        int registrations,
+        long registrationBytes,
+        long waitingBytes,
+        int controls,
+        int listings,
+        int natives,
+        int reads) {
+    public static final AdmissionLimits DEFAULT =
+            new AdmissionLimits(4_096, 256L << 20, 64L << 20, 4_096, 32, 256, 4_096);
+
+    /** Registrations of a node may take this part of its heap. */
+    private static final int HEAP_SHARE = 6;
+
+    private static final long REGISTRATION_BYTES_MIN = 8L << 20;
+
+    /** What waits longer than its broker does was kept in vain; one without room must come again, after 30 s. */
+    private static final int WAITING_SHARE = 16;
+
+    /** Registrations of brokers that are in the table already may take this part more, both of places and of bytes. */
+    private static final int RESERVE_SHARE = 8;
+
+    /** What else waits may hold this part of what registrations may. */
+    private static final int HELD_SHARE = 8;
+
+    /** One thousand topics to look up, at the least. */
+    private static final long HELD_BYTES_MIN = 2L << 20;
+
+    /**
+     * @param heapBytes what the heap may grow to; the bound of the registrations follows it, and is never above the
+     * default
+     */
+    public static AdmissionLimits forHeap(long heapBytes) {
+        long share = Math.max(REGISTRATION_BYTES_MIN, heapBytes / HEAP_SHARE);
+        return new AdmissionLimits(
+                DEFAULT.registrations,
+                Math.min(DEFAULT.registrationBytes, share),
+                Math.min(DEFAULT.waitingBytes, Math.max(REGISTRATION_BYTES_MIN, heapBytes / WAITING_SHARE)),
+                DEFAULT.controls,
+                DEFAULT.listings,
+                DEFAULT.natives,
+                DEFAULT.reads);
+    }
+
+    public AdmissionLimits {
+        if (registrations < 1
+                || registrationBytes < 1
+                || waitingBytes < 1
+                || controls < 1
+                || listings < 1
+                || natives < 1
+                || reads < 1) {
+            throw new IllegalArgumentException("every limit must be at least 1");
+        }
+    }
+
+    int reservedRegistrations() {
+        return registrations / RESERVE_SHARE;
+    }
+
+    /** Of native reads that wait, and as much again of administration: whatever they hold besides a few names. */
+    long heldBytes() {
+        return Math.max(HELD_BYTES_MIN, registrationBytes / HELD_SHARE);
+    }
+
+    long reservedRegistrationBytes() {
+        return registrationBytes / RESERVE_SHARE;
+    }
+}

@@ -1,0 +1,153 @@
+package io.github.raftns.namesrv.controller;
+
+import io.github.raftns.namesrv.command.ChangePermission;
+import io.github.raftns.namesrv.command.ChangeSettings;
+import io.github.raftns.namesrv.command.CloseSession;
+import io.github.raftns.namesrv.command.ClusterSettings;
+import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.CommandHandler;
+import io.github.raftns.namesrv.command.DeleteKv;
+import io.github.raftns.namesrv.command.DeleteTopic;
+import io.github.raftns.namesrv.command.DropTopics;
+import io.github.raftns.namesrv.command.EvictSession;
+import io.github.raftns.namesrv.command.ExpireBroker;
+import io.github.raftns.namesrv.command.FenceBroker;
+import io.github.raftns.namesrv.command.MarkState;
+import io.github.raftns.namesrv.command.OpenSession;
+import io.github.raftns.namesrv.command.PutKv;
+import io.github.raftns.namesrv.command.PutTopic;
+import io.github.raftns.namesrv.command.RegisterBroker;
+import io.github.raftns.namesrv.command.SequencedWrite;
+import io.github.raftns.namesrv.command.UnfenceBroker;
+import io.github.raftns.namesrv.command.UnregisterBroker;
+import io.github.raftns.namesrv.view.GroupView;
+import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicConfig;
+import io.github.raftns.rpc.model.TopicName;
+
+/**
+ * Whether a state already says what an administration command asks for: the machine would take it and change no row.
+ * The twin of the table above {@code StateMachine}; a test compares them. Verdicts, goodbyes and registrations are
+ * judged elsewhere, and a mark wants its entry.
+ */
+final class NoOpDetector implements CommandHandler<Boolean> {
+    private final RouteView view;
+
+    private NoOpDetector(RouteView view) {
+        this.view = view;
+    }
+
+    static boolean says(RouteView view, Command command) {
+        return command.accept(new NoOpDetector(view));
+    }
+
+    @Override
+    public Boolean on(PutKv command) {
+        return command.value().equals(view.configuration().value(command.item()));
+    }
+
+    @Override
+    public Boolean on(DeleteKv command) {
+        return view.configuration().value(command.item()) == null;
+    }
+
+    @Override
+    public Boolean on(ChangePermission command) {
+        GroupView group = view.group(command.broker());
+        return group == null || group.isMasked() == !command.writable();
+    }
+
+    @Override
+    public Boolean on(DeleteTopic command) {
+        return view.brokersOf(command.topic()).stream()
+                .map(view::group)
+                .noneMatch(group -> command.cluster() == null || group.isOf(command.cluster()));
+    }
+
+    @Override
+    public Boolean on(PutTopic command) {
+        return command.queues().entrySet().stream()
+                .allMatch(queues -> has(queues.getKey(), command.topic(), queues.getValue()));
+    }
+
+    /**
+     * A name without live members takes no topic, whether or not it has it; one with a topic has no tombstone of it.
+     */
+    private boolean has(BrokerName name, TopicName topic, TopicConfig queues) {
+        ReportedTopic found = view.topic(name, topic);
+        return found != null
+                && view.group(name).hasLiveMember()
+                && found.config().equals(queues);
+    }
+
+    @Override
+    public Boolean on(ChangeSettings command) {
+        ClusterSettings settings = view.configuration().settings();
+        return command.values().entrySet().stream().allMatch(value -> {
+            Boolean said = settings.said().get(value.getKey());
+            return said != null && (command.initial() || said.equals(value.getValue()));
+        });
+    }
+
+    @Override
+    public Boolean on(RegisterBroker command) {
+        return false;
+    }
+
+    @Override
+    public Boolean on(UnregisterBroker command) {
+        return false;
+    }
+
+    @Override
+    public Boolean on(ExpireBroker command) {
+        return false;
+    }
+
+    @Override
+    public Boolean on(FenceBroker command) {
+        return false;
+    }
+
+    @Override
+    public Boolean on(UnfenceBroker command) {
+        return false;
+    }
+
+    @Override
+    public Boolean on(DropTopics command) {
+        return false;
+    }
+
+    @Override
+    public Boolean on(MarkState command) {
+        return false;
+    }
+
+    /**
+     * Its result must be kept, whatever the state says: a repeat that comes late would otherwise undo what others have
+     * written since.
+     */
+    @Override
+    public Boolean on(SequencedWrite command) {
+        return false;
+    }
+
+    @Override
+    public Boolean on(OpenSession command) {
+        return false;
+    }
+
+    /** {@link ObsoleteCommands} knows. */
+    @Override
+    public Boolean on(CloseSession command) {
+        return false;
+    }
+
+    @Override
+    public Boolean on(EvictSession command) {
+        return false;
+    }
+}

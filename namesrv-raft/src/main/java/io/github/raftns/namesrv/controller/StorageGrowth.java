@@ -1,0 +1,198 @@
+package io.github.raftns.namesrv.controller;
+
+import io.github.raftns.namesrv.command.ChangePermission;
+import io.github.raftns.namesrv.command.ChangeSettings;
+import io.github.raftns.namesrv.command.CloseSession;
+import io.github.raftns.namesrv.command.CommandHandler;
+import io.github.raftns.namesrv.command.DeleteKv;
+import io.github.raftns.namesrv.command.DeleteTopic;
+import io.github.raftns.namesrv.command.DropTopics;
+import io.github.raftns.namesrv.command.EvictSession;
+import io.github.raftns.namesrv.command.ExpireBroker;
+import io.github.raftns.namesrv.command.FenceBroker;
+import io.github.raftns.namesrv.command.GroupRecord;
+import io.github.raftns.namesrv.command.MarkState;
+import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.command.OpenSession;
+import io.github.raftns.namesrv.command.PutKv;
+import io.github.raftns.namesrv.command.PutTopic;
+import io.github.raftns.namesrv.command.RegisterBroker;
+import io.github.raftns.namesrv.command.SequencedWrite;
+import io.github.raftns.namesrv.command.UnfenceBroker;
+import io.github.raftns.namesrv.command.UnregisterBroker;
+import io.github.raftns.namesrv.view.GroupView;
+import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.namesrv.view.RowWeight;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.FilterServers;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicConfig;
+import java.util.Map;
+
+/**
+ * How many bytes heavier a command makes the state that a view shows, about; negative or 0 when it does not. What
+ * removes or switches something counts as nothing: it is never a question whether there is room for it. Only a deletion
+ * from brokers with far more members than usual does, as it leaves a word on each of them behind.
+ */
+final class StorageGrowth implements CommandHandler<Long> {
+    private static final Long NONE = 0L;
+
+    /** Of a broker name; with so many, what is left of a topic may weigh five times what the topic did. */
+    private static final int USUAL_MEMBERS = 5;
+
+    private final RouteView view;
+
+    StorageGrowth(RouteView view) {
+        this.view = view;
+    }
+
+    @Override
+    public Long on(RegisterBroker command) {
+        Registration registration = command.registration();
+        BrokerIdentity broker = registration.broker();
+        long growth = view.group(broker.name()) == null
+                ? RowWeight.of(new GroupRecord(broker.name(), broker.cluster(), LogIndex.NONE, null))
+                : 0;
+        MemberRecord holder = view.member(broker.key());
+        MemberRecord atAddress = view.memberByAddress(broker.name(), broker.address());
+        growth += RowWeight.of(record(registration, holder)) - (holder == null ? 0 : RowWeight.of(holder));
+        if (atAddress != null && !atAddress.key().equals(broker.key())) {
+            growth -= RowWeight.of(atAddress); // it only changes its id
+        }
+        for (ReportedTopic topic : registration.table().topics()) {
+            growth += of(broker.name(), topic);
+        }
+        return growth;
+    }
+
+    @Override
+    public Long on(PutTopic command) {
+        long growth = 0;
+        for (Map.Entry<BrokerName, TopicConfig> queues : command.queues().entrySet()) {
+            ReportedTopic known = view.topic(queues.getKey(), command.topic());
+            growth += known == null ? of(queues.getKey(), new ReportedTopic(queues.getValue(), null)) : 0;
+        }
+        return growth;
+    }
+
+    @Override
+    public Long on(PutKv command) {
+        KvKey item = command.item();
+        KvValue known = view.configuration().value(item);
+        long namespace = view.configuration().items(item.namespace()) == null ? RowWeight.of(item.namespace()) : 0;
+        return namespace + RowWeight.of(item, command.value()) - (known == null ? 0 : RowWeight.of(item, known));
+    }
+
+    private long of(BrokerName broker, ReportedTopic topic) {
+        ReportedTopic known = view.topic(broker, topic.name());
+        return RowWeight.of(broker, topic.over(known)) - (known == null ? 0 : RowWeight.of(broker, known));
+    }
+
+    /** What would be stored of the broker, as far as it has weight. */
+    private static MemberRecord record(Registration registration, MemberRecord holder) {
+        BrokerIdentity broker = registration.broker();
+        FilterServers said = registration.table().filterServers();
+        return new MemberRecord(
+                broker.key(),
+                broker.cluster(),
+                broker.address(),
+                Epoch.NONE,
+                registration.table().version(),
+                registration.haServerAddress(),
+                registration.heartbeatTimeoutMillis(),
+                registration.actingMaster(),
+                registration.zone(),
+                said.said() || holder == null ? said : holder.filterServers(),
+                0);
+    }
+
+    @Override
+    public Long on(UnregisterBroker command) {
+        return NONE;
+    }
+
+    @Override
+    public Long on(ExpireBroker command) {
+        return NONE;
+    }
+
+    @Override
+    public Long on(FenceBroker command) {
+        return NONE;
+    }
+
+    @Override
+    public Long on(UnfenceBroker command) {
+        return NONE;
+    }
+
+    @Override
+    public Long on(DeleteTopic command) {
+        long growth = 0;
+        for (BrokerName name : view.brokersOf(command.topic())) {
+            GroupView group = view.group(name);
+            if (command.cluster() == null || isOf(group, command.cluster())) {
+                growth += RowWeight.ofJudged(Math.max(0, group.members().size() - USUAL_MEMBERS));
+            }
+        }
+        return growth;
+    }
+
+    private static boolean isOf(GroupView group, ClusterName cluster) {
+        return cluster.equals(group.row().cluster())
+                || group.members().values().stream().anyMatch(member -> cluster.equals(member.cluster()));
+    }
+
+    @Override
+    public Long on(DropTopics command) {
+        return NONE;
+    }
+
+    @Override
+    public Long on(ChangePermission command) {
+        return NONE;
+    }
+
+    @Override
+    public Long on(MarkState command) {
+        return NONE;
+    }
+
+    @Override
+    public Long on(DeleteKv command) {
+        return NONE;
+    }
+
+    @Override
+    public Long on(ChangeSettings command) {
+        return NONE;
+    }
+
+    @Override
+    public Long on(SequencedWrite command) {
+        return command.write().accept(this);
+    }
+
+    /** Sessions are no part of the table: the machine keeps so many and no more. */
+    @Override
+    public Long on(OpenSession command) {
+        return NONE;
+    }
+
+    @Override
+    public Long on(CloseSession command) {
+        return NONE;
+    }
+
+    @Override
+    public Long on(EvictSession command) {
+        return NONE;
+    }
+}

@@ -1,0 +1,105 @@
+package io.github.raftns.namesrv.handler;
+
+import io.github.raftns.namesrv.admission.Permit;
+import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.SequencedWrite;
+import io.github.raftns.namesrv.command.Write;
+import io.github.raftns.namesrv.controller.ObsoleteCommands;
+import io.github.raftns.namesrv.request.OutcomeReply;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.model.WriteNumber;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Administration that changes the state: answered when this node shows it. An administrator's tool sends the same
+ * command to every node in turn; the leader makes one entry of it ({@code AdminCommandProcessor}), and each node answers what the
+ * command says of the state then, so all three hear the same.
+ *
+ * <p>A command of unknown fate is answered {@code SYSTEM_BUSY} with a text that says so; its sender may ask again,
+ * since each of these commands sets what holds and adds nothing up.
+ *
+ * <p>A write in a session (design D17) is an entry of its own, whatever the state says, and a repeat of it none: where
+ * this node knows what became of it, it says so at once, with or without a leader. Called on event loops.
+ */
+final class AdminWrites {
+    private static final Logger LOG = LoggerFactory.getLogger(AdminWrites.class);
+
+    private final HandlerContext handlerContext;
+
+    AdminWrites(HandlerContext handlerContext) {
+        this.handlerContext = handlerContext;
+    }
+
+    /**
+     * In the session that the request names, if any.
+     *
+     * @param success what is answered when the write holds, given a view that shows it
+     */
+    void write(RequestContext context, Write write, BiFunction<RouteView, Outcome, Response> success) {
+        Optional<WriteNumber> number = context.number();
+        if (number.isEmpty()) {
+            submit(context, write, success);
+            return;
+        }
+        SequencedWrite sequenced = new SequencedWrite(number.get(), write);
+        Optional<Outcome> settled = ObsoleteCommands.outcome(context.view(), sequenced);
+        if (settled.isPresent()) {
+            context.reply(answer(context, settled.get(), success, OutcomeReply::nativeFailure));
+        } else if (handlerContext.leadership().current().hasLeader()) {
+            submit(context, sequenced, success, OutcomeReply::nativeFailure);
+        } else {
+            // its sender finds a leader itself, and may know a node that hears one
+            context.reply(OutcomeReply.nativeFailure(new Outcome.NotLeader("")));
+        }
+    }
+
+    /** @param success what is answered when the command holds, given a view that shows it */
+    void submit(RequestContext context, Command command, BiFunction<RouteView, Outcome, Response> success) {
+        submit(context, command, success, OutcomeReply::failure);
+    }
+
+    private void submit(
+            RequestContext context,
+            Command command,
+            BiFunction<RouteView, Outcome, Response> success,
+            Function<Outcome, Response> failure) {
+        Optional<Permit> permit = handlerContext.gate().control(context.heldBytes());
+        if (permit.isEmpty()) {
+            context.reply(OutcomeReply.overloaded());
+            return;
+        }
+        context.letGo();
+        handlerContext
+                .submitter()
+                .submit(
+                        new ControllerRequest.Direct(command),
+                        handlerContext.submitter().limits().controlHold())
+                .thenAccept(outcome -> {
+                    context.latest();
+                    context.reply(answer(context, outcome, success, failure));
+                })
+                .whenComplete((done, fault) -> {
+                    permit.get().close();
+                    if (fault != null) {
+                        LOG.error("event=administration-failed command={}", command, fault);
+                        context.reply(failure.apply(new Outcome.Unknown("fault: " + fault)));
+                    }
+                });
+    }
+
+    private static Response answer(
+            RequestContext context,
+            Outcome outcome,
+            BiFunction<RouteView, Outcome, Response> success,
+            Function<Outcome, Response> failure) {
+        return outcome.holds() ? success.apply(context.view(), outcome) : failure.apply(outcome);
+    }
+}

@@ -1,0 +1,49 @@
+package io.github.raftns.namesrv.handler;
+
+import io.github.raftns.namesrv.admission.AdmissionController;
+import io.github.raftns.namesrv.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.health.EventLoopLagMonitor;
+import io.github.raftns.namesrv.health.IsolationMonitor;
+import io.github.raftns.namesrv.health.NodeCondition;
+import io.github.raftns.namesrv.health.PauseDetector;
+import io.github.raftns.namesrv.leadership.LeaderAge;
+import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.liveness.BrokerActivity;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.read.ReadBarrier;
+import io.github.raftns.namesrv.read.StateAudit;
+import io.github.raftns.namesrv.request.NodeInfo;
+import io.github.raftns.namesrv.view.RouteViewHolder;
+import io.github.raftns.namesrv.watch.WatchManager;
+import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
+import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.time.Timers;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * The rooms and ports that the handlers stand on; filled in by the composition root.
+ *
+ * @param condition of this node; any thread, cheap
+ */
+public record HandlerContext(
+        NodeInfo facts,
+        NodeConfiguration configuration,
+        RouteViewHolder window,
+        LeadershipWatch leadership,
+        LeaderAge leaderAge,
+        Supplier<NodeCondition> condition,
+        WriteSubmitter submitter,
+        ReadBarrier reads,
+        BrokerActivity liveness,
+        IsolationMonitor isolation,
+        PauseDetector standstill,
+        EventLoopLagMonitor loopDelays,
+        StateAudit audit,
+        WatchManager watches,
+        RegistrationBodyDecoder decoder,
+        AdmissionController gate,
+        MonotonicClock clock,
+        Timers timers,
+        Executor workers,
+        NodeMetrics meters) {}

@@ -1,0 +1,81 @@
+package io.github.raftns.namesrv.handler;
+
+import io.github.raftns.namesrv.admission.Permit;
+import io.github.raftns.namesrv.metrics.LookupResult;
+import io.github.raftns.namesrv.request.HandlerLimits;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.rpc.message.FrameworkReplies;
+import io.github.raftns.rpc.message.LookupRouteRequest;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.model.EncodedBody;
+import java.util.Optional;
+
+/**
+ * 105, answered inline on the event loop from the bytes of the view.
+ *
+ * <p>Never an error, never a "no such topic" that this node is not sure of (design R5): a stock producer without a
+ * cached route takes any code as leave to create the topic elsewhere. While no leader was heard for too long, a request
+ * for an unknown topic is held, looked at once more, and its connection closed, which moves its sender to another node.
+ */
+final class LookupRouteHandler {
+    private final HandlerContext handlerContext;
+    private final HandlerLimits limits;
+
+    LookupRouteHandler(HandlerContext handlerContext, HandlerLimits limits) {
+        this.handlerContext = handlerContext;
+        this.limits = limits;
+    }
+
+    void handle(RequestContext context, LookupRouteRequest request) {
+        if (answer(context, request) || context.header().oneway()) {
+            return;
+        }
+        Optional<Permit> place = handlerContext.gate().waitingRead(0);
+        if (place.isEmpty()) {
+            handlerContext.meters().lookup(LookupResult.CLOSED);
+            context.closeInstead();
+            return;
+        }
+        handlerContext.meters().lookup(LookupResult.HELD);
+        context.letGo();
+        handlerContext.timers().after(limits.unknownTopicHold(), () -> lookAgain(context, request, place.get()));
+    }
+
+    private void lookAgain(RequestContext context, LookupRouteRequest request, Permit place) {
+        place.close();
+        context.latest();
+        if (!answer(context, request)) {
+            handlerContext.meters().lookup(LookupResult.CLOSED);
+            context.closeInstead();
+        }
+    }
+
+    /** Whether there was an answer to give. */
+    private boolean answer(RequestContext context, LookupRouteRequest request) {
+        Optional<EncodedBody> route = route(context.view(), request);
+        if (route.isEmpty()) {
+            if (!isSure()) {
+                return false;
+            }
+            route = route(context.latest(), request); // what made this node sure may have brought the topic
+        }
+        if (route.isPresent()) {
+            handlerContext.meters().lookup(LookupResult.FOUND);
+            context.reply(Response.ok(route.get()));
+        } else {
+            handlerContext.meters().lookup(LookupResult.UNKNOWN_TOPIC);
+            context.reply(FrameworkReplies.unknownTopic(request.topic().value()));
+        }
+        return true;
+    }
+
+    private static Optional<EncodedBody> route(RouteView view, LookupRouteRequest request) {
+        return view.route(request.topic(), request.standardJson(), request.zone());
+    }
+
+    private boolean isSure() {
+        long age = handlerContext.leaderAge().millis();
+        return age >= 0 && age <= limits.maxStaleness().toMillis();
+    }
+}

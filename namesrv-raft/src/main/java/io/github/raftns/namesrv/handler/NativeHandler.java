@@ -1,0 +1,187 @@
+package io.github.raftns.namesrv.handler;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import io.github.raftns.namesrv.admission.Permit;
+import io.github.raftns.namesrv.command.CloseSession;
+import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.MarkState;
+import io.github.raftns.namesrv.command.OpenSession;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.request.OutcomeReply;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.rpc.message.NativeRequest;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.SessionId;
+import io.github.raftns.rpc.model.WriteNumber;
+import io.github.raftns.rpc.wire.BucketRequest;
+import io.github.raftns.rpc.wire.DigestRequest;
+import io.github.raftns.rpc.wire.MarkReply;
+import io.github.raftns.rpc.wire.RecountRequest;
+import io.github.raftns.rpc.wire.SessionClose;
+import io.github.raftns.rpc.wire.SessionOpened;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The native codes: what this node is, how far it is, and whether its state is that of the others. Reads are local; marks
+ * and sessions go through the log. Status and digests are answered inline, tables and recounts on a worker.
+ */
+final class NativeHandler {
+    private final HandlerContext handlerContext;
+    private final Duration sessionIdle;
+    private final NativeReplies replies;
+    private final WorkerReplies workerAnswers;
+    private final WatchHandler watches;
+
+    /** @param sessionIdle unused for so long, a session may be evicted */
+    NativeHandler(HandlerContext handlerContext, Duration sessionIdle) {
+        this.handlerContext = handlerContext;
+        this.sessionIdle = sessionIdle;
+        this.replies = new NativeReplies(handlerContext);
+        this.workerAnswers = new WorkerReplies(handlerContext.workers());
+        this.watches = new WatchHandler(handlerContext.watches());
+    }
+
+    void handle(RequestContext context, NativeRequest request) {
+        if (request.code() == RequestCode.WATCH) {
+            watch(context, request);
+            return;
+        }
+        if (request.code() == RequestCode.NODE_STATUS) {
+            // without a permit: whoever looks how a busy node is must hear from it
+            context.reply(Response.ok(
+                    EncodedBody.owning(replies.status(context.view()).toByteArray())));
+            return;
+        }
+        Optional<Permit> permit = recounts(request.code())
+                ? handlerContext.gate().recount()
+                : handlerContext.gate().nativeRequest();
+        if (permit.isEmpty()) {
+            context.reply(OutcomeReply.overloaded());
+            return;
+        }
+        try {
+            dispatch(context, request, permit.get());
+        } catch (InvalidProtocolBufferException unreadable) {
+            permit.get().close();
+            context.reply(unreadable(request, unreadable));
+        }
+    }
+
+    /** Without a permit: after the loss of a node its watchers come all at once, and the desk has its own bound. */
+    private void watch(RequestContext context, NativeRequest request) {
+        try {
+            watches.begin(context, request);
+        } catch (InvalidProtocolBufferException unreadable) {
+            context.reply(unreadable(request, unreadable));
+        }
+    }
+
+    private static Response unreadable(NativeRequest request, InvalidProtocolBufferException why) {
+        return Response.error(
+                ResponseCode.SYSTEM_ERROR,
+                "body of request " + request.code() + " is not readable: " + why.getMessage());
+    }
+
+    private static boolean recounts(int code) {
+        return code == RequestCode.RECOUNT || code == RequestCode.RECOUNT_BUCKET;
+    }
+
+    private void dispatch(RequestContext context, NativeRequest request, Permit permit)
+            throws InvalidProtocolBufferException {
+        switch (request.code()) {
+            case RequestCode.DIGEST_AT -> {
+                DigestRequest asked = DigestRequest.parseFrom(request.body().buffer());
+                inline(context, permit, replies.digestAt(asked.getIndex()));
+            }
+            case RequestCode.BROKER_TABLE -> onWorker(context, permit, () -> replies.brokers(context.view()));
+            case RequestCode.RECOUNT -> {
+                RecountRequest asked = RecountRequest.parseFrom(request.body().buffer());
+                onWorker(context, permit, () -> replies.recount(asked.getIndex()));
+            }
+            case RequestCode.RECOUNT_BUCKET -> {
+                BucketRequest asked = BucketRequest.parseFrom(request.body().buffer());
+                onWorker(context, permit, () -> replies.bucket(asked.getIndex(), asked.getBucket()));
+            }
+            case RequestCode.KV_NAMESPACES -> onWorker(context, permit, () -> replies.kvNamespaces(context.view()));
+            case RequestCode.END_WATCH -> watches.end(context, permit, request);
+            case RequestCode.MARK_STATE -> throughLog(context, permit, new MarkState(), NativeHandler::marked);
+            case RequestCode.OPEN_SESSION -> throughLog(context, permit, new OpenSession(), this::opened);
+            case RequestCode.CLOSE_SESSION -> {
+                SessionId session =
+                        session(SessionClose.parseFrom(request.body().buffer()));
+                throughLog(context, permit, new CloseSession(session), outcome -> Response.ok());
+            }
+            default -> {
+                permit.close();
+                context.reply(RequestRouter.notSupported(request.code()));
+            }
+        }
+    }
+
+    private static SessionId session(SessionClose asked) throws InvalidProtocolBufferException {
+        try {
+            return new SessionId(asked.getSession());
+        } catch (IllegalArgumentException impossible) {
+            throw new InvalidProtocolBufferException(impossible.getMessage());
+        }
+    }
+
+    private static void inline(RequestContext context, Permit permit, MessageLite reply) {
+        permit.close();
+        context.reply(ok(reply));
+    }
+
+    private void onWorker(RequestContext context, Permit permit, Supplier<MessageLite> work) {
+        workerAnswers.answer(
+                context, permit, () -> EncodedBody.owning(work.get().toByteArray()));
+    }
+
+    /** Native senders find a leader themselves: without one they are told at once instead of being held. */
+    private void throughLog(
+            RequestContext context, Permit permit, Command command, Function<Outcome, Response> success) {
+        if (!handlerContext.leadership().current().hasLeader()) {
+            permit.close();
+            context.reply(OutcomeReply.nativeFailure(new Outcome.NotLeader("")));
+            return;
+        }
+        context.letGo();
+        handlerContext
+                .submitter()
+                .submit(
+                        new ControllerRequest.Direct(command),
+                        handlerContext.submitter().limits().nativeHold())
+                .whenComplete((outcome, fault) -> {
+                    permit.close();
+                    context.reply(outcome.holds() ? success.apply(outcome) : OutcomeReply.nativeFailure(outcome));
+                });
+    }
+
+    private static Response marked(Outcome outcome) {
+        return ok(MarkReply.newBuilder().setIndex(index(outcome)).build());
+    }
+
+    private Response opened(Outcome outcome) {
+        return ok(SessionOpened.newBuilder()
+                .setSession(index(outcome))
+                .setWindow(WriteNumber.WINDOW)
+                .setIdleMillis(sessionIdle.toMillis())
+                .build());
+    }
+
+    /** Of the entry that these commands always make. */
+    private static long index(Outcome outcome) {
+        return ((Outcome.Applied) outcome).index().value();
+    }
+
+    private static Response ok(MessageLite reply) {
+        return Response.ok(EncodedBody.owning(reply.toByteArray()));
+    }
+}

@@ -1,0 +1,177 @@
+package io.github.raftns.namesrv.handler;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.namesrv.admission.Permit;
+import io.github.raftns.namesrv.health.EventLoopLagMonitor;
+import io.github.raftns.namesrv.metrics.LookupResult;
+import io.github.raftns.namesrv.request.OutcomeReply;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.rpc.message.FrameworkReplies;
+import io.github.raftns.rpc.message.LookupRouteRequest;
+import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.NativeRequest;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.LookupTopics;
+import io.github.raftns.rpc.wire.TopicQuestion;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Lookups of native clients: marked 105, and many topics in one round trip. Their senders can bear what stock's cannot
+ * (design R5): they are told that nothing has changed, that this node is not sure, and, by {@code SYSTEM_BUSY}, to ask
+ * another one when they have waited for too long or too many are under way (O3).
+ *
+ * <p>An answer about many topics is one cut of the state, and holds the view's own bytes without a copy. It has at most
+ * {@link #TOPICS_MAX} topics and, but for a single one, {@link #ROUTE_BYTES_MAX} of routes: it may be shorter than the
+ * question, and its asker asks for the rest.
+ *
+ * <p>On the event loop of the call's peer; long questions go to a worker.
+ */
+final class NativeLookups {
+    static final int TOPICS_MAX = 1_000;
+    static final int ROUTE_BYTES_MAX = 1 << 20;
+
+    /** So short a question names a few dozen topics: encoding them all takes less than a millisecond. */
+    static final int INLINE_BYTES_MAX = 2 << 10;
+
+    private final HandlerContext handlerContext;
+    private final WorkerReplies workerAnswers;
+
+    NativeLookups(HandlerContext handlerContext) {
+        this.handlerContext = handlerContext;
+        this.workerAnswers = new WorkerReplies(handlerContext.workers());
+    }
+
+    /** 105, with a tag in request and reply. A lookup with a zone has none. */
+    void one(RequestContext context, LookupRouteRequest request) {
+        if (isOld(context)) {
+            return;
+        }
+        boolean sure = isSure(context); // first: what made this node sure may have brought the topic
+        RouteView view = context.latest();
+        Optional<EncodedBody> route = view.route(request.topic(), request.standardJson(), request.zone());
+        if (route.isEmpty()) {
+            handlerContext.meters().lookup(sure ? LookupResult.UNKNOWN_TOPIC : LookupResult.UNSURE);
+            context.reply(
+                    sure
+                            ? FrameworkReplies.unknownTopic(request.topic().value())
+                            : Response.error(
+                                    ResponseCode.BEHIND,
+                                    "this node hears no leader and cannot know whether there is a topic "
+                                            + request.topic()));
+            return;
+        }
+        SortedMap<String, String> fields = new TreeMap<>();
+        if (request.zone() == null) {
+            String tag = view.routeTag(request.topic());
+            fields.put(Marker.TAG, tag);
+            if (tag.equals(context.header().marks().tag())) {
+                handlerContext.meters().lookup(LookupResult.NOT_CHANGED);
+                context.reply(new Response(ResponseCode.NOT_CHANGED, null, fields, EncodedBody.EMPTY));
+                return;
+            }
+        }
+        handlerContext.meters().lookup(LookupResult.FOUND);
+        context.reply(Response.ok(fields, route.get()));
+    }
+
+    /** {@code LOOKUP_TOPICS}. */
+    void many(RequestContext context, NativeRequest request) {
+        if (isOld(context)) {
+            return;
+        }
+        if (request.body().length() <= INLINE_BYTES_MAX) {
+            context.reply(answer(context, request));
+        } else {
+            onWorker(context, request);
+        }
+    }
+
+    /** In the lane of lists, which keep workers from registrations as well. */
+    private void onWorker(RequestContext context, NativeRequest request) {
+        Optional<Permit> permit = handlerContext.gate().listing();
+        if (permit.isEmpty()) {
+            context.reply(OutcomeReply.overloaded());
+            return;
+        }
+        context.letGo();
+        long since = handlerContext.clock().nanoTime();
+        workerAnswers.respond(context, permit.get(), () -> {
+            if (handlerContext.clock().nanoTime() - since > EventLoopLagMonitor.LONG.toNanos()) {
+                handlerContext.gate().shedOldRead();
+                return OutcomeReply.overloaded();
+            }
+            return answer(context, request);
+        });
+    }
+
+    private Response answer(RequestContext context, NativeRequest request) {
+        List<TopicQuestion> questions;
+        try {
+            questions = LookupTopics.parseFrom(request.body().buffer()).getTopicsList();
+        } catch (InvalidProtocolBufferException malformed) {
+            return unreadable(malformed.getMessage());
+        }
+        boolean sure = isSure(context);
+        RouteView view = context.latest();
+        TopicAnswersBody answers = new TopicAnswersBody();
+        for (TopicQuestion question : questions.subList(0, Math.min(questions.size(), TOPICS_MAX))) {
+            Optional<TopicName> topic = topic(question);
+            Optional<EncodedBody> route = topic.flatMap(named -> view.route(named, true, null));
+            if (route.isEmpty()) {
+                boolean surely = sure || topic.isEmpty();
+                handlerContext.meters().lookup(surely ? LookupResult.UNKNOWN_TOPIC : LookupResult.UNSURE);
+                answers.add(surely ? ResponseCode.TOPIC_NOT_EXIST : ResponseCode.BEHIND, "");
+                continue;
+            }
+            String tag = view.routeTag(topic.get());
+            if (tag.equals(question.getTag())) {
+                handlerContext.meters().lookup(LookupResult.NOT_CHANGED);
+                answers.add(ResponseCode.NOT_CHANGED, tag);
+                continue;
+            }
+            if (answers.routeBytes() > 0 && answers.routeBytes() + route.get().length() > ROUTE_BYTES_MAX) {
+                break;
+            }
+            handlerContext.meters().lookup(LookupResult.FOUND);
+            answers.add(tag, route.get());
+        }
+        return Response.ok(answers.joined());
+    }
+
+    /** Empty for what cannot be the name of a topic: there surely is none of it. */
+    private static Optional<TopicName> topic(TopicQuestion question) {
+        try {
+            return Optional.of(new TopicName(question.getTopic()));
+        } catch (IllegalArgumentException impossible) {
+            return Optional.empty();
+        }
+    }
+
+    private static Response unreadable(String why) {
+        return Response.error(ResponseCode.SYSTEM_ERROR, "the body of the lookup is not readable: " + why);
+    }
+
+    /** A linearizable read has just heard of a majority. */
+    private boolean isSure(RequestContext context) {
+        return (context.header().marked()
+                        && context.header().marks().freshness().linearizable())
+                || !handlerContext.isolation().isUnheard();
+    }
+
+    /** Says so, too: the time it would take to answer is better spent on those who still wait. */
+    private boolean isOld(RequestContext context) {
+        boolean old = handlerContext.loopDelays().isLong();
+        if (old) {
+            handlerContext.gate().shedOldRead();
+            context.reply(OutcomeReply.overloaded());
+        }
+        return old;
+    }
+}

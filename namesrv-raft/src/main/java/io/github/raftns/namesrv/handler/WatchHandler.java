@@ -1,0 +1,50 @@
+package io.github.raftns.namesrv.handler;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.namesrv.admission.Permit;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.watch.WatchManager;
+import io.github.raftns.rpc.message.NativeRequest;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.WatchEnd;
+import io.github.raftns.rpc.wire.WatchRequest;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** 29030 and 29031: watches of routes begin and end. What follows is the {@link WatchManager}'s. */
+final class WatchHandler {
+    private final WatchManager watches;
+
+    WatchHandler(WatchManager watches) {
+        this.watches = watches;
+    }
+
+    void begin(RequestContext context, NativeRequest request) throws InvalidProtocolBufferException {
+        WatchRequest asked = WatchRequest.parseFrom(request.body().buffer());
+        Set<TopicName> topics = new LinkedHashSet<>();
+        try {
+            asked.getTopicsList().forEach(topic -> topics.add(new TopicName(topic)));
+        } catch (IllegalArgumentException noTopic) {
+            context.reply(Response.error(ResponseCode.SYSTEM_ERROR, noTopic.getMessage()));
+            return;
+        }
+        context.letGo();
+        watches.watch(
+                context.peer(),
+                asked.getWatch(),
+                topics.isEmpty() ? null : topics,
+                asked.getAfterIndex(),
+                context::reply);
+    }
+
+    void end(RequestContext context, Permit permit, NativeRequest request) throws InvalidProtocolBufferException {
+        WatchEnd asked = WatchEnd.parseFrom(request.body().buffer());
+        context.letGo();
+        watches.end(context.peer(), asked.getWatch(), reply -> {
+            permit.close();
+            context.reply(reply);
+        });
+    }
+}

@@ -1,0 +1,125 @@
+package io.github.raftns.namesrv.health;
+
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.metrics.SpaceLevel;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches the room that the data directory has (design D16): a node with too little gives its leadership up before its
+ * disk is full, and says that it is not ready. It asks again only after a while, each time after a longer one: when all
+ * nodes are short, one of them leads all the same, and long enough for leases to end.
+ *
+ * <p>Looks run on one timer thread, which a disk that hangs may hold up; the rest is for any thread.
+ */
+public final class DiskSpaceMonitor {
+    /** Where a warning begins, as a multiple of the least. */
+    public static final int LOW_FACTOR = 4;
+
+    /** Between the first two attempts of this node to give its leadership up; then twice as long each time. */
+    static final Duration GIVE_UP_AGAIN = Duration.ofSeconds(30);
+
+    /** The longest time between two. */
+    private static final Duration GIVE_UP_MAX = Duration.ofHours(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
+
+    /** A level is left for a better one only with an eighth more than it needs, or each small file would be news. */
+    private static final int MARGIN_SHARE = 8;
+
+    /** The disk below the data directory. */
+    @FunctionalInterface
+    public interface Disk {
+        /** @throws IOException when it does not say */
+        long usableBytes() throws IOException;
+    }
+
+    /** @param giveUp hands the leadership to another node if one takes it; returns at once */
+    public record Ports(
+            Disk disk, BooleanSupplier leading, Runnable giveUp, MonotonicClock clock, NodeMetrics meters) {}
+
+    private final Ports ports;
+    private final long leastBytes;
+    private long patienceNanos; // timer thread, as are the next two; 0 = it has not given up since it had enough
+    private long gaveUpAtNanos;
+    private boolean silent;
+    private volatile SpaceLevel level = SpaceLevel.ENOUGH;
+    private volatile long freeBytes = -1;
+
+    /** @param leastBytes with less the node is short of space; 0 = it never is */
+    public DiskSpaceMonitor(Ports ports, long leastBytes) {
+        this.ports = ports;
+        this.leastBytes = leastBytes;
+    }
+
+    /** Measures, says what changed, and gives the leadership up where it must. */
+    public void look() {
+        long free;
+        try {
+            free = ports.disk().usableBytes();
+        } catch (IOException unknown) {
+            if (!silent) {
+                LOG.warn("the free space of the data directory is unknown: {}", unknown.getMessage());
+                silent = true;
+            }
+            return;
+        }
+        silent = false;
+        freeBytes = free;
+        SpaceLevel now = judge(free);
+        if (now != level) {
+            level = now;
+            ports.meters().space(now);
+            LOG.warn("event=free-space level={} bytes={} least={}", now, free, leastBytes);
+        }
+        if (now != SpaceLevel.SHORT) {
+            patienceNanos = 0;
+        } else if (ports.leading().getAsBoolean()) {
+            giveUpNowAndThen();
+        }
+    }
+
+    public SpaceLevel level() {
+        return level;
+    }
+
+    /** As measured last; -1 before. */
+    public long freeBytes() {
+        return freeBytes;
+    }
+
+    /** Why the node is not ready, if it is for want of space. */
+    public Optional<String> whyNotReady() {
+        return level == SpaceLevel.SHORT
+                ? Optional.of("the data directory has " + freeBytes + " bytes free, less than raft.minFreeBytes="
+                        + leastBytes + "; lookups are served")
+                : Optional.empty();
+    }
+
+    private SpaceLevel judge(long free) {
+        if (free < bound(leastBytes, level == SpaceLevel.SHORT)) {
+            return SpaceLevel.SHORT;
+        }
+        return free < bound(leastBytes * LOW_FACTOR, level != SpaceLevel.ENOUGH) ? SpaceLevel.LOW : SpaceLevel.ENOUGH;
+    }
+
+    private static long bound(long bytes, boolean leaving) {
+        return leaving ? bytes + bytes / MARGIN_SHARE : bytes;
+    }
+
+    private void giveUpNowAndThen() {
+        long now = ports.clock().nanoTime();
+        if (patienceNanos > 0 && now - gaveUpAtNanos < patienceNanos) {
+            return;
+        }
+        patienceNanos =
+                patienceNanos == 0 ? GIVE_UP_AGAIN.toNanos() : Math.min(2 * patienceNanos, GIVE_UP_MAX.toNanos());
+        gaveUpAtNanos = now;
+        ports.giveUp().run();
+    }
+}

@@ -1,0 +1,124 @@
+package io.github.raftns.namesrv.health;
+
+import io.github.raftns.namesrv.liveness.EventLoopLag;
+import io.github.raftns.namesrv.request.ReplyHistory;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * How long what an event loop reads now has been waiting for it. Nobody writes down when a request reaches the socket's
+ * buffer, but it waits there as long as a task that is given to the loop at the same time: so each loop is given one
+ * again and again. {@link #look} runs on one thread, what is asked of "this thread" on the event loops, the rest on any.
+ */
+public final class EventLoopLagMonitor implements EventLoopLag {
+    /** How often {@link #look} is to be called; each time wakes every loop. */
+    public static final Duration LOOK = Duration.ofMillis(250);
+
+    /** A client that can ask another node has done so by then. */
+    public static final Duration LONG = Duration.ofMillis(500);
+
+    /** A dial takes a loop three or four turns, and a member has 0.8 s for it. */
+    static final Duration BEHIND = Duration.ofMillis(200);
+
+    private final MonotonicClock clock;
+    private final List<Loop> loops;
+    private final ConcurrentMap<Thread, Loop> byThread = new ConcurrentHashMap<>();
+
+    /** @param loops each with one thread of its own */
+    public EventLoopLagMonitor(List<Executor> loops, MonotonicClock clock) {
+        this.clock = clock;
+        this.loops = loops.stream().map(Loop::new).toList();
+    }
+
+    public void look() {
+        loops.forEach(Loop::ask);
+    }
+
+    /** Whether a request that this thread has just read is likely to be older than {@link #LONG}. */
+    public boolean isLong() {
+        Loop loop = byThread.get(Thread.currentThread());
+        return loop != null && loop.delayNanos() > LONG.toNanos();
+    }
+
+    /** Whether this thread has kept requests waiting for so long that their senders may be giving up. */
+    public boolean wasLateLately() {
+        Loop loop = byThread.get(Thread.currentThread());
+        return loop != null && loop.wasLateLately();
+    }
+
+    @Override
+    public long behindNanos() {
+        long now = clock.nanoTime();
+        long behind = 0;
+        for (Loop loop : loops) {
+            behind = Math.max(behind, loop.behindNanos(now));
+        }
+        return behind;
+    }
+
+    @Override
+    public boolean wasBehindSince(long nanos) {
+        // in this order: a loop that catches up says so before it stops being behind
+        return behindNanos() > BEHIND.toNanos() || loops.stream().anyMatch(loop -> loop.caughtUpNanos - nanos > 0);
+    }
+
+    private final class Loop {
+        private final Executor executor;
+        private volatile boolean waiting; // for the loop to take the task
+        private volatile long askedNanos;
+        private volatile long delayNanos; // of the last task
+        private volatile long readUntilNanos = clock.nanoTime(); // when that one was given
+        private volatile long caughtUpNanos = readUntilNanos; // after it was last behind
+        private long lateUntilNanos = readUntilNanos; // of the loop's thread
+
+        Loop(Executor executor) {
+            this.executor = executor;
+        }
+
+        void ask() {
+            if (waiting) {
+                return;
+            }
+            askedNanos = clock.nanoTime();
+            waiting = true;
+            try {
+                executor.execute(this::taken);
+            } catch (RejectedExecutionException ended) {
+                waiting = false;
+            }
+        }
+
+        private void taken() {
+            long now = clock.nanoTime();
+            delayNanos = now - askedNanos;
+            if (delayNanos > ReplyHistory.LATE.toNanos()) {
+                lateUntilNanos = now + ReplyHistory.MEMORY.toNanos();
+            }
+            if (behindNanos(now) > BEHIND.toNanos()) {
+                caughtUpNanos = now;
+            }
+            readUntilNanos = askedNanos;
+            waiting = false;
+            byThread.putIfAbsent(Thread.currentThread(), this);
+        }
+
+        /** A look that comes late counts as well: then the whole process stood still. */
+        long behindNanos(long now) {
+            return now - readUntilNanos - LOOK.toNanos();
+        }
+
+        boolean wasLateLately() {
+            return delayNanos() > ReplyHistory.LATE.toNanos() || lateUntilNanos - clock.nanoTime() > 0;
+        }
+
+        /** One that is still waiting has waited so long already. */
+        long delayNanos() {
+            return waiting ? Math.max(delayNanos, clock.nanoTime() - askedNanos) : delayNanos;
+        }
+    }
+}

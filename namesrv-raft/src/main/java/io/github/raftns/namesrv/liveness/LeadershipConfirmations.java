@@ -1,0 +1,54 @@
+package io.github.raftns.namesrv.liveness;
+
+import io.github.raftns.namesrv.read.ReadBarrier;
+import io.github.raftns.namesrv.read.ReadPolicy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * Lets questions and verdicts wait until this node is known to lead still, and shows what was committed before they came: one read
+ * index for all that came meanwhile. Owner of the leases only.
+ */
+final class LeadershipConfirmations {
+    private static final Duration READ_INDEX = Duration.ofSeconds(1);
+
+    private final ReadBarrier barrier;
+    private final Executor owner;
+    private List<Consumer<Boolean>> gathered = new ArrayList<>();
+    private boolean asking;
+
+    LeadershipConfirmations(ReadBarrier barrier, Executor owner) {
+        this.barrier = barrier;
+        this.owner = owner;
+    }
+
+    /** @param next hears whether the read index was had; called later, always */
+    void await(Consumer<Boolean> next) {
+        gathered.add(next);
+        if (!asking) {
+            ask();
+        }
+    }
+
+    private void ask() {
+        asking = true;
+        List<Consumer<Boolean>> askedFor = gathered;
+        gathered = new ArrayList<>();
+        GuardedCall.make(
+                () -> barrier.await(ReadPolicy.LINEARIZABLE, READ_INDEX).handle((passed, failed) -> failed == null),
+                false,
+                owner,
+                leads -> answered(askedFor, leads));
+    }
+
+    private void answered(List<Consumer<Boolean>> askedFor, boolean leads) {
+        asking = false;
+        if (!gathered.isEmpty()) {
+            ask(); // who came meanwhile may wait for what was committed after the question
+        }
+        askedFor.forEach(next -> next.accept(leads));
+    }
+}

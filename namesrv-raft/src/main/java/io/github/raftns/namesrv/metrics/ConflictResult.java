@@ -1,0 +1,11 @@
+package io.github.raftns.namesrv.metrics;
+
+/** What became of a broker's claim to a name or id that another broker holds. */
+public enum ConflictResult {
+    /** The holder keeps it: names are strict, or the holder has the later state version. */
+    REFUSED,
+    /** The id went to the claimant, as in stock. */
+    TAKEN_OVER,
+    /** Brokers of two clusters share the name, as in stock; routes show the cluster of the one that came first. */
+    SHARED
+}

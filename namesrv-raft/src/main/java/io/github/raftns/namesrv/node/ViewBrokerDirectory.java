@@ -1,0 +1,50 @@
+package io.github.raftns.namesrv.node;
+
+import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.liveness.BrokerDirectory;
+import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.namesrv.view.RouteViewHolder;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.LogIndex;
+import java.util.List;
+import java.util.Optional;
+
+/** The roll as the view shows it: liveness knows no views. Any thread. */
+public final class ViewBrokerDirectory implements BrokerDirectory {
+    private final RouteViewHolder views;
+
+    public ViewBrokerDirectory(RouteViewHolder views) {
+        this.views = views;
+    }
+
+    @Override
+    public LogIndex at() {
+        return views.view().at().index();
+    }
+
+    @Override
+    public Cut take() {
+        RouteView view = views.view();
+        List<Registered> brokers = view.groups().stream()
+                .flatMap(group -> group.members().values().stream())
+                .map(ViewBrokerDirectory::registered)
+                .toList();
+        return new Cut(view.at().index(), brokers);
+    }
+
+    @Override
+    public Optional<Registered> find(BrokerKey broker) {
+        return Optional.ofNullable(views.view().member(broker)).map(ViewBrokerDirectory::registered);
+    }
+
+    private static Registered registered(MemberRecord member) {
+        return new Registered(
+                member.key(),
+                member.epoch(),
+                member.address(),
+                member.cluster(),
+                member.dataVersion(),
+                member.heartbeatTimeoutMillis(),
+                member.isFenced());
+    }
+}

@@ -1,9 +1,0 @@
-package io.github.raftns.namesrv.observe;
-
-/** What became of a watched part of the node. */
-public enum Progress {
-    /** It stands still for too long. */
-    STUCK,
-    /** It goes on after it was stuck. */
-    MOVING
-}

@@ -1,0 +1,202 @@
+package io.github.raftns.namesrv.probe;
+
+import io.github.raftns.rpc.client.RpcConnection;
+import io.github.raftns.rpc.client.RpcException;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.Timers;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The one connection to a broker's address, and what is asked over it.
+ *
+ * <p>A connection that brings no answer is no proof of a hang: something on the way may have forgotten it, or its host
+ * was cut off, and TCP then repeats at ever longer intervals what it could not deliver. So a silent connection is
+ * replaced. But a stopped process has every new connection waiting at its door, and goes through all of them when it
+ * goes on; so each one that stayed silent doubles the time to the next, until there is an answer or a refusal.
+ *
+ * <p>Any thread.
+ */
+final class ProbeConnection {
+    /**
+     * A dial goes on for so long, also when whoever began it waits no longer: the next question finds it. Then another
+     * begins, as long as somebody waits. TCP itself would repeat what it sent after a second, and at ever longer
+     * intervals: so a host that was cut off is found within this time of its return.
+     */
+    static final Duration DIAL = Duration.ofMillis(500);
+
+    private final BrokerProbe.Ports ports;
+    private final HostPort target;
+    private final Duration redialAfter;
+
+    // guarded by this
+    private CompletableFuture<RpcConnection> dial; // the latest, null before
+    private Dialled dialled; // the same
+    private RpcConnection connection;
+    private long connectedNanos;
+    private Duration patience;
+    private boolean closed;
+
+    /**
+     * A dial that all may wait for who ask meanwhile.
+     *
+     * @param end once its connection is kept
+     */
+    private record Dialled(CompletableFuture<RpcConnection> end, long begunNanos) {}
+
+    ProbeConnection(BrokerProbe.Ports ports, HostPort target, Duration redialAfter) {
+        this.ports = ports;
+        this.target = target;
+        this.redialAfter = redialAfter;
+        this.patience = redialAfter;
+    }
+
+    CompletionStage<ProbeResult> ask(Duration timeout) {
+        long deadline = ports.clock().nanoTime() + timeout.toNanos();
+        RpcConnection kept = kept();
+        if (kept == null) {
+            return dialAndAsk(deadline);
+        }
+        return ask(kept, deadline)
+                .thenCompose(result -> result == ProbeResult.UNREACHABLE // closed meanwhile: says nothing of now
+                        ? dialAndAsk(deadline)
+                        : CompletableFuture.completedStage(result));
+    }
+
+    synchronized boolean isOpen() {
+        return kept() != null;
+    }
+
+    /** Hangs up for good. */
+    void close() {
+        CompletableFuture<RpcConnection> unfinished;
+        synchronized (this) {
+            closed = true;
+            unfinished = dial;
+            hangUp();
+        }
+        if (unfinished != null) {
+            unfinished.cancel(false); // outside: whoever waits for it goes on at once
+        }
+    }
+
+    private synchronized RpcConnection kept() {
+        return connection != null && connection.isOpen() ? connection : null;
+    }
+
+    private CompletionStage<ProbeResult> dialAndAsk(long deadline) {
+        Duration left = until(deadline);
+        CompletableFuture<ProbeResult> result = new CompletableFuture<>();
+        if (left.isNegative() || left.isZero()) {
+            return CompletableFuture.completedStage(ProbeResult.UNREACHABLE);
+        }
+        Timers.Timer guard = ports.timers().after(left, () -> result.complete(ProbeResult.UNREACHABLE));
+        Dialled joined = dialled();
+        CompletionStage<RpcConnection> end = joined.end();
+        end.whenComplete((connected, fault) -> {
+            guard.cancel();
+            if (result.isDone()) {
+                return;
+            }
+            if (fault == null) {
+                ask(connected, deadline).thenAccept(result::complete);
+            } else if (lastedItsTime(joined)) {
+                dialAndAsk(deadline).thenAccept(result::complete);
+            } else {
+                result.complete(noConnection(fault));
+            }
+        });
+        return result;
+    }
+
+    /** Whether the dial that failed ran into its timeout; one that failed at once would fail at once again. */
+    private synchronized boolean lastedItsTime(Dialled ended) {
+        return !closed && ports.clock().nanoTime() - ended.begunNanos() >= DIAL.toNanos();
+    }
+
+    /** The dial that is under way, or a new one. */
+    private synchronized Dialled dialled() {
+        long now = ports.clock().nanoTime();
+        RpcConnection kept = kept();
+        if (kept != null) {
+            return new Dialled(CompletableFuture.completedFuture(kept), now);
+        }
+        if (closed) {
+            return new Dialled(CompletableFuture.failedFuture(new IllegalStateException("closed")), now);
+        }
+        if (dialled == null || dialled.end().isDone()) {
+            dial = ports.client().connect(target, DIAL);
+            dialled = new Dialled(dial.whenComplete(this::dialEnded), now);
+        }
+        return dialled;
+    }
+
+    private synchronized void dialEnded(RpcConnection connected, Throwable fault) {
+        if (fault != null) {
+            if (noConnection(fault) == ProbeResult.REFUSED) {
+                patience = redialAfter;
+            }
+            return;
+        }
+        connection = connected;
+        connectedNanos = ports.clock().nanoTime();
+        if (closed) {
+            hangUp();
+        }
+    }
+
+    private CompletionStage<ProbeResult> ask(RpcConnection over, long deadline) {
+        Duration left = until(deadline);
+        if (left.isNegative() || left.isZero()) {
+            return CompletableFuture.completedStage(ProbeResult.SILENT);
+        }
+        return over.send(OutgoingRequest.ofNobody(), left).handle((answer, fault) -> {
+            ProbeResult result = fault == null ? ProbeResult.ANSWERED : noAnswer(fault);
+            judge(over, result);
+            return result;
+        });
+    }
+
+    private synchronized void judge(RpcConnection over, ProbeResult result) {
+        if (result == ProbeResult.ANSWERED) {
+            patience = redialAfter;
+        } else if (result == ProbeResult.SILENT
+                && over == connection
+                && ports.clock().nanoTime() - connectedNanos >= patience.toNanos()) {
+            patience = patience.multipliedBy(2);
+            hangUp();
+        }
+    }
+
+    private synchronized void hangUp() {
+        if (connection != null) {
+            connection.close();
+            connection = null;
+        }
+    }
+
+    private Duration until(long deadline) {
+        return Duration.ofNanos(deadline - ports.clock().nanoTime());
+    }
+
+    /** What is not taken any more is not answered either; every other end is that of the connection. */
+    private static ProbeResult noAnswer(Throwable fault) {
+        return reason(fault) instanceof RpcException rpc
+                        && (rpc.kind() == RpcException.Kind.TIMED_OUT || rpc.kind() == RpcException.Kind.BACKLOGGED)
+                ? ProbeResult.SILENT
+                : ProbeResult.UNREACHABLE;
+    }
+
+    private static ProbeResult noConnection(Throwable fault) {
+        return reason(fault) instanceof RpcException rpc && rpc.isRefusal()
+                ? ProbeResult.REFUSED
+                : ProbeResult.UNREACHABLE;
+    }
+
+    private static Throwable reason(Throwable fault) {
+        return fault instanceof CompletionException wrapped && wrapped.getCause() != null ? wrapped.getCause() : fault;
+    }
+}

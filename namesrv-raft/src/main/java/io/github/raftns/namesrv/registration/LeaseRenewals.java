@@ -1,0 +1,151 @@
+package io.github.raftns.namesrv.registration;
+
+import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.liveness.BrokerActivity;
+import io.github.raftns.namesrv.liveness.ChannelProbe;
+import io.github.raftns.namesrv.metrics.ConfirmationResult;
+import io.github.raftns.namesrv.request.BrokerConnection;
+import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.request.InFlightRequests;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.server.Peer;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Whether this node may answer a renewal on its own word, and the leader's word where it may not (design D8).
+ *
+ * <pre>
+ * doubtful is a renewal of a registration that                      since
+ *   was not acknowledged on its connection yet                      this node may be the only one that does not know
+ *   is fenced here                                                  that it has gone, and its broker has just come
+ *   a goodbye is under way for, on this node
+ *   {@link BrokerActivity#isDoubtful liveness} doubts: closes, verdicts, long silence
+ * and every one, while no leader was heard for renewalFreshness, or this node lags behind the one it hears
+ * </pre>
+ *
+ * <p>A broker that beats regularly on one connection is in none of these cases: it costs the leader nothing.
+ */
+public final class LeaseRenewals {
+    private final HandlerContext handlerContext;
+    private final long freshnessMillis;
+    private final InFlightRequests goodbyes = new InFlightRequests();
+    private final InFlightRequests abandoned = new InFlightRequests();
+
+    public LeaseRenewals(HandlerContext handlerContext, Duration freshness) {
+        this.handlerContext = handlerContext;
+        this.freshnessMillis = freshness.toMillis();
+    }
+
+    /** Goodbyes that came by this node and are not decided yet. */
+    InFlightRequests goodbyes() {
+        return goodbyes;
+    }
+
+    /**
+     * Registrations that are not answered yet though their connections have ended: a goodbye that comes by a new one
+     * must not be overtaken by them (L5). One of a live connection is no such thing: it may be of the next process.
+     */
+    public InFlightRequests abandoned() {
+        return abandoned;
+    }
+
+    /** Whether this node, whatever it shows, must not answer any renewal alone. Any thread. */
+    boolean areAllDoubtful() {
+        long age = handlerContext.leaderAge().millis();
+        return age < 0 || age > freshnessMillis;
+    }
+
+    /** On the connection's event loop; before the renewal is noted as a sign of life. */
+    boolean areDoubtful(BrokerConnection connection, MemberRecord member) {
+        return areAllDoubtful()
+                || member.isFenced()
+                || !acknowledged(connection, member)
+                || goodbyes.any(BrokerSender.of(member.identity()))
+                || handlerContext.liveness().isDoubtful(member.key(), member.epoch(), member.heartbeatTimeoutMillis());
+    }
+
+    private static boolean acknowledged(BrokerConnection connection, MemberRecord member) {
+        return connection
+                .acknowledged(member.identity())
+                .filter(member.epoch()::equals)
+                .isPresent();
+    }
+
+    /** On the connection's event loop. */
+    void acknowledge(Peer peer, BrokerIdentity broker, Epoch epoch) {
+        BrokerConnection connection = BrokerConnection.of(peer);
+        if (connection.acknowledge(broker, epoch, handlerContext.clock().nanoTime())) {
+            handlerContext.liveness().opened(broker.key(), epoch, peer.connectionId(), timeout -> ask(peer, timeout));
+            if (connection.hasEnded()) { // a broker may die before its registration is through
+                handlerContext.liveness().closed(peer.connectionId(), connection.endCounts());
+            }
+        }
+    }
+
+    private static CompletionStage<ChannelProbe.Word> ask(Peer peer, Duration timeout) {
+        return peer.ask(OutgoingRequest.ofNobody(), timeout).thenApply(answer -> switch (answer) {
+            case ANSWERED -> ChannelProbe.Word.ANSWERED;
+            case SILENT -> ChannelProbe.Word.SILENT;
+            case UNKNOWN -> ChannelProbe.Word.UNKNOWN;
+        });
+    }
+
+    /**
+     * The leader's word on whether the registration stands. It is asked once for all renewals of a broker that come by
+     * one connection before the word is there. Completes on that connection's event loop, never exceptionally; where it
+     * stands, it is acknowledged on the connection then. Of several oneway requests only the first hears it.
+     */
+    private CompletionStage<Outcome> confirm(Peer peer, MemberRecord member, boolean oneway) {
+        BrokerConnection connection = BrokerConnection.of(peer);
+        BrokerSender broker = BrokerSender.of(member.identity());
+        CompletableFuture<Outcome> awaited = connection.confirmation(broker);
+        if (awaited != null) {
+            // who wants no answer has asked already; what waits for none must not pile up
+            return oneway ? new CompletableFuture<>() : awaited;
+        }
+        CompletableFuture<Outcome> word = new CompletableFuture<>();
+        connection.confirmationBegins(broker, word);
+        // a goodbye that came before comes first
+        goodbyes.after(broker, () -> ask(member)
+                .whenComplete((outcome, fault) -> peer.execute(() -> {
+                    connection.confirmationEnds(broker);
+                    if (outcome.holds()) {
+                        acknowledge(peer, member.identity(), member.epoch());
+                    }
+                    handlerContext.meters().confirmation(result(outcome));
+                    word.complete(outcome);
+                })));
+        return word;
+    }
+
+    /** The same for the sender of a request. */
+    CompletionStage<Outcome> confirm(RequestContext context, MemberRecord member) {
+        return context.findsALeaderElsewhere()
+                ? CompletableFuture.completedStage(new Outcome.NotLeader(""))
+                : confirm(context.peer(), member, context.header().oneway());
+    }
+
+    private CompletionStage<Outcome> ask(MemberRecord member) {
+        // within a stage, so that whatever throws is a word as well, and the next renewal asks again
+        return CompletableFuture.completedStage(new ControllerRequest.Confirm(member.key(), member.epoch()))
+                .thenCompose(question -> handlerContext
+                        .submitter()
+                        .submit(question, handlerContext.submitter().limits().controlHold()))
+                .exceptionally(fault -> new Outcome.Unknown("fault: " + fault));
+    }
+
+    private static ConfirmationResult result(Outcome outcome) {
+        if (outcome.holds()) {
+            return ConfirmationResult.STANDS;
+        }
+        return outcome instanceof Outcome.Refused ? ConfirmationResult.GONE : ConfirmationResult.NO_WORD;
+    }
+}

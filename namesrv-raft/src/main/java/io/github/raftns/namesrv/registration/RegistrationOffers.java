@@ -1,0 +1,188 @@
+package io.github.raftns.namesrv.registration;
+
+import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.Refusal;
+import io.github.raftns.namesrv.command.RegistrationHash;
+import io.github.raftns.namesrv.controller.Controller;
+import io.github.raftns.namesrv.forwarding.SubmitLimits;
+import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.rpc.codec.RegistrationFingerprint;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.DataVersion;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Offers large registrations of unknown brokers to the leader before this node reads them and sends them there; the
+ * leader's own door asks its desk as well. Brokers tell every node, and again when they are refused: without this,
+ * hundreds that come at once would have each table read many times.
+ *
+ * <pre>
+ * offered ---- the leader has it too, and it stands ------------------> Unchanged: answered, never read here
+ *    ^   '---- the leader has not heard it ----(a second of that)-----> wanted: read here, and sent
+ *    |   '---- the leader reads it, or others before it --(time is up)-> Overloaded
+ *    '-- a moment later, or a follower --'
+ *        when it shows the broker
+ * </pre>
+ *
+ * <p>Time is up when there has been no word from a leader for the hold of registrations, or before its broker gives up:
+ * one of 5.0 or later waits {@linkplain SubmitLimits#queueHold() longer}.
+ */
+final class RegistrationOffers {
+    /** Its broker sends it to all nodes at once, but the leader may have much to receive. */
+    private static final Duration HEARING = Duration.ofSeconds(1);
+
+    private static final Duration AGAIN = Duration.ofMillis(200);
+
+    /** When the leader has others before it. A follower hears of the end by itself; hundreds that ask cost more than they learn. */
+    private static final Duration AGAIN_QUEUED = Duration.ofSeconds(1);
+
+    private static final Outcome QUEUED = new Outcome.Overloaded("registrations");
+
+    /** Ordinal of V5_0_0 in stock's list of versions. */
+    private static final int PATIENT_VERSION = 413;
+
+    /** With less time left it would be read in vain. */
+    private static final Duration TO_BE_SENT = Duration.ofSeconds(1);
+
+    private final HandlerContext handlerContext;
+    private final int bytesMin;
+    /** When a leader last said that it {@linkplain Controller#BUSY reads no more}, which holds for all that wait here. */
+    private volatile long busyNanos;
+
+    RegistrationOffers(HandlerContext handlerContext, int bytesMin) {
+        this.handlerContext = handlerContext;
+        this.bytesMin = bytesMin;
+        this.busyNanos = handlerContext.clock().nanoTime();
+    }
+
+    boolean isWorthwhile(PendingRegistration pending) {
+        return isWorthwhile(pending.exchange(), pending.broker(), pending.wording());
+    }
+
+    /** A native broker tells one node alone. */
+    boolean isWorthwhile(RequestContext context, BrokerKey broker, RegistrationHash hash) {
+        return hash != null
+                && !context.header().marked()
+                && isNew(handlerContext.window().view().member(broker));
+    }
+
+    /** Nothing that it said has been applied as a whole. */
+    private static boolean isNew(MemberRecord member) {
+        return member == null || member.dataVersion().equals(DataVersion.INITIAL);
+    }
+
+    /** By which it may be offered; null when it is too small for that. */
+    RegistrationHash wording(ByteBuffer body, RegistrationFingerprint fingerprint) {
+        return body.remaining() >= bytesMin ? new RegistrationHash(fingerprint.high(), fingerprint.low()) : null;
+    }
+
+    /** When it must have been answered. Only one that is offered may have to wait for others before it. */
+    long endNanos(PendingRegistration pending) {
+        SubmitLimits limits = handlerContext.submitter().limits();
+        boolean patient = pending.exchange().header().version() >= PATIENT_VERSION && isWorthwhile(pending);
+        return pending.exchange().askedNanos() + (patient ? limits.queueHold() : limits.registrationHold()).toNanos();
+    }
+
+    /** What became of it, unless it {@link #mustBeSent}. Completes by {@link #endNanos}. */
+    CompletionStage<Outcome> offer(PendingRegistration pending) {
+        return new Question(pending).ask();
+    }
+
+    /** An offer, again and again. Used by one completion at a time, each handing it to the next. */
+    private final class Question {
+        private final PendingRegistration pending;
+        private final long endNanos;
+        private long wordNanos; // when a leader last said that it has others before; at first, when the broker asked
+        private long askedNanos;
+        private boolean unheard; // by a leader that could have heard it
+        private long unheardNanos; // since when
+
+        Question(PendingRegistration pending) {
+            this.pending = pending;
+            this.wordNanos = pending.exchange().askedNanos();
+            this.endNanos = endNanos(pending);
+        }
+
+        CompletionStage<Outcome> ask() {
+            askedNanos = handlerContext.clock().nanoTime();
+            return handlerContext
+                    .submitter()
+                    .submit(
+                            new ControllerRequest.Offer(pending.broker(), pending.wording()),
+                            Duration.ofNanos(Math.max(1, left())),
+                            pending::isWanted)
+                    .thenCompose(this::judge);
+        }
+
+        private CompletionStage<Outcome> judge(Outcome outcome) {
+            boolean unheardNow = mustBeSent(outcome);
+            if (outcome instanceof Outcome.Overloaded) {
+                wordNanos = handlerContext.clock().nanoTime();
+            }
+            if (outcome.equals(Controller.BUSY)) {
+                busyNanos = wordNanos;
+            }
+            // what is not known of an offer does no harm: it changes nothing
+            boolean later = unheardNow || outcome instanceof Outcome.Overloaded || outcome instanceof Outcome.Unknown;
+            if (!later) {
+                return CompletableFuture.completedStage(outcome);
+            }
+            if (unheardNow && !unheard) {
+                unheardNanos = handlerContext.clock().nanoTime();
+            }
+            unheard = unheardNow;
+            boolean wantedHere = unheard && pending.isHere() && isUnheardForLong() && left() > TO_BE_SENT.toNanos();
+            return wantedHere && pending.isWanted() ? CompletableFuture.completedStage(outcome) : later();
+        }
+
+        private CompletionStage<Outcome> later() {
+            if (!pending.isWanted() || left() <= AGAIN.toNanos()) {
+                return CompletableFuture.completedStage(QUEUED);
+            }
+            return pause().thenCompose(over -> isDue() ? ask() : later());
+        }
+
+        private boolean isDue() {
+            return unheard
+                    || handlerContext.leadership().current().isLeader()
+                    || !isNew(handlerContext.window().view().member(pending.broker()))
+                    || handlerContext.clock().nanoTime() - orWhenBusySince(askedNanos) >= AGAIN_QUEUED.toNanos();
+        }
+
+        /** What the leader was told itself, nobody else need tell it. */
+        private boolean isUnheardForLong() {
+            return handlerContext.leadership().current().isLeader()
+                    || handlerContext.clock().nanoTime() - unheardNanos >= HEARING.toNanos();
+        }
+
+        private long left() {
+            long silent = orWhenBusySince(wordNanos)
+                    + handlerContext.submitter().limits().registrationHold().toNanos();
+            return (silent - endNanos < 0 ? silent : endNanos)
+                    - handlerContext.clock().nanoTime();
+        }
+    }
+
+    /** The later of the two. */
+    private long orWhenBusySince(long nanos) {
+        long busy = busyNanos;
+        return busy - nanos > 0 ? busy : nanos;
+    }
+
+    private CompletionStage<Void> pause() {
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        handlerContext.timers().after(AGAIN, () -> over.complete(null));
+        return over;
+    }
+
+    /** Whether the leader knows it from nobody. */
+    static boolean mustBeSent(Outcome outcome) {
+        return outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.UNHEARD;
+    }
+}

@@ -1,0 +1,76 @@
+package io.github.raftns.namesrv.registration;
+
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.request.BrokerConnection;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.server.Peer;
+import io.github.raftns.rpc.server.PeerAnswer;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * What a node reads may have been said long ago: after the node stood still, or when TCP delivers it once a cut has
+ * healed. Its sender may have gone since, and a new process have registered at the same address: an old registration
+ * would overwrite its topics, an old goodbye would remove it (L5). So the sender is asked something on the same
+ * connection. One that has gone does not answer, and the end of its connection comes right behind the last that it said.
+ */
+final class StaleRequestGuard {
+    /** Well below what a broker waits for an answer. */
+    private static final Duration QUESTION = Duration.ofSeconds(1);
+
+    /** What came of the question. */
+    private enum Presence {
+        ANSWERED,
+        /** But is connected: there are clients that hear no questions. */
+        SILENT,
+        GONE
+    }
+
+    private final HandlerContext handlerContext;
+
+    StaleRequestGuard(HandlerContext handlerContext) {
+        this.handlerContext = handlerContext;
+    }
+
+    /** On the event loop of the call's peer; one of the two runs there, in this call unless the node stood still. */
+    void judge(RequestContext context, Runnable meant, Runnable obsolete) {
+        if (!handlerContext.standstill().isRecent()) {
+            meant.run();
+            return;
+        }
+        BrokerConnection connection = context.connection();
+        CompletionStage<Boolean> presence =
+                connection.presence(handlerContext.standstill().endedNanos());
+        if (presence == null) { // once for all that it said
+            presence = ask(context).thenApply(answer -> answer == Presence.ANSWERED);
+            connection.presenceAsked(presence, handlerContext.clock().nanoTime());
+        }
+        presence.thenAccept(isThere -> context.peer().execute(isThere && !connection.hasEnded() ? meant : obsolete));
+    }
+
+    /** Asks now whether the sender is connected still; completes on the event loop of the call's peer. */
+    CompletionStage<Boolean> isConnected(RequestContext context) {
+        return ask(context).thenApply(answer -> answer != Presence.GONE);
+    }
+
+    /** What a sender is told that has gone. Nobody will read it. */
+    static Response obsolete(RequestContext context) {
+        return context.failure(new Outcome.Unknown("its broker has gone"));
+    }
+
+    private static CompletionStage<Presence> ask(RequestContext context) {
+        Peer peer = context.peer();
+        CompletableFuture<Presence> word = new CompletableFuture<>();
+        peer.ask(OutgoingRequest.ofNobody(), QUESTION)
+                // in a turn of its own: the end of a connection completes its questions first
+                .whenComplete((answer, fault) -> peer.execute(() -> word.complete(
+                        context.connection().hasEnded()
+                                ? Presence.GONE
+                                : answer == PeerAnswer.ANSWERED ? Presence.ANSWERED : Presence.SILENT)));
+        return word;
+    }
+}

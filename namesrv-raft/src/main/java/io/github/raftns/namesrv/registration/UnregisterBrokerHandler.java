@@ -1,0 +1,179 @@
+package io.github.raftns.namesrv.registration;
+
+import io.github.raftns.namesrv.admission.Permit;
+import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.Refusal;
+import io.github.raftns.namesrv.command.UnregisterBroker;
+import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.request.BrokerConnection;
+import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.request.OutcomeReply;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.UnregisterBrokerRequest;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.Epoch;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * 104. A goodbye speaks for one registration: the one it names, as a native broker's does, else the one last acknowledged
+ * on its connection or, when none was, the one that this node shows at the broker's address (design D6). So a late goodbye of a process that was replaced removes
+ * nothing, and one that overtakes a registration sent before it by this node waits for that and speaks for what comes
+ * of it (L5): a broker says goodbye to every node that it registered with, by a new connection where it gave the old
+ * one up.
+ *
+ * <p>Renewals of the broker that come by this node meanwhile wait for it.
+ *
+ * <p>Answered once the removal is applied here. Code 0 also when there is nothing to remove that the goodbye was meant
+ * for: stock says so too, and the broker that leaves could do nothing about it.
+ */
+public final class UnregisterBrokerHandler {
+    private final HandlerContext handlerContext;
+    private final LeaseRenewals renewals;
+    private final StaleRequestGuard staleRequests;
+
+    /** @param renewals told of each goodbye until it is decided: renewals that come meanwhile wait for it */
+    public UnregisterBrokerHandler(HandlerContext handlerContext, LeaseRenewals renewals) {
+        this.handlerContext = handlerContext;
+        this.renewals = renewals;
+        this.staleRequests = new StaleRequestGuard(handlerContext);
+    }
+
+    /** On the event loop of the call's peer. */
+    public void handle(RequestContext context, UnregisterBrokerRequest request) {
+        Optional<Permit> oneway =
+                context.header().oneway() ? handlerContext.gate().control(0) : Optional.empty();
+        if (context.header().oneway() && oneway.isEmpty()) {
+            return; // those that await an answer are counted by their connections, and these by nobody else
+        }
+        Runnable over = () -> oneway.ifPresent(Permit::close);
+        BrokerConnection connection = context.connection();
+        context.letGo();
+        BrokerSender broker = BrokerSender.of(request.broker());
+        connection.goodbyeSaid(request.broker());
+        // now: one that was delivered late has its end right behind it
+        CompletionStage<Boolean> wasConnected = context.namedEpoch() != null
+                        || connection.acknowledged(request.broker()).isPresent()
+                ? CompletableFuture.completedStage(true)
+                : staleRequests.isConnected(context);
+        Runnable goodbye = () -> {
+            Optional<Epoch> acknowledged =
+                    Optional.ofNullable(context.namedEpoch()).or(() -> connection.acknowledged(request.broker()));
+            // not before: renewals wait for a goodbye, and a goodbye for the registrations before it
+            renewals.goodbyes().begins(broker);
+            // within a stage, so that whatever throws ends it as well
+            CompletableFuture.completedStage(request)
+                    .thenCompose(asked -> acknowledged.isPresent()
+                            ? sayGoodbye(context, asked, acknowledged)
+                            : afterCatchingUp(context, asked, wasConnected))
+                    .exceptionally(fault -> context.failure(new Outcome.Unknown("fault: " + fault)))
+                    .thenAccept(response -> {
+                        over.run();
+                        renewals.goodbyes().ends(broker);
+                        context.reply(response);
+                    });
+        };
+        staleRequests.judge(
+                context,
+                () -> connection.afterRegistrations(request.broker(), () -> renewals.abandoned()
+                        .after(broker, () -> context.peer().execute(goodbye))),
+                () -> {
+                    over.run();
+                    context.reply(StaleRequestGuard.obsolete(context));
+                });
+    }
+
+    /**
+     * Whether it may come true now. A sender that has given up may have a successor after a while, which must not be
+     * removed in its place (L5): what is left of the sender goes by its silence then.
+     */
+    private boolean isTimely(RequestContext context) {
+        return handlerContext.clock().nanoTime() - context.askedNanos()
+                <= handlerContext.submitter().limits().controlHold().toNanos();
+    }
+
+    /**
+     * A registration that came by another node may not be shown here yet, and a goodbye that names an older one removes
+     * nothing.
+     */
+    private CompletionStage<Response> afterCatchingUp(
+            RequestContext context, UnregisterBrokerRequest request, CompletionStage<Boolean> wasConnected) {
+        Optional<Permit> permit = handlerContext.gate().control(0);
+        if (permit.isEmpty()) {
+            return CompletableFuture.completedStage(OutcomeReply.overloaded());
+        }
+        return handlerContext
+                .submitter()
+                .catchUp(handlerContext.submitter().limits().controlHold().dividedBy(2))
+                .handle((none, late) -> {
+                    permit.get().close();
+                    return late == null;
+                })
+                .thenCompose(caughtUp -> {
+                    context.latest();
+                    if (meant(context, request.broker(), Optional.empty()).isPresent()) {
+                        // and since it hung up, what is shown may be its successor's
+                        return wasConnected.thenCompose(
+                                connected -> connected && !context.connection().hasEnded()
+                                        ? sayGoodbye(context, request, Optional.empty())
+                                        : CompletableFuture.completedStage(StaleRequestGuard.obsolete(context)));
+                    }
+                    return CompletableFuture.completedStage(
+                            caughtUp ? gone(context) : context.failure(new Outcome.NotLeader("")));
+                });
+    }
+
+    private CompletionStage<Response> sayGoodbye(
+            RequestContext context, UnregisterBrokerRequest request, Optional<Epoch> acknowledged) {
+        context.latest();
+        Optional<Epoch> meant = meant(context, request.broker(), acknowledged);
+        if (meant.isEmpty()) {
+            return CompletableFuture.completedStage(gone(context));
+        }
+        if (context.findsALeaderElsewhere()) {
+            return CompletableFuture.completedStage(context.failure(new Outcome.NotLeader("")));
+        }
+        Optional<Permit> permit = handlerContext.gate().control(0);
+        if (permit.isEmpty()) {
+            return CompletableFuture.completedStage(OutcomeReply.overloaded());
+        }
+        context.letGo();
+        return handlerContext
+                .submitter()
+                .submit(
+                        new ControllerRequest.Direct(new UnregisterBroker(request.broker(), meant.get())),
+                        handlerContext.submitter().limits().controlHold(),
+                        () -> isTimely(context))
+                .whenComplete((outcome, fault) -> permit.get().close())
+                .thenApply(outcome -> {
+                    if (outcome.holds()) {
+                        return Response.ok();
+                    }
+                    return isGone(outcome) ? gone(context) : context.failure(outcome);
+                });
+    }
+
+    /** There is nothing to remove that was meant: code 0 as in stock, unless the sender named what it meant. */
+    private static Response gone(RequestContext context) {
+        return context.namedEpoch() == null ? Response.ok() : NativeHeartbeats.unknownEpoch(context.namedEpoch());
+    }
+
+    /**
+     * Empty when this node shows no such registration: one that was acknowledged on this connection was shown here
+     * before that, so it is gone or has been replaced.
+     */
+    private static Optional<Epoch> meant(RequestContext context, BrokerIdentity broker, Optional<Epoch> acknowledged) {
+        Optional<Epoch> shown = Optional.ofNullable(context.view().memberByAddress(broker.name(), broker.address()))
+                .map(MemberRecord::epoch);
+        return acknowledged.isEmpty() ? shown : shown.filter(acknowledged.get()::equals);
+    }
+
+    private static boolean isGone(Outcome outcome) {
+        return outcome instanceof Outcome.Refused refused
+                && (refused.reason() == Refusal.STALE_EPOCH || refused.reason() == Refusal.UNKNOWN_BROKER);
+    }
+}

@@ -1,0 +1,58 @@
+package io.github.raftns.namesrv.replication.apply;
+
+import io.github.raftns.namesrv.metrics.WatchedSection;
+import io.github.raftns.store.KeyValueStore;
+import io.github.raftns.store.StoreOpener;
+import io.github.raftns.store.StoreSnapshot;
+import io.github.raftns.store.WriteBatch;
+import java.nio.file.Path;
+
+/** Stores whose writes are marked; only one thread writes. */
+public record WatchedStores(StoreOpener stores, WatchedSection writes) implements StoreOpener {
+    @Override
+    public KeyValueStore open(Path directory, Runnable released) {
+        return new WatchedStore(stores.open(directory, released), writes);
+    }
+
+    @Override
+    public boolean isWrittenOnce(String fileName) {
+        return stores.isWrittenOnce(fileName);
+    }
+
+    private record WatchedStore(KeyValueStore store, WatchedSection writes) implements KeyValueStore {
+        @Override
+        public void write(WriteBatch batch) {
+            writes.enter();
+            try {
+                store.write(batch);
+            } finally {
+                writes.leave();
+            }
+        }
+
+        @Override
+        public StoreSnapshot snapshot() {
+            return store.snapshot();
+        }
+
+        @Override
+        public void checkpoint(Path directory) {
+            store.checkpoint(directory);
+        }
+
+        @Override
+        public byte[] get(byte[] key) {
+            return store.get(key);
+        }
+
+        @Override
+        public void scan(byte[] prefix, RowVisitor visitor) {
+            store.scan(prefix, visitor);
+        }
+
+        @Override
+        public void close() {
+            store.close();
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import com.alipay.remoting.ExtendedNettyChannelHandler;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.util.List;
+
+/**
+ * The connections of one server, each with a {@link FrameLimit} before anything else. Bolt closes what it has accepted
+ * when it stops, but not what it is accepting just then: such a connection would stay open with nobody behind it, and
+ * a leader at its other end would send its snapshot there again and again. Any thread.
+ */
+final class AcceptedConnections implements ExtendedNettyChannelHandler, AutoCloseable {
+    private final int frameBytesMax;
+    private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+
+    AcceptedConnections(int frameBytesMax) {
+        this.frameBytesMax = frameBytesMax;
+    }
+
+    @Override
+    public List<ChannelHandler> frontChannelHandlers() {
+        return List.of(new Entry(), new FrameLimit(frameBytesMax));
+    }
+
+    @Override
+    public List<ChannelHandler> backChannelHandlers() {
+        return List.of();
+    }
+
+    /** Closes every connection, and from now on each new one as it comes. */
+    @Override
+    public void close() {
+        var unused = open.close();
+    }
+
+    private final class Entry extends ChannelInboundHandlerAdapter {
+        @Override
+        public void handlerAdded(ChannelHandlerContext context) {
+            open.add(context.channel());
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The classes that may travel between nodes as Hessian, and nothing else ever: a closed set of six, three
+ * requests and their replies, known by exact name. Any thread.
+ */
+final class Envelopes {
+    private static final Set<Class<?>> CLASSES = Set.of(
+            ForwardRequest.class,
+            ForwardReply.class,
+            HeartbeatReportRequest.class,
+            HeartbeatReportReply.class,
+            LivenessQueryRequest.class,
+            LivenessQueryReply.class);
+
+    private Envelopes() {}
+
+    static boolean contains(Class<?> type) {
+        return CLASSES.contains(type);
+    }
+
+    /** Whether a request is named exactly so. */
+    static boolean isRequest(String name) {
+        return named(name).filter(PeerRequest.class::isAssignableFrom).isPresent();
+    }
+
+    /** The envelope of exactly this name; a foreign name is never resolved, let alone loaded. */
+    static Optional<Class<?>> named(String name) {
+        for (Class<?> type : CLASSES) {
+            if (type.getName().equals(name)) {
+                return Optional.of(type);
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,13 @@
+package io.github.raftns.namesrv.replication.peer;
+
+/** An intent on its way from a follower to the leader. */
+final class ForwardRequest extends PeerRequest {
+    private static final long serialVersionUID = 1L;
+
+    /** For Hessian alone, which fills the fields. */
+    private ForwardRequest() {}
+
+    ForwardRequest(String clusterId, byte[] content) {
+        super(clusterId, content);
+    }
+}

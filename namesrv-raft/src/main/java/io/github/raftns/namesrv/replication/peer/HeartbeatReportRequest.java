@@ -1,0 +1,13 @@
+package io.github.raftns.namesrv.replication.peer;
+
+/** A follower's report of signs of life to the leader. */
+final class HeartbeatReportRequest extends PeerRequest {
+    private static final long serialVersionUID = 1L;
+
+    /** For Hessian alone, which fills the fields. */
+    private HeartbeatReportRequest() {}
+
+    HeartbeatReportRequest(String clusterId, byte[] content) {
+        super(clusterId, content);
+    }
+}

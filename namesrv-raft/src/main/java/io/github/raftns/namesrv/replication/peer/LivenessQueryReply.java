@@ -1,0 +1,13 @@
+package io.github.raftns.namesrv.replication.peer;
+
+/** The member's testimony on an {@link LivenessQueryRequest}. */
+final class LivenessQueryReply extends PeerReply {
+    private static final long serialVersionUID = 1L;
+
+    /** For Hessian alone, which fills the fields. */
+    private LivenessQueryReply() {}
+
+    LivenessQueryReply(String refusal, byte[] content) {
+        super(refusal, content);
+    }
+}

@@ -1,0 +1,310 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import com.alipay.remoting.rpc.exception.InvokeServerBusyException;
+import com.alipay.sofa.jraft.error.RemotingException;
+import com.alipay.sofa.jraft.rpc.InvokeCallback;
+import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.util.Endpoint;
+import io.github.raftns.namesrv.command.CommandFormatException;
+import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.ControllerRequestCodec;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.OutcomeCodec;
+import io.github.raftns.namesrv.command.Refusal;
+import io.github.raftns.namesrv.leadership.Forwarder;
+import io.github.raftns.namesrv.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.leadership.LivenessQuery;
+import io.github.raftns.namesrv.leadership.LivenessReply;
+import io.github.raftns.namesrv.leadership.Member;
+import io.github.raftns.namesrv.replication.config.Peers;
+import io.github.raftns.namesrv.replication.config.ReplicationConfig;
+import io.github.raftns.rpc.time.Timers;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries intents and reports to the leader over the Raft port. Sending runs on threads of its own, since bolt blocks
+ * its caller where it has no connection; and nothing is sent before there is one, so that "not handed over" is certain.
+ * Any thread.
+ */
+public final class PeerForwarder implements Forwarder, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerForwarder.class);
+    private static final int SENDERS = 4;
+    private static final int QUESTIONS_QUEUED = 256;
+    private static final int ENVELOPE_BYTES_MAX = 64 << 10; // three bytes a chunk of 32 KiB, names, header
+
+    private final RpcClient client;
+    private final String clusterId;
+    private final int frameBytesMax;
+    private final Duration connectTimeout;
+    private final ExecutorService senders;
+    private final ExecutorService questioners; // apart: no intent delays a report or an inquiry
+    private final ConnectionQueue toSendIntents;
+    private final ConnectionQueue toAsk;
+    private final Executor completion;
+    private final Semaphore free;
+    private final Timers timers;
+    private final LeaderContact contact;
+
+    public PeerForwarder(
+            RpcClient client, ReplicationConfig config, Executor completion, Timers timers, LeaderContact contact) {
+        this.client = client;
+        this.clusterId = config.cluster().toString();
+        this.frameBytesMax = config.limits().frameBytesMax();
+        this.connectTimeout = config.timing().connectTimeout();
+        this.senders = ThreadPools.bounded("forward", SENDERS, config.limits().forwardsInFlightMax());
+        this.questioners = ThreadPools.bounded("questions", SENDERS, QUESTIONS_QUEUED);
+        ConnectionQueue.Connector connector = peer -> client.checkConnection(peer, true);
+        this.toSendIntents = new ConnectionQueue(connector, senders, timers, connectTimeout);
+        this.toAsk = new ConnectionQueue(connector, questioners, timers, connectTimeout);
+        this.completion = completion;
+        this.free = new Semaphore(config.limits().forwardsInFlightMax());
+        this.timers = timers;
+        this.contact = contact;
+    }
+
+    @Override
+    public CompletionStage<Outcome> forward(Member leader, ControllerRequest write, Duration timeout) {
+        CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+        byte[] bytes = ControllerRequestCodec.encode(write);
+        if (bytes.length > frameBytesMax - ENVELOPE_BYTES_MAX) {
+            return CompletableFuture.completedFuture(new Outcome.Refused(
+                    Refusal.TOO_LARGE, "an intent of " + bytes.length + " bytes; a frame may have " + frameBytesMax));
+        }
+        if (!free.tryAcquire()) {
+            return CompletableFuture.completedFuture(new Outcome.Overloaded("forwards in flight"));
+        }
+        ForwardRequest request = new ForwardRequest(clusterId, bytes);
+        Sending sending = new Sending(toSendIntents, Peers.endpointOf(leader), request, timeout) {
+            @Override
+            void answered(Object reply) {
+                outcome.complete(outcomeIn(reply));
+            }
+
+            @Override
+            void notSent() {
+                outcome.complete(new Outcome.NotLeader(""));
+            }
+
+            @Override
+            void lost(Throwable failure) {
+                outcome.complete(
+                        failure instanceof InvokeServerBusyException
+                                ? new Outcome.Overloaded("the leader's queue")
+                                : new Outcome.Unknown("no answer of the leader: " + failure.getMessage()));
+            }
+        };
+        sending.begin();
+        return outcome.whenComplete((word, never) -> free.release());
+    }
+
+    @Override
+    public CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout) {
+        long sent = contact.now();
+        Question<HeartbeatReportResult> question =
+                new Question<>(
+                        Peers.endpointOf(leader),
+                        new HeartbeatReportRequest(clusterId, HeartbeatReportCodec.encode(report)),
+                        timeout,
+                        HeartbeatReportReply.class,
+                        HeartbeatReportResult.NOT_ACCEPTED) {
+                    @Override
+                    HeartbeatReportResult wordIn(PeerReply reply) {
+                        HeartbeatReportResult word = HeartbeatReportCodec.decodeReply(reply.content());
+                        if (word.accepted()) {
+                            contact.accepted(sent, word.leaderIndex());
+                        }
+                        return word;
+                    }
+                };
+        return question.answer();
+    }
+
+    @Override
+    public CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout) {
+        Question<Optional<LivenessReply>> question =
+                new Question<>(
+                        Peers.endpointOf(member),
+                        new LivenessQueryRequest(clusterId, LivenessQueryCodec.encode(query)),
+                        timeout,
+                        LivenessQueryReply.class,
+                        Optional.empty()) {
+                    @Override
+                    Optional<LivenessReply> wordIn(PeerReply reply) {
+                        LivenessReply livenessReply = LivenessQueryCodec.decodeTestimony(reply.content());
+                        if (!livenessReply.from().equals(member.id())) {
+                            throw new IllegalArgumentException(
+                                    "it is of " + livenessReply.from() + ", not of " + member.id());
+                        }
+                        return Optional.of(livenessReply);
+                    }
+                };
+        return question.answer();
+    }
+
+    @Override
+    public void close() {
+        senders.shutdownNow();
+        questioners.shutdownNow();
+        client.shutdown();
+    }
+
+    private static Outcome outcomeIn(Object reply) {
+        if (!(reply instanceof ForwardReply answer) || !answer.isWhole()) {
+            return new Outcome.Unknown("the answer of the leader is none");
+        }
+        if (!answer.refusal().isEmpty()) {
+            LOG.warn("an intent was refused: {}", answer.refusal());
+            return new Outcome.NotLeader("");
+        }
+        try {
+            return OutcomeCodec.decode(ByteBuffer.wrap(answer.content()));
+        } catch (CommandFormatException broken) {
+            return new Outcome.Unknown("the answer of the leader is broken: " + broken.getMessage());
+        }
+    }
+
+    /** One message under way. Its end runs on the completion thread. */
+    private abstract class Sending implements InvokeCallback, ConnectionQueue.Waiter {
+        private final ConnectionQueue queue;
+        private final Endpoint peer;
+        private final Object request;
+        final Duration timeout;
+        private final long begunNanos = contact.now();
+        private volatile Timers.Timer guard = () -> {};
+
+        Sending(ConnectionQueue queue, Endpoint peer, Object request, Duration timeout) {
+            this.queue = queue;
+            this.peer = peer;
+            this.request = request;
+            this.timeout = timeout;
+        }
+
+        /** After this there is no word any more. */
+        Duration longest() {
+            return timeout.plus(connectTimeout.multipliedBy(2));
+        }
+
+        abstract void answered(Object reply);
+
+        /** It certainly did not reach the peer. */
+        abstract void notSent();
+
+        abstract void lost(Throwable failure);
+
+        void begin() {
+            // for the case that bolt forgets us: it does when it cannot read a reply
+            guard = timers.after(longest(), () -> end(() -> lost(new TimeoutException("no word in " + timeout))));
+            queue.await(peer, this);
+        }
+
+        @Override
+        public void unreachable() {
+            end(this::notSent);
+        }
+
+        @Override
+        public void connected() {
+            Duration left = longest().minusNanos(contact.now() - begunNanos);
+            if (left.isNegative()) {
+                end(this::notSent); // this process stood still meanwhile, and what was to be said may have changed
+                return;
+            }
+            try {
+                client.invokeAsync(peer, request, this, Math.max(1, Math.min(timeout.toMillis(), left.toMillis())));
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                end(() -> lost(interrupted));
+            } catch (RemotingException failure) {
+                end(() -> lost(failure));
+            }
+        }
+
+        @Override
+        public void complete(Object reply, Throwable failure) {
+            guard.cancel();
+            if (failure == null) {
+                answered(reply);
+            } else {
+                lost(failure);
+            }
+        }
+
+        @Override
+        public Executor executor() {
+            return completion;
+        }
+
+        void end(Runnable word) {
+            guard.cancel();
+            completion.execute(word);
+        }
+    }
+
+    /** A message whose answer is the same whatever keeps it from being had. */
+    private abstract class Question<T> extends Sending {
+        private final CompletableFuture<T> answer = new CompletableFuture<>();
+        private final Class<? extends PeerReply> kind;
+        private final T none;
+
+        Question(Endpoint peer, PeerRequest request, Duration timeout, Class<? extends PeerReply> kind, T none) {
+            super(toAsk, peer, request, timeout);
+            this.kind = kind;
+            this.none = none;
+        }
+
+        @Override
+        Duration longest() {
+            return timeout; // the connection included: late is as good as never
+        }
+
+        /** @throws IllegalArgumentException when it cannot be read */
+        abstract T wordIn(PeerReply reply);
+
+        CompletionStage<T> answer() {
+            begin();
+            return answer;
+        }
+
+        @Override
+        void answered(Object reply) {
+            answer.complete(kind.isInstance(reply) ? read(kind.cast(reply)) : none);
+        }
+
+        private T read(PeerReply reply) {
+            if (!reply.isWhole()) {
+                return none;
+            }
+            if (!reply.refusal().isEmpty()) {
+                LOG.warn("a node refused: {}", reply.refusal());
+                return none;
+            }
+            try {
+                return wordIn(reply);
+            } catch (IllegalArgumentException broken) {
+                LOG.warn("{} is broken", kind.getSimpleName(), broken);
+                return none;
+            }
+        }
+
+        @Override
+        void notSent() {
+            answer.complete(none);
+        }
+
+        @Override
+        void lost(Throwable failure) {
+            answer.complete(none);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import com.alipay.sofa.jraft.rpc.RpcContext;
+import com.alipay.sofa.jraft.rpc.RpcProcessor;
+import io.github.raftns.namesrv.command.CommandFormatException;
+import io.github.raftns.rpc.model.Printable;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes requests of one kind from nodes of this cluster, and refuses in words what is of another cluster, has no
+ * content or cannot be read. The answer is sent whenever it is there, on whichever thread brings it. Runs on a bounded
+ * pool that it is given.
+ *
+ * @param <Q> the kind
+ */
+abstract class PeerProcessor<Q extends PeerRequest> implements RpcProcessor<Q> {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerProcessor.class);
+
+    private final Class<Q> kind;
+    private final BiFunction<String, byte[], PeerReply> replies;
+    private final String clusterId;
+    private final Executor workers;
+
+    /** @param replies makes the reply from a refusal (empty: none) and a content */
+    PeerProcessor(Class<Q> kind, BiFunction<String, byte[], PeerReply> replies, String clusterId, Executor workers) {
+        this.kind = kind;
+        this.replies = replies;
+        this.clusterId = clusterId;
+        this.workers = workers;
+    }
+
+    /**
+     * The content of the reply, sooner or later.
+     *
+     * @throws IllegalArgumentException when the content of the request cannot be read
+     * @throws CommandFormatException likewise
+     */
+    abstract CompletionStage<byte[]> answer(byte[] content);
+
+    @Override
+    public final String interest() {
+        return kind.getName();
+    }
+
+    @Override
+    public final Executor executor() {
+        return workers;
+    }
+
+    @Override
+    public final void handleRequest(RpcContext context, Q request) {
+        if (!clusterId.equals(request.clusterId())) {
+            refuse(context, "this is cluster " + clusterId + ", not " + request.clusterId());
+            return;
+        }
+        if (request.content() == null) {
+            refuse(context, "the content is missing");
+            return;
+        }
+        CompletionStage<byte[]> answer;
+        try {
+            answer = answer(request.content());
+        } catch (IllegalArgumentException | CommandFormatException broken) {
+            refuse(context, String.valueOf(broken.getMessage()));
+            return;
+        }
+        answer.whenComplete((content, fault) -> {
+            if (fault == null) {
+                context.sendResponse(replies.apply("", content));
+            } else {
+                LOG.error("{} of {} failed", kind.getSimpleName(), context.getRemoteAddress(), fault);
+                // no refusal, since it may have been done; and no answer to anything, so whoever asked knows nothing
+                context.sendResponse(replies.apply("", new byte[0]));
+            }
+        });
+    }
+
+    private void refuse(RpcContext context, String reason) {
+        String why = Printable.excerpt(reason); // it may hold what the sender wrote
+        LOG.warn("refused {} of {}: {}", kind.getSimpleName(), context.getRemoteAddress(), why);
+        context.sendResponse(replies.apply(why, new byte[0]));
+    }
+}

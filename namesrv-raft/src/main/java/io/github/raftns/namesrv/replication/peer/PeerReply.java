@@ -1,0 +1,34 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import java.io.Serializable;
+
+/** The word on a {@link PeerRequest}: protobuf, or why the request was not even looked at. */
+abstract class PeerReply implements Serializable {
+    private static final long serialVersionUID = 1L;
+
+    private String refusal;
+    private byte[] content;
+
+    /** For Hessian alone, which fills the fields. */
+    PeerReply() {}
+
+    PeerReply(String refusal, byte[] content) {
+        this.refusal = refusal;
+        this.content = content;
+    }
+
+    /** Empty when the request was taken; null when the sender left it out. */
+    String refusal() {
+        return refusal;
+    }
+
+    /** Null when the sender left it out. */
+    byte[] content() {
+        return content;
+    }
+
+    /** Whether the sender left nothing out. */
+    boolean isWhole() {
+        return refusal != null && content != null;
+    }
+}

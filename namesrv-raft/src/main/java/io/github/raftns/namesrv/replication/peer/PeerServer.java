@@ -1,0 +1,55 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
+import com.alipay.sofa.jraft.rpc.RpcServer;
+import io.github.raftns.namesrv.leadership.ControllerApi;
+import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
+import io.github.raftns.namesrv.replication.config.Peers;
+import io.github.raftns.namesrv.replication.config.ReplicationConfig;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+
+/** The listening end of the Raft port: JRaft's own processors and ours, each kind on threads of its own. */
+public final class PeerServer implements AutoCloseable {
+    private static final int RAFT_THREADS = 64; // no queue before them, and a snapshot download holds one
+    private static final int CLI_THREADS = 4;
+    private static final int FORWARD_THREADS = 8;
+    private static final int FORWARDS_QUEUED = 256;
+    private static final int SIGNS_THREADS = 2;
+    private static final int SIGNS_QUEUED = 256;
+
+    private final AcceptedConnections accepted;
+    private final RpcServer server;
+    private final List<ExecutorService> pools;
+
+    public PeerServer(ReplicationConfig config, ControllerApi controller, LivenessQueryHandler queryHandler) {
+        ExecutorService raft = ThreadPools.direct("raft-rpc", RAFT_THREADS);
+        ExecutorService cli = ThreadPools.direct("raft-cli", CLI_THREADS);
+        ExecutorService forwards = ThreadPools.bounded("forwarded", FORWARD_THREADS, FORWARDS_QUEUED);
+        ExecutorService signs = ThreadPools.bounded("signs", SIGNS_THREADS, SIGNS_QUEUED);
+        String cluster = config.cluster().toString();
+        pools = List.of(raft, cli, forwards, signs);
+        accepted = new AcceptedConnections(config.limits().frameBytesMax());
+        server = PeerRpcFactory.server(Peers.endpointOf(config.self()), accepted);
+        RaftRpcServerFactory.addRaftRequestProcessors(server, raft, cli);
+        server.registerProcessor(new ForwardProcessor(cluster, controller, forwards));
+        server.registerProcessor(new HeartbeatReportProcessor(cluster, controller, signs));
+        server.registerProcessor(new LivenessQueryProcessor(cluster, queryHandler, signs));
+    }
+
+    /** @throws IllegalStateException when the address cannot be bound */
+    public void listen() {
+        if (!server.init(null)) {
+            throw new IllegalStateException("bolt did not start its server");
+        }
+    }
+
+    @Override
+    public void close() {
+        if (server.isStarted()) {
+            server.shutdown();
+        }
+        accepted.close();
+        pools.forEach(ExecutorService::shutdown);
+    }
+}

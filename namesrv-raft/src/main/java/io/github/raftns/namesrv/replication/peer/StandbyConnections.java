@@ -1,0 +1,50 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import com.alipay.sofa.jraft.util.Endpoint;
+import io.github.raftns.rpc.time.Timers;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps connections to all other members, not only to the leader. Else a candidate dials each voter in turn, holding JRaft's
+ * lock, and followers dial the winner, all while changes wait. State belongs to the timer thread.
+ */
+public final class StandbyConnections {
+    private static final Logger LOG = LoggerFactory.getLogger(StandbyConnections.class);
+
+    /** Shorter than a node takes from joining its group to being ready, when the next one of a rolling restart goes. */
+    static final Duration LOOK = Duration.ofMillis(500);
+
+    private final List<Endpoint> peers;
+    private final ConnectionQueue.Connector connector;
+    private final Executor worker;
+    private CompletableFuture<Void> round = CompletableFuture.completedFuture(null);
+
+    /** @param worker one thread that may be held up */
+    public StandbyConnections(List<Endpoint> peers, ConnectionQueue.Connector connector, Executor worker) {
+        this.peers = peers;
+        this.connector = connector;
+        this.worker = worker;
+    }
+
+    public Timers.Timer keep(Timers timers) {
+        return timers.every(LOOK, this::look);
+    }
+
+    private void look() {
+        if (round.isDone()) {
+            round = CompletableFuture.runAsync(this::connect, worker).exceptionally(failure -> {
+                LOG.debug("no connection in advance; whoever needs one dials", failure);
+                return null;
+            });
+        }
+    }
+
+    private void connect() {
+        peers.forEach(connector::connect);
+    }
+}

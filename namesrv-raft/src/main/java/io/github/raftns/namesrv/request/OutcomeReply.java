@@ -1,0 +1,101 @@
+package io.github.raftns.namesrv.request;
+
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.Refusal;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
+
+/**
+ * What is answered when an intent does not hold. Success looks different for each request and is the handlers'
+ * business.
+ *
+ * <pre>
+ * outcome      code                 native code              the sender may
+ * Refused      1  SYSTEM_ERROR      the same                 not ask again: nothing would change
+ *   (expired)                       29104 SESSION_EXPIRED    not ask again: nobody knows any more
+ * Overloaded   2  SYSTEM_BUSY       the same                 ask again, later or elsewhere
+ * NotLeader    2  SYSTEM_BUSY       29100 NOT_LEADER         ask again
+ * Unknown      2  SYSTEM_BUSY       29105 OUTCOME_UNKNOWN    ask again if asking twice does no harm, as in a session
+ * </pre>
+ *
+ * <p>Native codes go to native requests and to writes in a session.
+ */
+public final class OutcomeReply {
+    /** Stock's own text, so that logs and alerts built on it keep working. */
+    static final String OVERLOAD = "[OVERLOAD]system busy, start flow control for a while";
+
+    private OutcomeReply() {}
+
+    public static Response overloaded() {
+        return Response.error(ResponseCode.SYSTEM_BUSY, OVERLOAD);
+    }
+
+    /** @throws IllegalArgumentException for an outcome that holds */
+    public static Response failure(Outcome outcome) {
+        if (outcome instanceof Outcome.NotLeader notLeader) {
+            return Response.error(ResponseCode.SYSTEM_BUSY, notLeader(notLeader));
+        }
+        return other(outcome);
+    }
+
+    /** The same for those who know how to find a leader, and what each code means for a repeat. */
+    public static Response nativeFailure(Outcome outcome) {
+        if (outcome instanceof Outcome.NotLeader notLeader) {
+            return Response.error(ResponseCode.NOT_LEADER, notLeader(notLeader));
+        }
+        if (outcome instanceof Outcome.Unknown unknown) {
+            return Response.error(ResponseCode.OUTCOME_UNKNOWN, unknown(unknown));
+        }
+        if (outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.SESSION_EXPIRED) {
+            return Response.error(ResponseCode.SESSION_EXPIRED, refused(refused));
+        }
+        if (outcome instanceof Outcome.Overloaded overloaded) {
+            return Response.error(ResponseCode.SYSTEM_BUSY, "busy, nothing was changed: " + overloaded.what());
+        }
+        return other(outcome);
+    }
+
+    private static Response other(Outcome outcome) {
+        if (outcome instanceof Outcome.Refused refused) {
+            return Response.error(ResponseCode.SYSTEM_ERROR, refused(refused));
+        }
+        if (outcome instanceof Outcome.Overloaded) {
+            return overloaded();
+        }
+        if (outcome instanceof Outcome.Unknown unknown) {
+            return Response.error(ResponseCode.SYSTEM_BUSY, unknown(unknown));
+        }
+        throw new IllegalArgumentException("not a failure: " + outcome);
+    }
+
+    private static String refused(Outcome.Refused outcome) {
+        return "refused, " + text(outcome.reason()) + ": " + outcome.detail();
+    }
+
+    private static String unknown(Outcome.Unknown outcome) {
+        return "outcome unknown, the change may or may not be applied: " + outcome.why();
+    }
+
+    private static String notLeader(Outcome.NotLeader outcome) {
+        return outcome.leader().isEmpty()
+                ? "no leader is known, nothing was changed"
+                : "this node does not lead and " + outcome.leader() + " did not take the change, nothing was changed";
+    }
+
+    private static String text(Refusal reason) {
+        return switch (reason) {
+            case STALE_EPOCH -> "the broker has registered anew since";
+            case WRONG_TERM -> "the verdict was reached under another leader";
+            case BASE_MOVED -> "the broker's rows kept changing";
+            case NEWER_STATE_VERSION -> "the id is held by an address with a newer state version";
+            case UNKNOWN_BROKER -> "there is no such broker";
+            case TOO_LARGE -> "the change is too large";
+            case NAME_TAKEN -> "broker names are strict and this one is held until its members leave or"
+                    + " their leases end";
+            case TABLE_FULL -> "the table is full";
+            case SESSION_EXPIRED -> "the session or the write's place in it is gone, and whether it was applied before"
+                    + " is not known any more";
+            case UNHEARD -> "the leader wants it sent"; // said between nodes alone
+        };
+    }
+}

@@ -1,0 +1,162 @@
+package io.github.raftns.namesrv.request;
+
+import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.leadership.Leadership;
+import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.rpc.message.ReplicaStamp;
+import io.github.raftns.rpc.message.RequestHeader;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.WriteNumber;
+import io.github.raftns.rpc.server.Call;
+import io.github.raftns.rpc.server.Peer;
+import java.util.Optional;
+
+/**
+ * One call and the view it is answered from. Whatever a handler reads, it reads here, so that the stamp of a marked
+ * reply names the very cut that was read and no later one (design R2, R3). The one place where replies are stamped.
+ *
+ * <p>Used by one thread at a time; a handler that goes on elsewhere hands it over.
+ */
+public final class RequestContext {
+    private final Call call;
+    private final HandlerContext handlerContext;
+    private RouteView view; // null while it waits
+    private BrokerConnection connection; // null for clients: what they are answered is not kept
+    private long askedNanos;
+    private WriteNumber number; // null unless the request is a write in a session
+
+    public RequestContext(Call call, HandlerContext handlerContext) {
+        this(call, handlerContext, handlerContext.window().view());
+    }
+
+    /** @param view by which the call was judged already */
+    public RequestContext(Call call, HandlerContext handlerContext, RouteView view) {
+        this.call = call;
+        this.handlerContext = handlerContext;
+        this.view = view;
+        keepsAnswer(BrokerConnection.known(call.peer()));
+    }
+
+    /** The sender speaks as a broker. Event loop of its peer. */
+    public BrokerConnection connection() {
+        if (connection == null) {
+            keepsAnswer(BrokerConnection.of(call.peer()));
+        }
+        if (header().marked()) {
+            connection.becomesNative();
+        }
+        return connection;
+    }
+
+    /** When the request came; of senders that speak as brokers. */
+    public long askedNanos() {
+        return askedNanos;
+    }
+
+    private void keepsAnswer(BrokerConnection of) {
+        connection = of;
+        if (of != null) {
+            askedNanos = handlerContext.clock().nanoTime();
+            if (!call.header().oneway()) {
+                of.answers().asked(askedNanos);
+            }
+        }
+    }
+
+    /** The request is this write of a session. */
+    public void joins(WriteNumber place) {
+        number = place;
+    }
+
+    /** Which write of a session the request is; empty when it is none. */
+    public Optional<WriteNumber> number() {
+        return Optional.ofNullable(number);
+    }
+
+    public RouteView view() {
+        return view;
+    }
+
+    /** From here on the newest view: for what waited, or was written meanwhile. */
+    public RouteView latest() {
+        view = handlerContext.window().view();
+        return view;
+    }
+
+    /**
+     * Before a wait, and at the end: a view kept is memory that its successors have given up. An exchange that waited has
+     * grown old, and the collector may clear it away long after it is over.
+     */
+    public void letGo() {
+        view = null;
+    }
+
+    public RequestHeader header() {
+        return call.header();
+    }
+
+    /** What the request holds while it waits. */
+    public int heldBytes() {
+        return call.request().heldBytes();
+    }
+
+    public Peer peer() {
+        return call.peer();
+    }
+
+    /** The registration that a native broker says it speaks for; null when it names none, as stock's never do. */
+    public Epoch namedEpoch() {
+        return header().marked() ? header().marks().epoch() : null;
+    }
+
+    /** Whether the sender may speak for this registration: it names it, or none. */
+    public boolean speaksFor(MemberRecord member) {
+        Epoch named = namedEpoch();
+        return named == null || named.equals(member.epoch());
+    }
+
+    /** Whether its sender had better ask another node: a native one is not held until this node hears a leader. */
+    public boolean findsALeaderElsewhere() {
+        return header().marked() && !handlerContext.leadership().current().hasLeader();
+    }
+
+    /** What this sender is answered where the outcome does not hold. */
+    public Response failure(Outcome outcome) {
+        return header().marked() ? OutcomeReply.nativeFailure(outcome) : OutcomeReply.failure(outcome);
+    }
+
+    public void reply(Response response) {
+        if (connection != null && !header().oneway()) {
+            connection
+                    .answers()
+                    .answered(response, askedNanos, handlerContext.clock().nanoTime());
+        }
+        Response stamped = header().marked() ? response.stamped(stamp()) : response;
+        letGo();
+        call.reply(stamped);
+    }
+
+    public void closeInstead() {
+        letGo();
+        if (connection != null && !header().oneway()) {
+            connection.answers().unanswered();
+        }
+        call.closeInstead();
+    }
+
+    private ReplicaStamp stamp() {
+        RouteView shown = view == null ? latest() : view;
+        Leadership belief = handlerContext.leadership().current();
+        return new ReplicaStamp(
+                shown.at().index(),
+                belief.term(),
+                handlerContext.facts().self().id().value(),
+                belief.leader()
+                        .map(leader -> leader.id() + "@" + leader.remoting())
+                        .orElse(""),
+                handlerContext.leaderAge().millis());
+    }
+}

@@ -1,0 +1,122 @@
+package io.github.raftns.namesrv.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.MarkState;
+import io.github.raftns.namesrv.command.OpenSession;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.Proposer;
+import io.github.raftns.namesrv.command.PutKv;
+import io.github.raftns.namesrv.command.SequencedWrite;
+import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.testing.InMemoryLog;
+import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.namesrv.testing.ScriptedBarrier;
+import io.github.raftns.namesrv.testing.StandingLiveness;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.SessionId;
+import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.model.WriteNumber;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+class AdminCommandProcessorTest {
+    private static final int JOBS = 2;
+    private static final PutKv PUT = new PutKv(new KvKey(new KvNamespace("n"), "k"), new KvValue("v"));
+
+    private final InMemoryLog log = new InMemoryLog();
+    private final ScriptedBarrier barrier = new ScriptedBarrier();
+    private final ManualTime time = new ManualTime();
+    private boolean broken;
+    private final AdminCommandProcessor processor = new AdminCommandProcessor(
+            new Controller.Ports(
+                    log.window(),
+                    new LeadershipWatch(),
+                    new Breaking(),
+                    barrier,
+                    new StandingLiveness(),
+                    time,
+                    time,
+                    Runnable::run,
+                    new NodeMetrics(new SimpleMeterRegistry())),
+            new ControllerLimits(JOBS, 1, 1_000, Duration.ofSeconds(1)));
+
+    @Test
+    void aProposerThatThrowsTakesNoPlaceForGood() {
+        broken = true;
+        for (int i = 0; i < 3 * JOBS; i++) {
+            Optional<CompletionStage<Outcome>> word = processor.handle(new MarkState());
+            assertThat(word).isPresent();
+            assertThat(word.get().toCompletableFuture()).isCompletedExceptionally();
+        }
+
+        broken = false;
+        assertThat(handle(new MarkState())).isInstanceOf(Outcome.Applied.class);
+    }
+
+    @Test
+    void oneThatThrowsAfterAMajorityAnsweredTakesNoPlaceForGoodEither() {
+        log.append(PUT);
+        broken = true;
+        for (int i = 0; i < 3 * JOBS; i++) {
+            log.append(PUT);
+            barrier.meanwhile(() -> log.append(new PutKv(PUT.item(), new KvValue("other"))));
+            assertThat(processor.handle(PUT).orElseThrow().toCompletableFuture())
+                    .isCompletedExceptionally();
+        }
+
+        broken = false;
+        assertThat(handle(PUT)).isInstanceOf(Outcome.Applied.class);
+    }
+
+    @Test
+    void withoutAMajorityNothingIsProposed() {
+        log.append(PUT);
+        barrier.loseMajority();
+        barrier.meanwhile(() -> log.append(new PutKv(PUT.item(), new KvValue("other"))));
+
+        assertThat(handle(PUT)).isInstanceOf(Outcome.NotLeader.class);
+        assertThat(log.entries()).hasSize(2);
+    }
+
+    /** A node that lags may forward what others know to be done. */
+    @Test
+    void aRepeatedWriteOfASessionMakesNoEntry() {
+        SessionId session = new SessionId(
+                ((Outcome.Applied) log.append(new OpenSession())).index().value());
+        SequencedWrite write = new SequencedWrite(new WriteNumber(session, 1, 1), PUT);
+        Outcome first = handle(write);
+        log.append(new PutKv(PUT.item(), new KvValue("other")));
+
+        assertThat(handle(write)).isEqualTo(first).isInstanceOf(Outcome.Applied.class);
+
+        assertThat(log.entries()).hasSize(3);
+        assertThat(barrier.asked()).isZero();
+    }
+
+    private Outcome handle(Command command) {
+        return processor.handle(command).orElseThrow().toCompletableFuture().join();
+    }
+
+    private final class Breaking implements Proposer {
+        @Override
+        public CompletionStage<Outcome> propose(Command command) {
+            if (broken) {
+                throw new IllegalStateException("broken by the test");
+            }
+            return log.propose(command);
+        }
+
+        @Override
+        public CompletionStage<Outcome> propose(Command command, Term expectedTerm) {
+            return log.propose(command, expectedTerm);
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package io.github.raftns.namesrv.controller;
+
+import static io.github.raftns.namesrv.testing.Brokers.broker;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.Refusal;
+import io.github.raftns.namesrv.command.UnregisterBroker;
+import io.github.raftns.namesrv.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.liveness.LeaderLiveness;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.InMemoryLog;
+import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.namesrv.testing.ManualWorkers;
+import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.testing.ScriptedBarrier;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Term;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What the leader's desk says of a registration that differs in nothing: liveness has the last word (design D8). */
+class ControllerConfirmationTest {
+    private static final Brokers BROKER = broker("b").with("t1");
+    private static final BrokerKey B = BROKER.identity().key();
+    private static final Outcome GONE = new Outcome.Refused(Refusal.STALE_EPOCH, "gone");
+
+    private final InMemoryLog log = new InMemoryLog();
+    private final AskedLiveness liveness = new AskedLiveness();
+    private Controller controller;
+
+    @BeforeEach
+    void lead() {
+        LeadershipWatch leadership = new LeadershipWatch();
+        leadership.publish(Nodes.leads(Nodes.N1, 1));
+        ManualTime time = new ManualTime();
+        controller = new Controller(
+                new Controller.Ports(
+                        log.window(),
+                        leadership,
+                        log,
+                        new ScriptedBarrier(),
+                        liveness,
+                        time,
+                        time,
+                        new ManualWorkers(),
+                        new NodeMetrics(new SimpleMeterRegistry())),
+                ControllerLimits.DEFAULT);
+        assertThat(register()).isCompletedWithValue(new Outcome.Applied(new LogIndex(1), 0));
+        assertThat(liveness.asked).as("a change is its own proof").isEmpty();
+    }
+
+    @Test
+    void whatIsWrittenIsASignOfLifeWithoutAnyReport() {
+        liveness.heard.clear();
+
+        controller.handle(
+                new ControllerRequest.Register(BROKER.with("t2").versioned(2).registration()));
+
+        ControllerRequest.Confirm sign = new ControllerRequest.Confirm(B, new Epoch(1));
+        assertThat(liveness.heard).as("before it is written and after").containsExactly(sign, sign);
+    }
+
+    @Test
+    void whatDiffersInNothingIsUnchangedWhenLivenessConfirmsItsEpoch() {
+        CompletableFuture<Outcome> renewal = register();
+        assertThat(renewal).isNotDone();
+        assertThat(liveness.asked).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1)));
+
+        liveness.say(new Outcome.Unchanged(new LogIndex(1)));
+
+        assertThat(renewal).isCompletedWithValue(new Outcome.Unchanged(new LogIndex(1)));
+        assertThat(log.entries()).hasSize(1);
+    }
+
+    @Test
+    void whatLivenessRefusesIsJudgedAnewAndRegisteredAtOnce() {
+        CompletableFuture<Outcome> renewal = register();
+        log.append(new UnregisterBroker(BROKER.identity(), new Epoch(1)));
+
+        liveness.say(GONE);
+
+        assertThat(renewal).isCompletedWithValue(new Outcome.Applied(new LogIndex(3), 0));
+        assertThat(log.window().view().member(B).epoch()).isEqualTo(new Epoch(3));
+    }
+
+    @Test
+    void whatIsRefusedAgainAndAgainThoughTheViewShowsItIsUnknown() {
+        CompletableFuture<Outcome> renewal = register();
+        while (!renewal.isDone()) {
+            liveness.say(GONE);
+        }
+
+        assertThat(renewal.join()).isInstanceOf(Outcome.Unknown.class);
+        assertThat(liveness.asked).hasSize(4);
+        assertThat(log.entries()).hasSize(1);
+    }
+
+    @Test
+    void whoDoesNotLeadAnyMoreConfirmsNothing() {
+        CompletableFuture<Outcome> renewal = register();
+        liveness.say(new Outcome.NotLeader("n2"));
+
+        assertThat(renewal).isCompletedWithValue(new Outcome.NotLeader("n2"));
+    }
+
+    @Test
+    void aRenewalThatMeetsAGoodbyeUnderWayWaitsForItAndIsRegisteredAnew() {
+        log.hold();
+        CompletableFuture<Outcome> goodbye = direct(new UnregisterBroker(BROKER.identity(), new Epoch(1)));
+        CompletableFuture<Outcome> renewal = register();
+        assertThat(renewal).isNotDone();
+        assertThat(liveness.asked).isEmpty();
+
+        log.release();
+
+        assertThat(goodbye).isCompletedWithValue(new Outcome.Applied(new LogIndex(2), 0));
+        assertThat(renewal).isCompletedWithValue(new Outcome.Applied(new LogIndex(3), 0));
+        assertThat(log.window().view().member(B).epoch()).isEqualTo(new Epoch(3));
+    }
+
+    @Test
+    void aGoodbyeThatFailedIsNotWaitedForAnyMore() {
+        log.answerNextWith(new Outcome.Unknown("no majority"));
+        assertThat(direct(new UnregisterBroker(BROKER.identity(), new Epoch(1))))
+                .isDone();
+        CompletableFuture<Outcome> renewal = register();
+        liveness.say(new Outcome.Unchanged(new LogIndex(1)));
+
+        assertThat(renewal).isCompletedWithValue(new Outcome.Unchanged(new LogIndex(1)));
+    }
+
+    @Test
+    void aQuestionThatMeetsAGoodbyeUnderWayIsPutAfterIt() {
+        log.hold();
+        assertThat(direct(new UnregisterBroker(BROKER.identity(), new Epoch(1))))
+                .isNotDone();
+        CompletableFuture<Outcome> word = controller
+                .handle(new ControllerRequest.Confirm(B, new Epoch(1)))
+                .toCompletableFuture();
+        assertThat(liveness.asked).isEmpty();
+
+        log.release();
+        assertThat(liveness.asked).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1)));
+        liveness.say(GONE);
+
+        assertThat(word).isCompletedWithValue(GONE);
+    }
+
+    private CompletableFuture<Outcome> register() {
+        return controller
+                .handle(new ControllerRequest.Register(BROKER.registration()))
+                .toCompletableFuture();
+    }
+
+    private CompletableFuture<Outcome> direct(Command command) {
+        return controller.handle(new ControllerRequest.Direct(command)).toCompletableFuture();
+    }
+
+    /** Answers when the test says so. */
+    private static final class AskedLiveness implements LeaderLiveness {
+        private final List<ControllerRequest.Confirm> asked = new ArrayList<>();
+        private final List<ControllerRequest.Confirm> heard = new ArrayList<>();
+        private CompletableFuture<Outcome> last;
+
+        void say(Outcome word) {
+            last.complete(word);
+        }
+
+        @Override
+        public HeartbeatReportResult heard(HeartbeatReport report) {
+            return new HeartbeatReportResult(true, new Term(1), LogIndex.NONE);
+        }
+
+        @Override
+        public void registered(BrokerKey broker, Epoch epoch, long atNanos) {
+            heard.add(new ControllerRequest.Confirm(broker, epoch));
+        }
+
+        @Override
+        public CompletionStage<Outcome> confirm(BrokerKey broker, Epoch epoch) {
+            asked.add(new ControllerRequest.Confirm(broker, epoch));
+            last = new CompletableFuture<>();
+            return last;
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.github.raftns.namesrv.controller;
+
+import static io.github.raftns.namesrv.testing.Brokers.broker;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.Proposer;
+import io.github.raftns.namesrv.handler.WorkerPool;
+import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.testing.InMemoryLog;
+import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.testing.ScriptedBarrier;
+import io.github.raftns.namesrv.testing.StandingLiveness;
+import io.github.raftns.rpc.model.Term;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The desk on real threads, with the log on one of its own. */
+@Timeout(60)
+class ControllerRaceTest {
+    private static final int BROKERS = 8;
+    private static final int VERSIONS = 60;
+    private static final int NODES = 3;
+
+    @Test
+    void everyRegistrationThroughThreeNodesAtOnceIsAnsweredAndNoLaneSticks() {
+        InMemoryLog log = new InMemoryLog();
+        ExecutorService apply = Executors.newSingleThreadExecutor();
+        ExecutorService nodes = Executors.newFixedThreadPool(NODES);
+        try (WorkerPool workers = new WorkerPool("race", 3, 10_000)) {
+            Controller controller = desk(log, apply, workers);
+            List<CompletableFuture<List<CompletableFuture<Outcome>>>> arriving = new ArrayList<>();
+            for (int node = 0; node < NODES; node++) {
+                arriving.add(CompletableFuture.supplyAsync(() -> registerAll(controller), nodes));
+            }
+            for (CompletableFuture<List<CompletableFuture<Outcome>>> words : arriving) {
+                assertThat(words.join())
+                        .hasSize(BROKERS * VERSIONS)
+                        .allSatisfy(word -> assertThat(word.join().holds()).isTrue());
+            }
+
+            assertThat(controller.inFlight()).isZero();
+            assertThat(log.window().view().brokerCount()).isEqualTo(BROKERS);
+            assertThat(log.window().view().topicCount()).isEqualTo(VERSIONS);
+            int logged = log.entries().size();
+            assertThat(logged).isBetween(BROKERS, BROKERS * VERSIONS * NODES);
+            CompletableFuture<Outcome> once = handle(controller, 0, VERSIONS);
+            assertThat(once.join()).isInstanceOf(Outcome.Applied.class);
+            assertThat(handle(controller, 0, VERSIONS).join()).isInstanceOf(Outcome.Unchanged.class);
+        } finally {
+            nodes.shutdownNow();
+            apply.shutdownNow();
+        }
+    }
+
+    private static List<CompletableFuture<Outcome>> registerAll(Controller controller) {
+        List<CompletableFuture<Outcome>> words = new ArrayList<>();
+        for (int version = 0; version < VERSIONS; version++) {
+            for (int number = 0; number < BROKERS; number++) {
+                words.add(handle(controller, number, version));
+            }
+        }
+        return words;
+    }
+
+    private static CompletableFuture<Outcome> handle(Controller controller, int number, int version) {
+        return controller
+                .handle(new ControllerRequest.Register(broker("b" + number)
+                        .versioned(version)
+                        .with("t" + version)
+                        .registration()))
+                .toCompletableFuture();
+    }
+
+    private static Controller desk(InMemoryLog log, ExecutorService apply, WorkerPool workers) {
+        LeadershipWatch leadership = new LeadershipWatch();
+        leadership.publish(Nodes.leads(Nodes.N1, 1));
+        Proposer onItsThread = new Proposer() {
+            @Override
+            public CompletionStage<Outcome> propose(Command command) {
+                return CompletableFuture.supplyAsync(() -> log.append(command), apply)
+                        .thenApplyAsync(outcome -> outcome, workers);
+            }
+
+            @Override
+            public CompletionStage<Outcome> propose(Command command, Term expectedTerm) {
+                throw new AssertionError("the desk passes no verdicts");
+            }
+        };
+        return new Controller(
+                new Controller.Ports(
+                        log.window(),
+                        leadership,
+                        onItsThread,
+                        new ScriptedBarrier(),
+                        new StandingLiveness(),
+                        () -> 0,
+                        () -> 0,
+                        workers,
+                        new NodeMetrics(new SimpleMeterRegistry())),
+                new ControllerLimits(10_000, 1_000, 256 << 10, Duration.ofSeconds(1)));
+    }
+}

@@ -1,0 +1,744 @@
+package io.github.raftns.namesrv.controller;
+
+import static io.github.raftns.namesrv.testing.Brokers.broker;
+import static io.github.raftns.namesrv.testing.Brokers.topic;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.command.Base;
+import io.github.raftns.namesrv.command.ChangeSettings;
+import io.github.raftns.namesrv.command.ClusterSetting;
+import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.DeleteTopic;
+import io.github.raftns.namesrv.command.DropTopics;
+import io.github.raftns.namesrv.command.MarkState;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.Refusal;
+import io.github.raftns.namesrv.command.RegisterBroker;
+import io.github.raftns.namesrv.command.UnregisterBroker;
+import io.github.raftns.namesrv.forwarding.SubmitLimits;
+import io.github.raftns.namesrv.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.InMemoryLog;
+import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.namesrv.testing.ManualWorkers;
+import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.testing.ScriptedBarrier;
+import io.github.raftns.namesrv.testing.StandingLiveness;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.model.TopicName;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ControllerTest {
+    private static final BrokerKey B = new BrokerKey(new BrokerName("b"), BrokerId.MASTER);
+
+    private final InMemoryLog log = new InMemoryLog();
+    private final ManualTime time = new ManualTime();
+    private final ManualWorkers workers = new ManualWorkers();
+    private final LeadershipWatch leadership = new LeadershipWatch();
+    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    private final ScriptedBarrier barrier = new ScriptedBarrier();
+    private final List<CompletableFuture<Outcome>> started = new ArrayList<>();
+    private Controller controller;
+
+    @BeforeEach
+    void lead() {
+        leadership.publish(Nodes.leads(Nodes.N1, 1));
+        controller = desk(ControllerLimits.DEFAULT);
+    }
+
+    @Test
+    void aChangeIsProposedAsTheDifferenceFromItsBase() {
+        register(broker("b").with("t1", "t2"));
+
+        Outcome outcome =
+                register(broker("b").versioned(2).with(List.of(topic("t1", 4), topic("t2", 8), topic("t3", 4))));
+
+        assertThat(outcome).isEqualTo(new Outcome.Applied(new LogIndex(2), 0));
+        assertThat(log.entries().get(1))
+                .isEqualTo(new RegisterBroker(
+                        broker("b")
+                                .versioned(2)
+                                .with(List.of(topic("t2", 8), topic("t3", 4)))
+                                .registration(),
+                        new Base(new Epoch(1), new LogIndex(1)),
+                        true,
+                        time.millis()));
+    }
+
+    @Test
+    void anUpdateIsJudgedAgainstTheRegistrationThatItNames() {
+        register(broker("b").with("t1", "t2"));
+
+        Outcome outcome = update(broker("b").versioned(2).with("t3"), new Epoch(1));
+
+        assertThat(outcome).isEqualTo(new Outcome.Applied(new LogIndex(2), 0));
+        assertThat(topicsOfB()).containsExactly("t1", "t2", "t3");
+        assertThat(log.window().view().member(B).epoch()).isEqualTo(new Epoch(1));
+        assertThat(update(broker("b").versioned(2).with("t3"), new Epoch(1)))
+                .as("sent again")
+                .isInstanceOf(Outcome.Unchanged.class);
+    }
+
+    @Test
+    void anUpdateOfARegistrationThatHasGoneMakesNoOther() {
+        register(broker("b").with("t1", "t2"));
+        register(broker("c"));
+        assertThat(update(broker("b").versioned(2).with("t3"), new Epoch(2))).satisfies(ControllerTest::isStale);
+        assertThat(update(broker("b").at("elsewhere:1").versioned(2).with("t3"), new Epoch(1)))
+                .satisfies(ControllerTest::isStale);
+
+        // gone between the judging and the entry
+        log.goesBeforeNext(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
+        assertThat(update(broker("b").versioned(2).with("t3"), new Epoch(1))).satisfies(ControllerTest::isStale);
+
+        assertThat(log.window().view().member(B)).isNull();
+        assertThat(topicsOfB()).isEmpty();
+    }
+
+    @Test
+    void anUpdateThatALaterOneHasOvertakenChangesNothing() {
+        register(broker("b").with("t1"));
+        Epoch epoch = new Epoch(1);
+        update(broker("b").versioned(5).with("t2"), epoch);
+        int entries = log.entries().size();
+
+        assertThat(update(broker("b").versioned(4).with("t1", "t9"), epoch)).isInstanceOf(Outcome.Unchanged.class);
+
+        assertThat(log.entries()).hasSize(entries);
+    }
+
+    /** Without a base the machine would make a registration of the part, should the other have gone. */
+    @Test
+    void anUpdateWhoseBaseKeepsMovingIsPutOffAndNeverGoesWithoutOne() {
+        register(broker("b").with("t1"));
+        for (int move = 0; move < 10; move++) {
+            log.goesBeforeNext(
+                    new RegisterBroker(broker("b", 1).versioned(10 + move).registration(), null, true, 0));
+        }
+
+        assertThat(update(broker("b").versioned(2).with("t2"), new Epoch(1))).isInstanceOf(Outcome.Overloaded.class);
+        assertThat(topicsOfB()).containsExactly("t1");
+        assertThat(log.entries())
+                .filteredOn(entry -> entry instanceof RegisterBroker registered
+                        && registered.registration().broker().equals(broker("b").identity()))
+                .allSatisfy(entry -> assertThat(((RegisterBroker) entry).base()).isNotNull());
+    }
+
+    @Test
+    void aDifferenceCountsInTheStateThatItWasMadeFromAlone() {
+        register(broker("b").with("t1", "t2"));
+        Base first = new Base(new Epoch(1), new LogIndex(1));
+
+        assertThat(differing(broker("b").versioned(2).with("t3"), first)).isInstanceOf(Outcome.Applied.class);
+        assertThat(topicsOfB()).containsExactly("t1", "t2", "t3");
+
+        int entries = log.entries().size();
+        assertThat(differing(broker("b").versioned(3).with("t4"), first))
+                .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
+                        .isEqualTo(Refusal.BASE_MOVED));
+        assertThat(log.entries()).hasSize(entries);
+
+        // and also when something comes between its judgement and its entry
+        log.goesBeforeNext(new RegisterBroker(broker("b", 1).registration(), null, true, 0));
+        assertThat(differing(broker("b").versioned(3).with("t4"), new Base(new Epoch(1), new LogIndex(2))))
+                .isInstanceOf(Outcome.Refused.class);
+        assertThat(topicsOfB()).containsExactly("t1", "t2", "t3");
+    }
+
+    private Outcome differing(Brokers difference, Base from) {
+        return controller
+                .handle(new ControllerRequest.Register(difference.registration(), from))
+                .toCompletableFuture()
+                .join();
+    }
+
+    /** The node that told the broker of its epoch may be ahead of its leader. */
+    @Test
+    void anUpdateOfARegistrationNotYetSeenHereWaitsForIt() {
+        barrier.hold();
+        CompletableFuture<Outcome> outcome = controller
+                .handle(new ControllerRequest.Update(
+                        broker("b").versioned(2).with("t2").registration(), new Epoch(1)))
+                .toCompletableFuture();
+        assertThat(outcome).isNotDone();
+        log.append(new RegisterBroker(broker("b").with("t1").registration(), null, true, 0));
+        barrier.release();
+
+        assertThat(outcome.join()).isInstanceOf(Outcome.Applied.class);
+        assertThat(topicsOfB()).containsExactly("t1", "t2");
+
+        barrier.hold();
+        CompletableFuture<Outcome> never = controller
+                .handle(new ControllerRequest.Update(
+                        broker("b").versioned(3).with("t3").registration(), new Epoch(99)))
+                .toCompletableFuture();
+        barrier.refuse("not in time");
+        assertThat(never.join()).as("to be tried again").isInstanceOf(Outcome.NotLeader.class);
+    }
+
+    private Outcome update(Brokers changes, Epoch epoch) {
+        return controller
+                .handle(new ControllerRequest.Update(changes.registration(), epoch))
+                .toCompletableFuture()
+                .join();
+    }
+
+    private List<String> topicsOfB() {
+        return log.window().view().topicsOf(B.name()).stream()
+                .map(TopicName::value)
+                .toList();
+    }
+
+    private static void isStale(Outcome outcome) {
+        assertThat(outcome).isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
+                .isEqualTo(Refusal.STALE_EPOCH));
+    }
+
+    @Test
+    void aGoodbyeSaidToEveryNodeIsLoggedOnce() {
+        register(broker("b").with("t1"));
+        UnregisterBroker goodbye = new UnregisterBroker(broker("b").identity(), new Epoch(1));
+
+        assertThat(direct(goodbye)).isEqualTo(new Outcome.Applied(new LogIndex(2), 0));
+        assertThat(direct(goodbye)).isEqualTo(new Outcome.Unchanged(new LogIndex(2)));
+        assertThat(log.entries()).hasSize(2);
+    }
+
+    @Test
+    void aGoodbyeForARegistrationNotYetSeenHereIsLeftToTheLog() {
+        register(broker("b").with("t1"));
+        UnregisterBroker ahead = new UnregisterBroker(broker("b").identity(), new Epoch(9));
+
+        assertThat(direct(ahead)).isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
+                .isEqualTo(Refusal.STALE_EPOCH));
+        assertThat(log.entries()).hasSize(2);
+    }
+
+    @Test
+    void aRemovalJudgedAtARevisionThatHasPassedIsRefusedWithoutAnEntry() {
+        turnOn(ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION);
+        register(broker("b").with("t1", "t2"));
+        register(broker("b").versioned(2).with("t1"));
+        List<TopicName> missing = List.of(new TopicName("t2"));
+
+        assertThat(direct(new DropTopics(B, new Base(new Epoch(2), new LogIndex(2)), missing)))
+                .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
+                        .isEqualTo(Refusal.BASE_MOVED));
+        assertThat(log.entries()).hasSize(3);
+        assertThat(direct(new DropTopics(B, new Base(new Epoch(2), new LogIndex(3)), missing)))
+                .isEqualTo(new Outcome.Applied(new LogIndex(4), 1));
+    }
+
+    @Test
+    void whatAddsNothingIsNotLogged() {
+        register(broker("b").with("t1", "t2"));
+        log.append(new MarkState());
+
+        assertThat(register(broker("b").with("t2"))).isEqualTo(new Outcome.Unchanged(new LogIndex(2)));
+        assertThat(log.entries()).hasSize(2);
+    }
+
+    @Test
+    void whatTheMachineWouldRefuseIsRefusedWithoutAnEntry() {
+        register(broker("b").versioned(new DataVersion(2, 0, 0)));
+
+        Outcome outcome = register(broker("b").at("elsewhere:1").versioned(new DataVersion(1, 0, 0)));
+
+        assertThat(outcome).isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
+                .isEqualTo(Refusal.NEWER_STATE_VERSION));
+        assertThat(log.entries()).hasSize(1);
+    }
+
+    @Test
+    void aTakenNameIsRefusedAtEachRepeatWithoutAnEntryAndToldOfOnce() {
+        register(broker("b").with("t1"));
+        strictNames();
+
+        for (int repeat = 0; repeat < 5; repeat++) {
+            time.advance(Duration.ofSeconds(30));
+            assertThat(register(broker("b").at("elsewhere:1").with("t1")))
+                    .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
+                            .isEqualTo(Refusal.NAME_TAKEN));
+        }
+
+        assertThat(log.entries()).hasSize(2);
+        assertThat(conflicts("refused")).isEqualTo(1);
+        assertThat(log.window().view().member(B).identity())
+                .isEqualTo(broker("b").identity());
+    }
+
+    @Test
+    void aBrokerThatStrictNamesKeepInItsClusterIsToldOf() {
+        register(broker("b").with("t1"));
+        strictNames();
+
+        assertThat(register(broker("b").in("c2").with("t1")))
+                .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
+                        .isEqualTo(Refusal.NAME_TAKEN));
+
+        assertThat(conflicts("refused")).isEqualTo(1);
+    }
+
+    @Test
+    void aBrokerThatMovesToAnotherClusterIsNoConflict() {
+        register(broker("b").with("t1"));
+
+        assertThat(register(broker("b").in("c2").with("t1"))).isInstanceOf(Outcome.Applied.class);
+
+        for (String result : List.of("refused", "taken_over", "shared")) {
+            assertThat(conflicts(result)).isZero();
+        }
+    }
+
+    @Test
+    void aNameThatBecomesStrictBeforeItsClaimIsAppliedIsRefusedByTheLogAndToldOf() {
+        register(broker("b").with("t1"));
+        log.goesBeforeNext(new ChangeSettings(
+                new TreeMap<>(Collections.singletonMap(ClusterSetting.STRICT_BROKER_NAMES, true)), false));
+
+        assertThat(register(broker("b").at("elsewhere:1"))).isInstanceOf(Outcome.Refused.class);
+        assertThat(conflicts("refused")).isEqualTo(1);
+        assertThat(conflicts("taken_over")).isZero();
+    }
+
+    @Test
+    void twoBrokersThatTakeAnIdFromEachOtherAreServedAsInStockAndToldOfOnce() {
+        register(broker("b").with("t1"));
+        for (int heartbeat = 0; heartbeat < 3; heartbeat++) {
+            time.advance(Duration.ofSeconds(30));
+            assertThat(register(broker("b").at("elsewhere:1").with("t1"))).isInstanceOf(Outcome.Applied.class);
+            assertThat(register(broker("b").with("t1"))).isInstanceOf(Outcome.Applied.class);
+        }
+
+        assertThat(conflicts("taken_over")).isEqualTo(1);
+    }
+
+    @Test
+    void aNameInTwoClustersIsSharedAsInStockAndToldOfWhenTheSecondJoins() {
+        register(broker("b").with("t1"));
+        register(broker("b", 1).in("c2"));
+        register(broker("b", 1).in("c2").versioned(2));
+        register(broker("b").with("t1", "t2"));
+
+        assertThat(conflicts("shared")).isEqualTo(1);
+    }
+
+    @Test
+    void aBigClaimThatGoesInPartsIsOneConflict() {
+        register(broker("b").with("t1"));
+        controller = desk(new ControllerLimits(10, 10, 100, Duration.ofSeconds(1)));
+
+        assertThat(register(broker("b").at("elsewhere:1").with("t1", "t2", "t3", "t4", "t5", "t6", "t7", "t8")))
+                .isInstanceOf(Outcome.Applied.class);
+
+        assertThat(log.entries().size()).as("parts").isGreaterThan(3);
+        assertThat(conflicts("taken_over")).isEqualTo(1);
+    }
+
+    @Test
+    void aClaimOfUnknownFateIsToldOfWhenItIsDecided() {
+        register(broker("b").with("t1"));
+        log.answerNextWith(new Outcome.Unknown("timed out"));
+        register(broker("b").at("elsewhere:1"));
+        assertThat(conflicts("taken_over")).isZero();
+
+        register(broker("b").at("elsewhere:1"));
+        assertThat(conflicts("taken_over")).isEqualTo(1);
+    }
+
+    private void strictNames() {
+        turnOn(ClusterSetting.STRICT_BROKER_NAMES);
+    }
+
+    private void turnOn(ClusterSetting setting) {
+        log.append(new ChangeSettings(new TreeMap<>(Collections.singletonMap(setting, true)), false));
+    }
+
+    private double conflicts(String result) {
+        return meters.counter("raftns.broker.conflicts", "result", result).count();
+    }
+
+    @Test
+    void theSameChangeThroughThreeNodesIsProposedOnce() {
+        log.hold();
+        List<CompletableFuture<Outcome>> words = new ArrayList<>();
+        for (int node = 0; node < 3; node++) {
+            words.add(submit(broker("b").with("t1")));
+        }
+        assertThat(log.waiting()).isEqualTo(1);
+
+        log.release();
+
+        assertThat(log.entries()).hasSize(1);
+        assertThat(words.get(0)).isCompletedWithValue(new Outcome.Applied(new LogIndex(1), 0));
+        assertThat(words.get(1)).isCompletedWithValue(new Outcome.Unchanged(new LogIndex(1)));
+        assertThat(words.get(2)).isCompletedWithValue(new Outcome.Unchanged(new LogIndex(1)));
+        assertThat(controller.inFlight()).isZero();
+    }
+
+    @Test
+    void identicalOnesThatWaitRideTogetherAndHoldOnePlace() {
+        log.hold();
+        begin(broker("b").with("t1"));
+        begin(broker("b").versioned(2).with("t2"));
+        begin(broker("b").versioned(2).with("t2"));
+
+        assertThat(controller.inFlight()).isEqualTo(2);
+        log.release();
+        assertThat(log.entries()).hasSize(2);
+    }
+
+    @Test
+    void nothingRidesOnARegistrationThatHasBegun() {
+        register(broker("b").with("t1"));
+        log.hold();
+        CompletableFuture<Outcome> first = submit(broker("b").versioned(2).with("t1"));
+        CompletableFuture<Outcome> comesBack = submit(broker("b").versioned(2).with("t1"));
+        // a goodbye is applied while the word on the first is still out; the other one came after it
+        log.goesAfterNext(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
+
+        log.release();
+
+        assertThat(first).isCompletedWithValue(new Outcome.Applied(new LogIndex(2), 0));
+        assertThat(comesBack).isCompletedWithValue(new Outcome.Applied(new LogIndex(4), 0));
+        assertThat(log.window().view().member(B).epoch()).isEqualTo(new Epoch(4));
+    }
+
+    @Test
+    void registrationsOfOneNameGoOneAfterTheOtherAndThoseOfOthersBesideThem() {
+        log.hold();
+        begin(broker("b").with("t1"));
+        begin(broker("b", 1));
+        begin(broker("c").with("t1"));
+        assertThat(log.waiting()).isEqualTo(2);
+
+        log.release();
+
+        assertThat(log.entries()).hasSize(3);
+        assertThat(log.window().view().brokerCount()).isEqualTo(3);
+    }
+
+    @Test
+    void aMovedBaseIsJudgedAnew() {
+        register(broker("b").with("t1"));
+        log.goesBeforeNext(register(broker("b", 1), 0));
+
+        Outcome outcome = register(broker("b").versioned(2).with("t1", "t2"));
+
+        assertThat(outcome).isEqualTo(new Outcome.Applied(new LogIndex(4), 0));
+        assertThat(log.entries()).hasSize(4);
+        assertThat(((RegisterBroker) log.entries().get(3)).base()).isEqualTo(new Base(new Epoch(1), new LogIndex(2)));
+    }
+
+    @Test
+    void aBaseThatMovesAgainAndAgainEndsInTheWholeTableWithoutBase() {
+        register(broker("b").with("t1"));
+        for (int slave = 1; slave <= 4; slave++) {
+            log.goesBeforeNext(register(broker("b", slave), 0));
+        }
+
+        Outcome outcome = register(broker("b").versioned(2).with("t1", "t2"));
+
+        assertThat(outcome).isEqualTo(new Outcome.Applied(new LogIndex(10), 0));
+        RegisterBroker last = (RegisterBroker) log.entries().get(9);
+        assertThat(last.base()).isNull();
+        assertThat(last.registration())
+                .isEqualTo(broker("b").versioned(2).with("t1", "t2").registration());
+    }
+
+    @Test
+    void aBigChangeGoesInPartsAndItsVersionWithTheLast() {
+        controller = desk(new ControllerLimits(10, 10, 120, Duration.ofSeconds(1)));
+        List<DataVersion> versions = new ArrayList<>();
+        List<String> all = List.of("t1", "t2", "t3", "t4", "t5");
+
+        Outcome outcome = register(broker("b").with(all.toArray(String[]::new)));
+
+        assertThat(outcome).isEqualTo(new Outcome.Applied(new LogIndex(3), 0));
+        assertThat(log.entries())
+                .extracting(entry -> ((RegisterBroker) entry).complete())
+                .containsExactly(false, false, true);
+        assertThat(topics(0)).containsExactly("t1", "t2");
+        assertThat(topics(1)).containsExactly("t3", "t4");
+        assertThat(topics(2)).containsExactly("t5");
+        assertThat(((RegisterBroker) log.entries().get(1)).base()).isEqualTo(new Base(new Epoch(1), new LogIndex(1)));
+        InMemoryLog replayed = new InMemoryLog();
+        for (Command entry : log.entries()) {
+            replayed.append(entry);
+            versions.add(replayed.window().view().member(B).dataVersion());
+        }
+        assertThat(versions).containsExactly(DataVersion.INITIAL, DataVersion.INITIAL, Brokers.version(1));
+    }
+
+    @Test
+    void whatComesBetweenTwoPartsIsSeenByTheNext() {
+        register(broker("b").with("t0"));
+        controller = desk(new ControllerLimits(10, 10, 120, Duration.ofSeconds(1)));
+        workers.hold();
+        CompletableFuture<Outcome> word = submit(broker("b").versioned(2).with("t1", "t2", "t3", "t4"));
+        workersDoOneStep();
+        assertThat(topics(1)).containsExactly("t1", "t2");
+        // judged at the old version, and newer than the message that is under way
+        log.append(new DeleteTopic(new TopicName("t1"), null));
+
+        workers.release();
+
+        assertThat(word.join().holds()).isTrue();
+        assertThat(topicsOfB()).containsExactly("t0", "t2", "t3", "t4");
+        assertThat(log.window().view().member(B).dataVersion()).isEqualTo(Brokers.version(2));
+
+        register(broker("b").versioned(2).with("t0", "t1", "t2", "t3", "t4"));
+        assertThat(topicsOfB()).as("a message that came later").contains("t1");
+    }
+
+    /** Each deletion moves the base, until the table goes whole; and its node asks again, as it has heard nothing. */
+    @Test
+    void noDeletionIsUndoneByATableThatGoesWholeNorByItsRepeat() {
+        register(broker("b").with("t1", "t2", "t3", "t4", "t5"));
+        Brokers newer = broker("b").versioned(2).with("t0", "t1", "t2", "t3", "t4", "t5");
+        for (int topic = 1; topic <= 4; topic++) {
+            log.goesBeforeNext(new DeleteTopic(new TopicName("t" + topic), null));
+        }
+        log.hold();
+        CompletableFuture<Outcome> first = submit(newer);
+        CompletableFuture<Outcome> repeated = submit(newer);
+        log.release();
+
+        assertThat(first).isCompletedWithValueMatching(Outcome::holds);
+        assertThat(repeated).isCompletedWithValueMatching(Outcome::holds);
+        assertThat(topicsOfB()).containsExactly("t0", "t5");
+    }
+
+    @Test
+    void aBrokerThatLeftBetweenTwoPartsIsRegisteredWhole() {
+        controller = desk(new ControllerLimits(10, 10, 120, Duration.ofSeconds(1)));
+        workers.hold();
+        CompletableFuture<Outcome> word = submit(broker("b").with("t1", "t2", "t3"));
+        workersDoOneStep();
+        log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
+
+        workers.release();
+
+        assertThat(word.join().holds()).isTrue();
+        assertThat(log.window().view().group(B.name()).topicCount()).isEqualTo(3);
+        assertThat(log.window().view().member(B).epoch()).isEqualTo(new Epoch(3));
+    }
+
+    @Test
+    void aWholeTableThatIsTooBigGoesInPartsToo() {
+        register(broker("b").with("t0"));
+        controller = desk(new ControllerLimits(10, 10, 120, Duration.ofSeconds(1)));
+        for (int slave = 1; slave <= 4; slave++) {
+            log.goesBeforeNext(register(broker("b", slave), 0));
+        }
+
+        Outcome outcome = register(broker("b").versioned(2).with("t1", "t2", "t3"));
+
+        assertThat(outcome.holds()).isTrue();
+        assertThat(topics(9)).containsExactly("t1", "t2");
+        assertThat(topics(10)).containsExactly("t3");
+        assertThat(log.entries().subList(9, 11))
+                .allSatisfy(entry -> assertThat(((RegisterBroker) entry).base()).isNull());
+        assertThat(log.window().view().member(B).dataVersion()).isEqualTo(Brokers.version(2));
+    }
+
+    @Test
+    void anOutcomeThatIsNobodysFaultGoesToTheSender() {
+        log.answerNextWith(new Outcome.Unknown("timeout"));
+        assertThat(register(broker("b"))).isEqualTo(new Outcome.Unknown("timeout"));
+
+        log.answerNextWith(new Outcome.NotLeader("n2"));
+        assertThat(register(broker("b"))).isEqualTo(new Outcome.NotLeader("n2"));
+        assertThat(controller.inFlight()).isZero();
+    }
+
+    @Test
+    void aNodeThatDoesNotLeadJudgesNothing() {
+        leadership.publish(Nodes.follows(Nodes.N2, 2));
+
+        assertThat(register(broker("b"))).isEqualTo(new Outcome.NotLeader("n2"));
+        assertThat(direct(new MarkState())).isEqualTo(new Outcome.NotLeader("n2"));
+        assertThat(log.entries()).isEmpty();
+    }
+
+    @Test
+    void whatWaitedUntilLeadershipWasLostIsNotJudged() {
+        workers.hold();
+        CompletableFuture<Outcome> word = submit(broker("b"));
+        leadership.publish(Nodes.follows(Nodes.N2, 2));
+        workers.release();
+
+        assertThat(word).isCompletedWithValue(new Outcome.NotLeader("n2"));
+    }
+
+    @Test
+    void directCommandsAreProposedAsTheyAre() {
+        assertThat(direct(new MarkState())).isEqualTo(new Outcome.Applied(new LogIndex(1), 0));
+        assertThat(log.entries()).containsExactly(new MarkState());
+    }
+
+    @Test
+    void aFullDeskShedsAtOnceAndSaysSoInTheMeters() {
+        controller = desk(new ControllerLimits(2, 1, 1_000, Duration.ofSeconds(1)));
+        log.hold();
+        begin(broker("b").with("t1"));
+        begin(broker("b").with("t2"));
+
+        assertThat(submit(broker("c"))).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
+
+        log.release();
+        assertThat(register(broker("c")).holds()).isTrue();
+        assertThat(meters.counter("raftns.sheds", "lane", "desk").count()).isEqualTo(1);
+    }
+
+    @Test
+    void manyTopicsFillTheDeskAsManyRegistrationsDoButALargeOneIsTakenAlone() {
+        controller = desk(new ControllerLimits(10, 3, 1, 1_000, Duration.ofSeconds(1)));
+        log.hold();
+        begin(broker("b").with("t1", "t2", "t3", "t4"));
+        assertThat(submit(broker("c").with("t1"))).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
+        log.release();
+
+        log.hold();
+        begin(broker("c").with("t1", "t2"));
+        begin(broker("d").with("t1"));
+        assertThat(submit(broker("e").with("t1"))).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
+        log.release();
+        assertThat(register(broker("e").with("t1")).holds()).isTrue();
+    }
+
+    @Test
+    void aFullLaneShedsWithoutTakingThePlaceOfOthers() {
+        controller = desk(new ControllerLimits(10, 1, 1_000, Duration.ofSeconds(1)));
+        log.hold();
+        begin(broker("b").with("t1"));
+        begin(broker("b").with("t2"));
+
+        assertThat(submit(broker("b").with("t3"))).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
+        assertThat(controller.inFlight()).isEqualTo(2);
+        assertThat(submit(broker("c"))).isNotDone();
+    }
+
+    @Test
+    void fullWorkersShedAndLeaveTheLaneFree() {
+        workers.full(true);
+        assertThat(register(broker("b"))).isInstanceOf(Outcome.Overloaded.class);
+
+        workers.full(false);
+        assertThat(register(broker("b")).holds()).isTrue();
+    }
+
+    @Test
+    void thousandsThatWaitEndWhenWorkersTakeNoMore() {
+        int waiting = 10_000;
+        controller = desk(new ControllerLimits(waiting + 1, waiting, 1_000, Duration.ofSeconds(1)));
+        log.hold();
+        begin(broker("b"));
+        for (int id = 1; id <= waiting; id++) {
+            begin(broker("b", id));
+        }
+        workers.full(true);
+
+        log.release();
+
+        assertThat(started.get(0)).isCompletedWithValueMatching(Outcome::holds);
+        assertThat(started.subList(1, started.size())).allSatisfy(word -> assertThat(word)
+                .isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance));
+        assertThat(controller.inFlight()).isZero();
+    }
+
+    /** Its broker was told that others are before it, and may have said goodbye since. */
+    @Test
+    void whatWaitedForLongerThanItsBrokerDoesIsNotRegistered() {
+        log.hold();
+        begin(broker("b").with("t1"));
+        CompletableFuture<Outcome> late = submit(broker("b", 1));
+        time.advance(SubmitLimits.DEFAULT.registrationHold().plusMillis(1));
+
+        log.release();
+
+        assertThat(late).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
+        assertThat(log.entries()).hasSize(1);
+    }
+
+    @Test
+    void reportsGoToLiveness() {
+        assertThat(controller.heard(new HeartbeatReport(Nodes.N2.id(), List.of(), List.of())))
+                .isEqualTo(new HeartbeatReportResult(true, new Term(1), new LogIndex(77)));
+    }
+
+    /** Worker tasks are held; lets the first one run until it asks for the next. */
+    private void workersDoOneStep() {
+        workers.step();
+    }
+
+    private List<String> topics(int entry) {
+        return ((RegisterBroker) log.entries().get(entry))
+                .registration().table().topics().stream()
+                        .map(ReportedTopic::name)
+                        .map(TopicName::value)
+                        .toList();
+    }
+
+    /** Submits what the test does not wait for. */
+    private void begin(Brokers broker) {
+        started.add(submit(broker));
+    }
+
+    private CompletableFuture<Outcome> submit(Brokers broker) {
+        return controller
+                .handle(new ControllerRequest.Register(broker.registration()))
+                .toCompletableFuture();
+    }
+
+    private Outcome register(Brokers broker) {
+        CompletableFuture<Outcome> word = submit(broker);
+        assertThat(word).isDone();
+        return word.join();
+    }
+
+    private static RegisterBroker register(Brokers broker, long time) {
+        return new RegisterBroker(broker.registration(), null, true, time);
+    }
+
+    private Outcome direct(Command command) {
+        return controller
+                .handle(new ControllerRequest.Direct(command))
+                .toCompletableFuture()
+                .join();
+    }
+
+    private Controller desk(ControllerLimits limits) {
+        return new Controller(
+                new Controller.Ports(
+                        log.window(),
+                        leadership,
+                        log,
+                        barrier,
+                        new StandingLiveness(),
+                        time,
+                        time,
+                        workers,
+                        new NodeMetrics(meters)),
+                limits);
+    }
+}

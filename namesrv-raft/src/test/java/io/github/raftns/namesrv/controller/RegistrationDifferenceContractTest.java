@@ -1,0 +1,41 @@
+package io.github.raftns.namesrv.controller;
+
+import io.github.raftns.namesrv.command.AppliedPoint;
+import io.github.raftns.namesrv.command.RegisterBroker;
+import io.github.raftns.namesrv.command.RouteChange;
+import io.github.raftns.namesrv.machine.DifferenceContract;
+import io.github.raftns.namesrv.machine.RegistrationDiffer;
+import io.github.raftns.namesrv.view.RouteViewHolder;
+import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicTable;
+import java.util.List;
+import java.util.Optional;
+
+/** The difference that the desk proposes, under the machine's own contract for differences. */
+class RegistrationDifferenceContractTest implements DifferenceContract {
+    @Override
+    public RegistrationDiffer differ() {
+        return RegistrationDifferenceContractTest::difference;
+    }
+
+    private static Optional<RegisterBroker> difference(
+            List<RouteChange> rows, Registration registration, long leaderTimeMillis) {
+        RouteViewHolder views = new RouteViewHolder();
+        views.reset(AppliedPoint.START, rows::forEach);
+        RegistrationDifference difference = RegistrationDifference.between(views.view(), registration);
+        if (difference.isNone()) {
+            return Optional.empty();
+        }
+        TopicTable whole = registration.table();
+        // one that the machine would refuse is proposed here all the same, so that it does; whole, since names may be
+        // strict no
+        // more when it arrives
+        List<ReportedTopic> topics = difference.refusal().isPresent() ? whole.topics() : difference.topics();
+        return Optional.of(new RegisterBroker(
+                registration.withTable(new TopicTable(whole.version(), topics, whole.filterServers())),
+                difference.base(),
+                true,
+                leaderTimeMillis));
+    }
+}

@@ -1,0 +1,213 @@
+package io.github.raftns.namesrv.handler;
+
+import static io.github.raftns.namesrv.testing.Brokers.broker;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.command.UnregisterBroker;
+import io.github.raftns.namesrv.health.PauseDetector;
+import io.github.raftns.namesrv.request.ReplyHistory;
+import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.testing.RecordedActivity;
+import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.namesrv.testing.TestPeer;
+import io.github.raftns.rpc.message.ClusterInfoRequest;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.server.Ending;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** What liveness is told of connections: which registrations were acknowledged on them, and whether their end counts. */
+class ClosedConnectionsTest {
+    private static final BrokerKey B = broker("b").identity().key();
+    private static final Ending BY_PEER = new Ending(true);
+
+    private final TestNode node = new TestNode();
+    private final TestPeer peer = new TestPeer(7);
+
+    @Test
+    void aRegistrationAndItsRenewalOpenTheConnectionOnce() {
+        register();
+        register();
+
+        assertThat(node.signs.opened).containsExactly(new RecordedActivity.Opened(B, new Epoch(1), 7));
+    }
+
+    @Test
+    void aRegistrationMadeAnewOpensItAnew() {
+        register();
+        node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
+        register();
+
+        assertThat(node.signs.opened).hasSize(2).last().isEqualTo(new RecordedActivity.Opened(B, new Epoch(3), 7));
+    }
+
+    @Test
+    void anEndBegunByThePeerCounts() {
+        register();
+
+        assertThat(countsWhenEnded(BY_PEER)).isTrue();
+    }
+
+    @Test
+    void anEndBegunHereDoesNot() {
+        register();
+
+        assertThat(countsWhenEnded(new Ending(false))).isFalse();
+    }
+
+    @Test
+    void anEndWithARequestUnansweredForTooLongDoesNotAndWithOneThatHasJustComeItDoes() {
+        register();
+        beats(Duration.ZERO);
+        node.workers.hold();
+        node.ask(TestNode.request(broker("b").with("t"), 0), peer);
+        beats(ReplyHistory.LATE);
+        assertThat(countsWhenEnded(BY_PEER)).isTrue();
+
+        beats(Duration.ofMillis(1));
+        assertThat(countsWhenEnded(BY_PEER)).isFalse();
+    }
+
+    @Test
+    void afterAFailedAnswerItDoesNotForAWhile() {
+        register();
+        node.ask(TestNode.request(broker("b"), "nonsense", 0), peer);
+        beats(ReplyHistory.MEMORY);
+        assertThat(countsWhenEnded(BY_PEER)).isFalse();
+
+        beats(Duration.ofMillis(1));
+        assertThat(countsWhenEnded(BY_PEER)).isTrue();
+    }
+
+    @Test
+    void afterAShedRequestItDoesNot() {
+        register();
+        node.workers.full(true);
+        node.ask(TestNode.request(broker("b").with("t"), 0), peer);
+
+        assertThat(countsWhenEnded(BY_PEER)).isFalse();
+    }
+
+    @Test
+    void afterALateAnswerItDoesNotAndAfterOneInTimeItDoes() {
+        register();
+        beats(Duration.ZERO);
+        node.workers.hold();
+        node.ask(TestNode.request(broker("b").with("t"), 0), peer);
+        beats(ReplyHistory.LATE);
+        node.workers.release();
+        assertThat(countsWhenEnded(BY_PEER)).isTrue();
+
+        node.workers.hold();
+        node.ask(TestNode.request(broker("b").with("t", "u"), 0), peer);
+        beats(ReplyHistory.LATE.plusMillis(1));
+        node.workers.release();
+        assertThat(countsWhenEnded(BY_PEER)).isFalse();
+    }
+
+    @Test
+    void onANodeThatHearsNoLeaderItDoesNot() {
+        register();
+        node.leaderAgeMillis = 10_001;
+        assertThat(countsWhenEnded(BY_PEER)).isFalse();
+
+        node.leaderAgeMillis = 10_000;
+        assertThat(countsWhenEnded(BY_PEER)).isTrue();
+    }
+
+    @Test
+    void onANodeThatStoodStillItDoesNotWhetherTheBeatHasNoticedOrNot() {
+        register();
+        node.time.every(PauseDetector.BEAT, node.standstill::beat);
+        node.time.advance(PauseDetector.BEAT);
+        node.time.freeze(Duration.ofSeconds(30));
+        assertThat(countsWhenEnded(BY_PEER)).as("the beat has noticed").isFalse();
+
+        node.time.advance(Duration.ofSeconds(5));
+        assertThat(countsWhenEnded(BY_PEER)).isFalse();
+        node.time.advance(Duration.ofSeconds(2));
+        assertThat(countsWhenEnded(BY_PEER)).isTrue();
+    }
+
+    /** Its sender's last request and its end are read in one turn, and it seems to have been answered at once. */
+    @Test
+    void onAnEventLoopThatKeptItWaitingItDoesNot() {
+        register();
+        node.loopDelays.look();
+        node.loop.hold();
+        node.loopDelays.look();
+        beats(ReplyHistory.LATE);
+        assertThat(countsWhenEnded(BY_PEER)).isTrue();
+        beats(Duration.ofMillis(1));
+        assertThat(countsWhenEnded(BY_PEER)).as("while it is behind").isFalse();
+
+        node.loop.release();
+        node.loopDelays.look();
+        beats(ReplyHistory.MEMORY.minusMillis(1));
+        assertThat(countsWhenEnded(BY_PEER)).as("soon after").isFalse();
+        beats(Duration.ofMillis(1));
+        assertThat(countsWhenEnded(BY_PEER)).isTrue();
+    }
+
+    @Test
+    void theBeatNeedNotHaveNoticedAStandstillYet() {
+        register();
+        node.standstill.beat();
+        node.time.advance(Duration.ofMillis(2_501)); // and no beat
+
+        assertThat(countsWhenEnded(BY_PEER)).isFalse();
+    }
+
+    @Test
+    void anAcknowledgementThatComesAfterTheEndIsFollowedByIt() {
+        node.log.hold();
+        node.ask(TestNode.request(broker("b"), 0), peer);
+        node.router.closed(peer, BY_PEER);
+
+        node.log.release();
+
+        assertThat(node.log.entries()).hasSize(1);
+        assertThat(node.signs.opened).containsExactly(new RecordedActivity.Opened(B, new Epoch(1), 7));
+        assertThat(node.signs.closed)
+                .containsExactly(new RecordedActivity.Closed(7, true), new RecordedActivity.Closed(7, true));
+    }
+
+    @Test
+    void theEndOfAClientIsNothingToLiveness() {
+        node.ask(new ClusterInfoRequest(), peer);
+        node.router.closed(peer, BY_PEER);
+
+        assertThat(node.signs.closed).isEmpty();
+    }
+
+    @Test
+    void aBrokerThatOnlyTriedToRegisterHasAnEndThatSaysNothingOfAnybody() {
+        node.leadership.publish(Nodes.noLeader(1));
+        node.ask(TestNode.request(broker("b"), 0), peer);
+
+        node.router.closed(peer, BY_PEER);
+        assertThat(node.signs.opened).isEmpty();
+    }
+
+    /** Time passes on a node that runs. */
+    private void beats(Duration time) {
+        for (Duration left = time; left.compareTo(Duration.ZERO) > 0; left = left.minus(PauseDetector.BEAT)) {
+            node.time.advance(left.compareTo(PauseDetector.BEAT) < 0 ? left : PauseDetector.BEAT);
+            node.standstill.beat();
+        }
+        node.standstill.beat();
+    }
+
+    private void register() {
+        assertThat(node.ask(TestNode.request(broker("b"), 0), peer).answer().code())
+                .isZero();
+    }
+
+    private boolean countsWhenEnded(Ending ending) {
+        node.router.closed(peer, ending);
+        RecordedActivity.Closed told = node.signs.closed.get(node.signs.closed.size() - 1);
+        assertThat(told.connection()).isEqualTo(7);
+        return told.counts();
+    }
+}

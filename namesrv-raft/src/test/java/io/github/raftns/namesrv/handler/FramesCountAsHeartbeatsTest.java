@@ -1,0 +1,78 @@
+package io.github.raftns.namesrv.handler;
+
+import static io.github.raftns.namesrv.testing.Brokers.broker;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.command.UnregisterBroker;
+import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.namesrv.testing.TestPeer;
+import io.github.raftns.rpc.message.ClusterInfoRequest;
+import io.github.raftns.rpc.message.UnsupportedRequest;
+import io.github.raftns.rpc.model.Epoch;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A frame of any kind on a connection that registered exactly one broker is a sign of life of that broker. */
+class FramesCountAsHeartbeatsTest {
+    private final TestNode node = new TestNode();
+
+    @BeforeEach
+    void aBrokerRegistersAndIsSilent() {
+        node.register(broker("b"));
+        node.time.advance(Duration.ofSeconds(5));
+        node.signs.heard.clear();
+    }
+
+    @Test
+    void anyRequestOnItsConnectionIsOne() {
+        node.ask(new ClusterInfoRequest());
+        node.time.advance(Duration.ofSeconds(1));
+        node.ask(new UnsupportedRequest(9999));
+
+        assertThat(node.signs.heard)
+                .containsExactly(
+                        broker("b").identity().key(), broker("b").identity().key());
+    }
+
+    @Test
+    void twiceASecondIsEnough() {
+        for (int request = 0; request < 100; request++) {
+            node.ask(new ClusterInfoRequest());
+            node.time.advance(Duration.ofMillis(10));
+        }
+
+        assertThat(node.signs.heard).hasSize(2);
+    }
+
+    @Test
+    void onAnotherConnectionItIsNone() {
+        node.ask(new ClusterInfoRequest(), new TestPeer(2));
+
+        assertThat(node.signs.heard).isEmpty();
+    }
+
+    @Test
+    void ofTwoBrokersOnOneConnectionNobodyKnowsWhichSpoke() {
+        node.register(broker("c"));
+        node.time.advance(Duration.ofSeconds(5));
+        node.signs.heard.clear();
+
+        node.ask(new ClusterInfoRequest());
+
+        assertThat(node.signs.heard).isEmpty();
+    }
+
+    @Test
+    void ofARegistrationThatHasGoneItIsNone() {
+        node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
+        node.ask(new ClusterInfoRequest());
+        assertThat(node.signs.heard).isEmpty();
+
+        node.ask(TestNode.request(broker("b"), 0), new TestPeer(2)); // comes back, on another connection
+        node.time.advance(Duration.ofSeconds(5));
+        node.signs.heard.clear();
+        node.ask(new ClusterInfoRequest());
+        assertThat(node.signs.heard).isEmpty();
+    }
+}

@@ -1,0 +1,203 @@
+package io.github.raftns.namesrv.liveness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.leadership.LivenessReply;
+import io.github.raftns.namesrv.probe.ProbeResult;
+import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Epoch;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A node that is behind with its sockets takes nobody for silent, by any of the ways to a verdict (decision 64). */
+class EventLoopLagTest {
+    private final LivenessWorld world = new LivenessWorld();
+    private final BrokerKey a = LivenessWorld.of("a").identity().key();
+    private ChannelProbe.Word line = ChannelProbe.Word.ANSWERED;
+
+    @ParameterizedTest
+    @EnumSource(names = {"SILENT", "UNREACHABLE"})
+    void whoHungUpIsNotRemovedUntilItIsListenedFor(ProbeResult seemingly) {
+        connect(world.proven("a"));
+        world.backlog.fallBehind();
+        world.behaves("a", seemingly);
+        world.desk.closed(1, true);
+
+        isRemovedOnlyAfterCatchingUp();
+    }
+
+    @Test
+    void norIsOneWhoseAddressHasNeverAnswered() {
+        connect(world.registered("a"));
+        world.backlog.fallBehind();
+        world.desk.closed(1, true);
+
+        isRemovedOnlyAfterCatchingUp();
+    }
+
+    @Test
+    void aRefusalCountsAllTheSame() {
+        connect(world.proven("a"));
+        world.backlog.fallBehind();
+        world.behaves("a", ProbeResult.REFUSED);
+        world.desk.closed(1, true);
+
+        world.pass(3_000);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void noAddressIsTakenForSilent() {
+        world.proven("a");
+        world.backlog.fallBehind();
+        world.behaves("a", ProbeResult.SILENT);
+
+        isFencedOnlyAfterCatchingUp();
+    }
+
+    @Test
+    void noChannelIsTakenForSilent() {
+        connect(world.registered("a"));
+        world.pass(5_000);
+        world.backlog.fallBehind();
+        line = ChannelProbe.Word.SILENT;
+
+        isFencedOnlyAfterCatchingUp();
+    }
+
+    @Test
+    void whoFellSilentBeforeMayHaveGoneOn() {
+        world.heard("a", world.proven("a"));
+        world.behaves("a", ProbeResult.SILENT);
+        world.pass(7_000);
+        world.backlog.fallBehind();
+
+        isFencedOnlyAfterCatchingUp();
+    }
+
+    @Test
+    void noLeaseEndsWhileItsRenewalMayBeWaitingToBeRead() {
+        Epoch epoch = world.registered("a");
+        world.pass(100_000);
+        world.backlog.fallBehind();
+
+        world.pass(60_000);
+        assertThat(world.verdicts()).isEmpty();
+
+        world.heard("a", epoch);
+        world.backlog.catchUp();
+        world.pass(119_000);
+        assertThat(world.verdicts()).isEmpty();
+        world.pass(3_000);
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void aLeaseThatHadEndedByThenIsOver() {
+        world.registered("a");
+        world.barrier.hold(); // no verdict yet
+        world.pass(125_000);
+        world.backlog.fallBehind();
+        world.barrier.release();
+
+        world.pass(10_000);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void noPathIsLost() {
+        Epoch epoch = world.proven("a");
+        world.behaves("a", ProbeResult.SILENT);
+        world.pass(6_000);
+        world.backlog.fallBehind();
+
+        for (int beat = 0; beat < 10; beat++) {
+            world.heard("a", epoch);
+            world.pass(2_000);
+        }
+
+        assertThat(world.paths.read()).hasSize(1);
+    }
+
+    @Test
+    void aFirstDialIsNotPutOff() {
+        world.backlog.fallBehind();
+        world.registered("a");
+        world.pass(100_000);
+
+        world.behaves("a", ProbeResult.ANSWERED);
+        world.pass(1_000);
+
+        assertThat(world.paths.read()).hasSize(1);
+    }
+
+    @Test
+    void thoseThatAreDialledAgainKeepNobodyFromItsTurn() {
+        world.backlog.fallBehind();
+        for (int i = 0; i < 100; i++) {
+            world.registered(Brokers.broker("b" + i).at("10.0.0." + i + ":10911"));
+        }
+
+        world.pass(10_000);
+
+        assertThat(world.addresses.asked().stream().distinct()).hasSize(100);
+    }
+
+    @Test
+    void aWitnessTellsOfItsChannel() {
+        Epoch epoch = world.registered("a");
+        connect(epoch);
+        world.follows();
+        world.backlog.fallBehind();
+        line = ChannelProbe.Word.SILENT;
+
+        assertThat(world.testimony("a", epoch)).singleElement().matches(statement -> statement.channels() == 1);
+    }
+
+    @Test
+    void aWitnessTellsOfAnAnswerAndSaysNothingOfSilence() {
+        Epoch epoch = world.proven("a");
+        world.follows();
+        world.backlog.fallBehind();
+        assertThat(world.testimony("a", epoch)).singleElement().matches(LivenessReply.Statement::answers);
+
+        world.behaves("a", ProbeResult.SILENT);
+        assertThat(world.testimony("a", epoch)).isEmpty();
+
+        world.backlog.catchUp();
+        assertThat(world.testimony("a", epoch)).singleElement().matches(statement -> !statement.answers());
+    }
+
+    private void connect(Epoch epoch) {
+        world.desk.opened(a, epoch, 1, timeout -> {
+            CompletableFuture<ChannelProbe.Word> word = new CompletableFuture<>();
+            world.time.after(timeout, () -> word.complete(line));
+            return word;
+        });
+        world.heard("a", epoch);
+        world.pass(500);
+    }
+
+    private void isRemovedOnlyAfterCatchingUp() {
+        world.pass(30_000);
+        assertThat(world.verdicts()).isEmpty();
+
+        world.backlog.catchUp();
+        world.pass(4_000);
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    private void isFencedOnlyAfterCatchingUp() {
+        world.pass(30_000);
+        assertThat(world.verdicts()).isEmpty();
+
+        world.backlog.catchUp();
+        world.pass(5_000);
+        assertThat(world.isFenced("a")).isTrue();
+    }
+}

@@ -1,0 +1,243 @@
+package io.github.raftns.namesrv.registration;
+
+import static io.github.raftns.namesrv.testing.Brokers.broker;
+import static io.github.raftns.namesrv.testing.Brokers.topic;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.command.Base;
+import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.Refusal;
+import io.github.raftns.namesrv.command.RegisterBroker;
+import io.github.raftns.namesrv.controller.ControllerLimits;
+import io.github.raftns.namesrv.forwarding.SubmitLimits;
+import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.testing.RecordedCall;
+import io.github.raftns.namesrv.testing.ScriptedForwarder;
+import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.FilterServers;
+import io.github.raftns.rpc.model.LogIndex;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a follower says to its leader of a table that has changed a little. */
+class BrokerWriteQueueTest {
+    private static final Brokers BROKER = broker("b").filters(FilterServers.of(List.of()));
+    private static final Outcome MOVED = new Outcome.Refused(Refusal.BASE_MOVED, "moved");
+
+    private final Brokers known = BROKER.with("t1", "t2", "t3");
+    private final Brokers changed = BROKER.versioned(2).with(List.of(topic("t1", 4), topic("t2", 8), topic("t3", 4)));
+    private final Brokers difference = BROKER.versioned(2).with(List.of(topic("t2", 8)));
+
+    private final Brokers changedAgain =
+            BROKER.versioned(3).with(List.of(topic("t1", 4), topic("t2", 8), topic("t3", 16)));
+
+    private final TestNode node = new TestNode();
+
+    @BeforeEach
+    void follow() {
+        append(known);
+        node.leadership.publish(Nodes.follows(Nodes.N2, 1));
+    }
+
+    @Test
+    void whatTheLeaderKnowsAsWellIsNotSaid() {
+        RecordedCall call = node.register(changed);
+        assertThat(intents()).containsExactly(differing(1));
+
+        append(changed);
+        answer(0, new Outcome.Applied(new LogIndex(2), 1));
+        assertThat(call.answer().code()).isZero();
+    }
+
+    @Test
+    void whatAnotherNodeBroughtMeanwhileIsNotBroughtAgain() {
+        acknowledged();
+        RecordedCall call = node.register(changed);
+        append(changed);
+        answer(0, MOVED);
+
+        assertThat(call.answer().code()).isZero();
+        assertThat(intents()).hasSize(1);
+    }
+
+    @Test
+    void whatDiffersStillIsSaidAgainAndInTheEndTheWholeTable() {
+        RecordedCall call = node.register(changed);
+        for (int move = 0; move < 3; move++) {
+            append(broker("b", 1).versioned(10 + move));
+            answer(move, MOVED);
+        }
+
+        assertThat(intents())
+                .containsExactly(
+                        differing(1),
+                        differing(2),
+                        differing(3),
+                        new ControllerRequest.Register(changed.registration()));
+        assertThat(call.isAnswered()).isFalse();
+    }
+
+    @Test
+    void aLargeDifferenceAndANewBrokerGoWholeAtOnce() {
+        Brokers large = large();
+        Brokers fresh = broker("new").filters(FilterServers.of(List.of())).with("t1");
+        node.register(large);
+        node.register(fresh);
+
+        assertThat(intents())
+                .map(request -> (ControllerRequest.Register) request)
+                .map(sent -> new ControllerRequest.Register(sent.registration(), sent.base())) // whatever its wording
+                .containsExactly(
+                        new ControllerRequest.Register(large.registration()),
+                        new ControllerRequest.Register(fresh.registration()));
+    }
+
+    @Test
+    void aSecondChangeWaitsForTheFirstAndDiffersFromWhatThatLeaves() {
+        RecordedCall first = node.register(changed);
+        RecordedCall second = node.register(changedAgain);
+        assertThat(intents()).containsExactly(differing(1));
+
+        append(changed);
+        answer(0, new Outcome.Applied(new LogIndex(2), 1));
+        assertThat(first.answer().code()).isZero();
+        assertThat(intents())
+                .containsExactly(differing(1), differing(BROKER.versioned(3).with(List.of(topic("t3", 16))), 2));
+
+        append(changedAgain);
+        answer(1, new Outcome.Applied(new LogIndex(3), 1));
+        assertThat(second.answer().code()).isZero();
+    }
+
+    @Test
+    void whatTheFirstFailedToBringComesWithTheSecond() {
+        RecordedCall first = node.register(changed);
+        node.register(changedAgain);
+        answer(0, new Outcome.Overloaded("the desk"));
+
+        assertThat(first.answer().code()).isNotZero();
+        assertThat(intents()).containsExactly(differing(1), bothChanges());
+    }
+
+    @Test
+    void aRepeatOfTheChangeUnderWayIsAnsweredWithIt() {
+        acknowledged();
+        node.register(changed);
+        RecordedCall repeat = node.register(changed);
+        assertThat(repeat.isAnswered()).isFalse();
+
+        append(changed);
+        answer(0, new Outcome.Applied(new LogIndex(2), 1));
+        assertThat(repeat.answer().code()).isZero();
+        assertThat(intents()).hasSize(1);
+    }
+
+    @Test
+    void noChangeWaitsForMoreThanHalfItsHold() {
+        node.register(changed);
+        node.register(changedAgain);
+
+        node.time.advance(SubmitLimits.DEFAULT.registrationHold().dividedBy(2).minusMillis(1));
+        assertThat(intents()).containsExactly(differing(1));
+        node.time.advance(Duration.ofMillis(1));
+        assertThat(intents()).containsExactly(differing(1), bothChanges());
+    }
+
+    @Test
+    void aChangeDoesNotWaitForThatOfAnotherBroker() {
+        Brokers other = broker("other").filters(FilterServers.of(List.of()));
+        append(other.with("t1"));
+        node.register(changed);
+        node.register(other.versioned(2).with("t1", "t2"));
+
+        assertThat(intents())
+                .hasSize(2)
+                .allMatch(request -> ((ControllerRequest.Register) request).base() != null, "is a small difference");
+    }
+
+    @Test
+    void aWholeTableOvertakesNoChangeThatWaits() {
+        node.register(changed);
+        node.register(changedAgain);
+        node.register(large());
+        assertThat(intents()).hasSize(1);
+
+        append(changed);
+        answer(0, new Outcome.Applied(new LogIndex(2), 1));
+        assertThat(intents()).hasSize(2);
+        append(changedAgain);
+        answer(1, new Outcome.Applied(new LogIndex(3), 1));
+        assertThat(((ControllerRequest.Register) intents().get(2)).registration())
+                .isEqualTo(large().registration());
+    }
+
+    @Test
+    void onceNoChangeIsUnderWayWholeTablesWaitForNothing() {
+        node.register(changed);
+        answer(0, new Outcome.Overloaded("the desk"));
+        node.register(large());
+        node.register(large());
+
+        assertThat(intents()).hasSize(3);
+    }
+
+    @Test
+    void aBrokerWithTooManyChangesThatWaitIsToldSo() {
+        node.register(changed);
+        List<RecordedCall> waiting = IntStream.range(0, ControllerLimits.DEFAULT.waitingPerBroker())
+                .mapToObj(i -> node.register(changedAgain))
+                .toList();
+        RecordedCall tooMany = node.register(changedAgain);
+
+        assertThat(waiting).noneMatch(RecordedCall::isAnswered);
+        assertThat(tooMany.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+    }
+
+    private static Brokers large() {
+        return BROKER.versioned(4)
+                .with(IntStream.range(0, 5_000)
+                        .mapToObj(i -> topic("topic-" + i, 4))
+                        .toList());
+    }
+
+    private ControllerRequest bothChanges() {
+        return differing(BROKER.versioned(3).with(List.of(topic("t2", 8), topic("t3", 16))), 1);
+    }
+
+    private ControllerRequest differing(long revision) {
+        return differing(difference, revision);
+    }
+
+    private static ControllerRequest differing(Brokers difference, long revision) {
+        return new ControllerRequest.Register(
+                difference.registration(), new Base(new Epoch(1), new LogIndex(revision)));
+    }
+
+    /** This node may speak for the broker as it is. */
+    private void acknowledged() {
+        node.register(known);
+        answer(0, new Outcome.Unchanged(new LogIndex(1)));
+        node.forwarder.forwarded().clear();
+    }
+
+    private void append(Brokers broker) {
+        node.log.append(new RegisterBroker(broker.registration(), null, true, 0));
+    }
+
+    private void answer(int number, Outcome outcome) {
+        node.forwarder.forwarded().get(number).word().complete(outcome);
+    }
+
+    private List<ControllerRequest> intents() {
+        return node.forwarder.forwarded().stream()
+                .map(ScriptedForwarder.Forwarded::intent)
+                .toList();
+    }
+}

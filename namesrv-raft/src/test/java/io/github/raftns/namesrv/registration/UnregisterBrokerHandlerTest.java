@@ -1,0 +1,323 @@
+package io.github.raftns.namesrv.registration;
+
+import static io.github.raftns.namesrv.testing.Brokers.broker;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.admission.AdmissionLimits;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.Refusal;
+import io.github.raftns.namesrv.command.RegisterBroker;
+import io.github.raftns.namesrv.command.UnregisterBroker;
+import io.github.raftns.namesrv.request.OutcomeReply;
+import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.testing.RecordedCall;
+import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.namesrv.testing.TestPeer;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.message.UnregisterBrokerRequest;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.server.Ending;
+import io.github.raftns.rpc.server.PeerAnswer;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class UnregisterBrokerHandlerTest {
+    private static final Response SUCCESS = Response.ok();
+
+    private final TestNode node = new TestNode();
+    private final TestPeer elsewhere = new TestPeer();
+
+    @Test
+    void aGoodbyeIsAnsweredOnceTheBrokerIsGone() {
+        node.register(broker("b").with("t1"));
+
+        assertThat(goodbye(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
+        assertThat(node.log.window().view().brokerCount()).isZero();
+    }
+
+    @Test
+    void aGoodbyeNamesTheEpochAcknowledgedOnItsConnection() {
+        node.register(broker("b"));
+        node.log.hold();
+        goodbye(broker("b"), node.peer);
+        node.log.release();
+
+        assertThat(node.log.entries().get(1))
+                .isEqualTo(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
+    }
+
+    @Test
+    void aRenewalAcknowledgesItsEpochOnItsConnectionToo() {
+        node.register(broker("b"));
+        node.ask(TestNode.request(broker("b"), 0), elsewhere);
+        node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
+        node.register(broker("b")); // a new process, on another connection
+        assertThat(node.log.entries()).hasSize(3);
+
+        assertThat(goodbye(broker("b"), elsewhere).answer()).isEqualTo(SUCCESS);
+
+        assertThat(node.log.entries()).hasSize(3);
+        assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
+    }
+
+    @Test
+    void withoutAnAcknowledgementTheEpochShownHereCounts() {
+        node.register(broker("b"));
+
+        assertThat(goodbye(broker("b"), elsewhere).answer()).isEqualTo(SUCCESS);
+        assertThat(node.log.window().view().brokerCount()).isZero();
+    }
+
+    @Test
+    void withoutAnAcknowledgementItSpeaksForWhatTheLeaderHoldsByThen() {
+        // came by another node, and is not shown here yet
+        node.barrier.meanwhile(
+                () -> node.log.append(new RegisterBroker(broker("b").registration(), null, true, 0)));
+
+        assertThat(goodbye(broker("b"), elsewhere).answer()).isEqualTo(SUCCESS);
+        assertThat(node.log.window().view().brokerCount()).isZero();
+    }
+
+    @Test
+    void withoutAnAcknowledgementAndWithoutAMajorityItIsNotSaidToBeDone() {
+        node.barrier.loseMajority();
+
+        assertThat(goodbye(broker("b"), elsewhere).answer()).isEqualTo(OutcomeReply.failure(new Outcome.NotLeader("")));
+    }
+
+    @Test
+    void aRegistrationStillUnderWayOnTheConnectionIsTakenBackByTheGoodbyeBehindIt() {
+        node.register(broker("b"));
+        node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1))); // heard by another node before
+        node.workers.hold();
+        RecordedCall late = node.register(broker("b"));
+        RecordedCall goodbye = goodbye(broker("b"), node.peer);
+        RecordedCall ofAnother = goodbye(broker("b"), elsewhere);
+        assertThat(ofAnother.answer()).as("said on a connection without one").isEqualTo(SUCCESS);
+        assertThat(goodbye.isAnswered()).isFalse();
+
+        node.workers.release();
+
+        assertThat(late.answer().code()).as("not wanted any more").isNotZero();
+        assertThat(goodbye.answer()).isEqualTo(SUCCESS);
+        assertThat(node.log.window().view().brokerCount()).isZero();
+    }
+
+    @Test
+    void aRegistrationStillUnderWayOnAConnectionThatWasGivenUpIsTakenBackToo() {
+        node.log.hold();
+        node.register(broker("b"));
+        node.router.closed(node.peer, new Ending(true));
+        RecordedCall goodbye = goodbye(broker("b"), elsewhere);
+        assertThat(goodbye.isAnswered()).isFalse();
+
+        node.log.release();
+        node.time.advance(Duration.ZERO);
+        node.time.advance(Duration.ofSeconds(1));
+
+        assertThat(goodbye.answer()).isEqualTo(SUCCESS);
+        assertThat(node.log.entries()).hasSize(2);
+        assertThat(node.log.window().view().brokerCount()).isZero();
+    }
+
+    @Test
+    void aGoodbyeSpeaksForTheRegistrationBeforeItThoughTheirConnectionEndsMeanwhile() {
+        node.register(broker("b"));
+        node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1))); // heard by another node before
+        node.log.hold();
+        node.register(broker("b"));
+        goodbye(broker("b"), node.peer);
+        node.router.closed(node.peer, new Ending(false));
+
+        node.log.release();
+        node.time.advance(Duration.ofSeconds(1));
+
+        assertThat(node.log.entries()).hasSize(4);
+        assertThat(node.log.window().view().brokerCount()).isZero();
+    }
+
+    @Test
+    void aGoodbyeBehindARegistrationOfUnknownFateEndsWithThePatienceOfItsSender() {
+        node.register(broker("b"));
+        node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1))); // heard by another node before
+        node.log.answerNextWith(new Outcome.Unknown("no word"));
+        RecordedCall register = node.register(broker("b"));
+        node.log.append(new RegisterBroker(broker("b").registration(), null, true, 1)); // it stands all the same
+        RecordedCall goodbye = goodbye(broker("b"), node.peer);
+        node.leadership.publish(Nodes.noLeader(2)); // nobody to ask again
+        node.time.advance(Duration.ofSeconds(5));
+        node.leadership.publish(Nodes.leads(Nodes.N1, 1));
+        node.time.advance(Duration.ofSeconds(5));
+
+        assertThat(register.isAnswered()).isTrue();
+        assertThat(goodbye.answer().code()).isNotZero();
+        assertThat(node.log.window().view().brokerCount())
+                .as("it may be a successor's by now, else it goes by its silence")
+                .isEqualTo(1);
+    }
+
+    @Test
+    void aGoodbyeWaitsForEveryRegistrationBeforeItHoweverTheyEnd() {
+        node.workers.hold();
+        node.register(broker("b"));
+        node.register(broker("b").with("t"));
+        node.register(broker("a"));
+        node.workers.full(true);
+        assertThat(node.register(broker("b")).answer()).isEqualTo(OutcomeReply.overloaded());
+        node.workers.full(false);
+        RecordedCall goodbye = goodbye(broker("b"), node.peer);
+
+        node.workers.release();
+
+        assertThat(goodbye.answer()).isEqualTo(SUCCESS);
+        assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
+    }
+
+    @Test
+    void theMemberIsFoundByAddressWhateverItsId() {
+        node.register(broker("b", 1));
+
+        goodbye(broker("b", 7).at("b-1:10911"), elsewhere);
+
+        assertThat(node.log.window().view().brokerCount()).isZero();
+    }
+
+    @Test
+    void aGoodbyeOfNobodyIsDoneWithoutAnEntry() {
+        assertThat(goodbye(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
+        assertThat(node.log.entries()).isEmpty();
+    }
+
+    @Test
+    void theSameGoodbyeThroughEveryNodeIsDoneEachTime() {
+        node.register(broker("b"));
+        goodbye(broker("b"), node.peer);
+
+        assertThat(goodbye(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
+        assertThat(node.log.entries()).hasSize(2);
+    }
+
+    @Test
+    void aGoodbyeThatFindsANewerRegistrationIsDoneAndRemovesNothing() {
+        node.register(broker("b"));
+        node.log.answerNextWith(new Outcome.Refused(Refusal.STALE_EPOCH, "registered at epoch 9"));
+        assertThat(goodbye(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
+
+        node.log.answerNextWith(new Outcome.Refused(Refusal.UNKNOWN_BROKER, "gone"));
+        assertThat(goodbye(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
+    }
+
+    @Test
+    void aGoodbyeThatNobodyTookIsAnsweredBeforeItsSenderGivesUp() {
+        node.register(broker("b"));
+        node.leadership.publish(Nodes.noLeader(2));
+        RecordedCall call = goodbye(broker("b"), node.peer);
+        assertThat(call.isAnswered()).isFalse();
+
+        node.time.advance(Duration.ofMillis(2_500));
+
+        assertThat(call.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
+    }
+
+    @Test
+    void aFollowersGoodbyeIsForwardedAndAnsweredOnceAppliedHere() {
+        node.register(broker("b"));
+        node.leadership.publish(Nodes.follows(Nodes.N2, 2));
+        RecordedCall call = goodbye(broker("b"), node.peer);
+        assertThat(call.isAnswered()).isFalse();
+
+        node.forwarder.forwarded().get(0).word().complete(new Outcome.Applied(new LogIndex(2), 0));
+
+        assertThat(call.answer()).isEqualTo(SUCCESS);
+    }
+
+    @Test
+    void aFullLaneIsBusyAtOnceAndFreeAgainLater() {
+        TestNode small = new TestNode(new AdmissionLimits(8, 1 << 20, 1 << 20, 1, 1, 1, 1));
+        small.register(broker("a"));
+        small.register(broker("b"));
+        small.log.hold();
+        small.ask(new UnregisterBrokerRequest(broker("a").identity()));
+
+        assertThat(small.ask(new UnregisterBrokerRequest(broker("b").identity()))
+                        .answer())
+                .isEqualTo(OutcomeReply.overloaded());
+
+        small.log.release();
+        assertThat(small.ask(new UnregisterBrokerRequest(broker("b").identity()))
+                        .answer())
+                .isEqualTo(SUCCESS);
+    }
+
+    @Test
+    void whatWasReadAfterAStandstillCountsWhileItsSenderIsThere() {
+        node.register(broker("b"));
+        standStill();
+        node.register(broker("b").with("t"));
+
+        assertThat(goodbye(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
+
+        assertThat(node.log.window().view().brokerCount()).isZero();
+        assertThat(node.peer.questions()).as("asked once for all that it said").isEqualTo(1);
+    }
+
+    @Test
+    void aGoodbyeReadAfterAStandstillDoesNotRemoveTheSuccessorOfItsSender() {
+        TestPeer successor = new TestPeer(2);
+        node.ask(TestNode.request(broker("b"), 0), successor);
+        standStill();
+        node.peer.answers(PeerAnswer.SILENT);
+        RecordedCall old = node.register(broker("b").with("old"));
+
+        assertThat(goodbye(broker("b"), node.peer).answer().code()).isNotZero();
+
+        assertThat(old.answer().code()).isNotZero();
+        assertThat(node.log.entries()).hasSize(1);
+    }
+
+    @Test
+    void aGoodbyeThatIsDeliveredWithTheEndOfItsConnectionDoesNotRemoveTheSuccessorOfItsSender() {
+        node.register(broker("b"));
+        elsewhere.whenAsked(() -> node.router.closed(elsewhere, new Ending(true)));
+
+        assertThat(goodbye(broker("b"), elsewhere).answer().code()).isNotZero();
+        assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
+    }
+
+    @Test
+    void aGoodbyeOfAClientThatHearsNoQuestionsCounts() {
+        node.register(broker("b"));
+        elsewhere.answers(PeerAnswer.SILENT);
+
+        assertThat(goodbye(broker("b"), elsewhere).answer()).isEqualTo(SUCCESS);
+        assertThat(node.log.window().view().brokerCount()).isZero();
+    }
+
+    @Test
+    void aGoodbyeThatWaitedForLongDoesNotRemoveTheSuccessorOfItsSender() {
+        node.register(broker("b"));
+        node.leadership.publish(Nodes.noLeader(2));
+        node.register(broker("b").with("t"));
+        RecordedCall goodbye = goodbye(broker("b"), node.peer);
+        node.router.closed(node.peer, new Ending(true));
+        node.time.advance(Duration.ofMillis(2_600)); // behind the registration before it
+        node.leadership.publish(Nodes.leads(Nodes.N1, 3));
+        node.time.advance(Duration.ofSeconds(5));
+
+        assertThat(goodbye.answer().code()).isNotZero();
+        assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
+    }
+
+    private void standStill() {
+        node.standstill.beat();
+        node.time.freeze(Duration.ofSeconds(30));
+    }
+
+    private RecordedCall goodbye(Brokers broker, TestPeer from) {
+        return node.ask(new UnregisterBrokerRequest(broker.identity()), from);
+    }
+}

@@ -1,0 +1,146 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.MarkState;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.leadership.LivenessQuery;
+import io.github.raftns.namesrv.leadership.LivenessReply;
+import io.github.raftns.namesrv.leadership.Member;
+import io.github.raftns.namesrv.leadership.NodeId;
+import io.github.raftns.namesrv.replication.ManualTimers;
+import io.github.raftns.namesrv.replication.StuckClient;
+import io.github.raftns.namesrv.replication.config.Peers;
+import io.github.raftns.namesrv.replication.config.ReplicationConfig;
+import io.github.raftns.namesrv.replication.config.ReplicationLimits;
+import io.github.raftns.namesrv.replication.config.ReplicationTiming;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Term;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Who waits for whom where a peer blocks its callers. The clock stands still, so no limit of time ends any of it. */
+@Timeout(value = 60, unit = TimeUnit.SECONDS)
+class PeerForwarderTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final int SENDERS = 4;
+
+    private final Member self = member("self", 1);
+    private final Member dead = member("dead", 2);
+    private final Member other = member("other", 3);
+    private final ManualTimers timers = new ManualTimers();
+    private final AtomicLong now = new AtomicLong();
+    private final LivenessReply reply = new LivenessReply(other.id(), List.of());
+    private final StuckClient client =
+            new StuckClient(Peers.endpointOf(dead), new LivenessQueryReply("", LivenessQueryCodec.encode(reply)));
+    private final PeerForwarder forwarder = new PeerForwarder(
+            client,
+            new ReplicationConfig(
+                    UUID.randomUUID(),
+                    self,
+                    List.of(self, dead, other),
+                    false,
+                    Path.of("none"),
+                    ReplicationTiming.DEFAULT,
+                    ReplicationLimits.DEFAULT),
+            Runnable::run,
+            timers,
+            new LeaderContact(now::get, () -> false, () -> LogIndex.NONE, Duration.ofSeconds(1)));
+
+    private static Member member(String name, int port) {
+        return new Member(new NodeId(name), new HostPort("127.0.0.1", port), new HostPort("127.0.0.1", 100 + port));
+    }
+
+    @AfterEach
+    void close() {
+        forwarder.close();
+    }
+
+    private CompletableFuture<Optional<LivenessReply>> ask(Member member) {
+        return forwarder
+                .ask(member, new LivenessQuery(self.id(), new Term(1), List.of()), TIMEOUT)
+                .toCompletableFuture();
+    }
+
+    private static Optional<LivenessReply> word(CompletableFuture<Optional<LivenessReply>> answer) {
+        return answer.orTimeout(20, TimeUnit.SECONDS).join();
+    }
+
+    @Test
+    void aMemberIsAskedWhileAllWhoSendIntentsAreStuck() {
+        List<CompletionStage<Outcome>> intents = new ArrayList<>();
+        for (int i = 0; i < SENDERS * 3; i++) {
+            intents.add(forwarder.forward(dead, new ControllerRequest.Direct(new MarkState()), TIMEOUT));
+        }
+        await().until(() -> client.stuck() == SENDERS);
+
+        assertThat(word(ask(other))).contains(reply);
+        assertThat(intents).noneMatch(intent -> intent.toCompletableFuture().isDone());
+    }
+
+    @Test
+    void aMemberIsAskedWhileADeadOneBlocksWhoeverAsksIt() {
+        CompletableFuture<Optional<LivenessReply>> never = ask(dead);
+        await().until(() -> client.stuck() == 1);
+
+        for (int i = 0; i < SENDERS * 2; i++) {
+            assertThat(word(ask(other))).contains(reply);
+        }
+        timers.advance(TIMEOUT.minusMillis(1));
+        assertThat(never).isNotDone();
+
+        timers.advance(Duration.ofMillis(1));
+        assertThat(word(never)).isEmpty();
+    }
+
+    @Test
+    void whoeverAsksWhenNothingMoreCanWaitIsToldSoAtOnce() {
+        List<CompletableFuture<Optional<LivenessReply>>> asked = new ArrayList<>();
+        for (int i = 0; i < 1_000; i++) {
+            asked.add(ask(dead));
+        }
+        assertThat(asked).filteredOn(CompletableFuture::isDone).hasSizeGreaterThan(700);
+        assertThat(asked).filteredOn(CompletableFuture::isDone).allMatch(answer -> word(answer)
+                .isEmpty());
+
+        timers.advance(TIMEOUT);
+        assertThat(asked).allMatch(answer -> word(answer).isEmpty());
+        assertThat(timers.pending()).isZero();
+    }
+
+    /** This process stood still while it connected; the broker may have said goodbye since. */
+    @Test
+    void whatIsTooOldWhenThereIsAConnectionIsNotSent() {
+        CompletableFuture<Outcome> intent = forwarder
+                .forward(dead, new ControllerRequest.Direct(new MarkState()), TIMEOUT)
+                .toCompletableFuture();
+        await().until(() -> client.stuck() == 1);
+        now.addAndGet(Duration.ofMinutes(1).toNanos());
+
+        client.open();
+
+        assertThat(intent.orTimeout(20, TimeUnit.SECONDS).join()).isEqualTo(new Outcome.NotLeader(""));
+        assertThat(client.sent()).isZero();
+    }
+
+    @Test
+    void aTestimonyOfAnotherThanWhoWasAskedIsNone() {
+        Member third = member("third", 4);
+        assertThat(word(ask(third))).isEmpty();
+        assertThat(word(ask(other))).contains(reply);
+    }
+}

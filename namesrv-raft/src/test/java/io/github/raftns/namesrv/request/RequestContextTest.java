@@ -1,0 +1,42 @@
+package io.github.raftns.namesrv.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.testing.RecordedCall;
+import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.rpc.message.ClusterInfoRequest;
+import io.github.raftns.rpc.message.FrameworkReplies;
+import io.github.raftns.rpc.message.HeaderForm;
+import io.github.raftns.rpc.message.RequestHeader;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class RequestContextTest {
+    private final TestNode node = new TestNode();
+
+    static Stream<Consumer<RequestContext>> ends() {
+        return Stream.of(
+                context -> context.reply(FrameworkReplies.busy()),
+                context -> {
+                    context.letGo();
+                    context.reply(FrameworkReplies.busy());
+                },
+                RequestContext::closeInstead);
+    }
+
+    /** It may be long until the collector clears it away, and a view holds all that its successors have dropped. */
+    @ParameterizedTest
+    @MethodSource("ends")
+    void oneThatIsOverHoldsNoView(Consumer<RequestContext> end) {
+        RequestHeader header = new RequestHeader(0, 0, 1, false, HeaderForm.JSON, null);
+        RequestContext context =
+                new RequestContext(new RecordedCall(header, new ClusterInfoRequest(), node.peer), node.door);
+        assertThat(context.view()).isNotNull();
+
+        end.accept(context);
+
+        assertThat(context.view()).isNull();
+    }
+}

@@ -1,0 +1,63 @@
+package io.github.raftns.namesrv.testing;
+
+import io.github.raftns.namesrv.liveness.BrokerActivity;
+import io.github.raftns.namesrv.liveness.BrokerLiveness;
+import io.github.raftns.namesrv.liveness.ChannelProbe;
+import io.github.raftns.namesrv.liveness.LivenessService;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Epoch;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** What liveness is told, kept and passed on to the real desk; and doubts that the test has. For one thread. */
+public final class RecordedActivity implements BrokerActivity {
+    public record Opened(BrokerKey broker, Epoch epoch, long connection) {}
+
+    public record Closed(long connection, boolean counts) {}
+
+    public final List<BrokerKey> heard = new ArrayList<>();
+    public final List<Opened> opened = new ArrayList<>();
+    public final List<Closed> closed = new ArrayList<>();
+    public final Set<BrokerKey> doubtful = new HashSet<>();
+    private final LivenessService service;
+
+    RecordedActivity(LivenessService service) {
+        this.service = service;
+    }
+
+    @Override
+    public void heardAt(BrokerKey broker, Epoch epoch, long atNanos) {
+        heard.add(broker);
+        service.heardAt(broker, epoch, atNanos);
+    }
+
+    @Override
+    public void heard(BrokerKey broker, Epoch epoch) {
+        heard.add(broker);
+        service.heard(broker, epoch);
+    }
+
+    @Override
+    public void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe line) {
+        opened.add(new Opened(broker, epoch, connection));
+        service.opened(broker, epoch, connection, line);
+    }
+
+    @Override
+    public void closed(long connection, boolean counts) {
+        closed.add(new Closed(connection, counts));
+        service.closed(connection, counts);
+    }
+
+    @Override
+    public boolean isDoubtful(BrokerKey broker, Epoch epoch, long timeoutMillis) {
+        return doubtful.contains(broker) || service.isDoubtful(broker, epoch, timeoutMillis);
+    }
+
+    @Override
+    public BrokerLiveness describe(BrokerKey broker, Epoch epoch) {
+        return service.describe(broker, epoch);
+    }
+}

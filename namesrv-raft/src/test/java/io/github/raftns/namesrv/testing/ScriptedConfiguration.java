@@ -1,0 +1,34 @@
+package io.github.raftns.namesrv.testing;
+
+import io.github.raftns.namesrv.command.ClusterSetting;
+import io.github.raftns.namesrv.command.ClusterSettings;
+import io.github.raftns.namesrv.handler.ConfigRefused;
+import io.github.raftns.namesrv.handler.NodeConfiguration;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A configuration that shows two keys and lets switches be changed; {@code kvConfigPath} is locked, anything else is wrong. */
+final class ScriptedConfiguration implements NodeConfiguration {
+    @Override
+    public SortedMap<String, String> shown(ClusterSettings settings) {
+        SortedMap<String, String> shown = new TreeMap<>();
+        shown.put("orderMessageEnable", Boolean.toString(settings.isOn(ClusterSetting.ORDER_MESSAGE_ENABLE)));
+        shown.put("listenPort", "9876");
+        return shown;
+    }
+
+    @Override
+    public SortedMap<ClusterSetting, Boolean> judge(SortedMap<String, String> properties) throws ConfigRefused {
+        if (properties.containsKey("kvConfigPath")) {
+            throw ConfigRefused.locked("kvConfigPath");
+        }
+        SortedMap<ClusterSetting, Boolean> switches = new TreeMap<>();
+        for (var property : properties.entrySet()) {
+            ClusterSetting setting = ClusterSetting.ofKey(property.getKey())
+                    .orElseThrow(
+                            () -> ConfigRefused.wrong(new IllegalArgumentException(property.getKey() + " is wrong")));
+            switches.put(setting, Boolean.valueOf(property.getValue()));
+        }
+        return switches;
+    }
+}

@@ -1,0 +1,228 @@
+package io.github.raftns.namesrv.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.admission.AdmissionController;
+import io.github.raftns.namesrv.admission.AdmissionLimits;
+import io.github.raftns.namesrv.controller.Controller;
+import io.github.raftns.namesrv.controller.ControllerLimits;
+import io.github.raftns.namesrv.forwarding.SubmitLimits;
+import io.github.raftns.namesrv.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.handler.RequestRouter;
+import io.github.raftns.namesrv.health.EventLoopLagMonitor;
+import io.github.raftns.namesrv.health.IsolationMonitor;
+import io.github.raftns.namesrv.health.NodeCondition;
+import io.github.raftns.namesrv.health.PauseDetector;
+import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.liveness.LivenessLimits;
+import io.github.raftns.namesrv.liveness.LivenessService;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.node.ViewBrokerDirectory;
+import io.github.raftns.namesrv.read.StateAudit;
+import io.github.raftns.namesrv.request.HandlerLimits;
+import io.github.raftns.namesrv.request.NodeInfo;
+import io.github.raftns.namesrv.watch.WatchLimits;
+import io.github.raftns.namesrv.watch.WatchManager;
+import io.github.raftns.rpc.codec.BodyLimits;
+import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
+import io.github.raftns.rpc.message.HeaderForm;
+import io.github.raftns.rpc.message.Marks;
+import io.github.raftns.rpc.message.RegisterBrokerRequest;
+import io.github.raftns.rpc.message.Request;
+import io.github.raftns.rpc.message.RequestHeader;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Node n1 with everything behind its door but the network: the real machine, view, desk and liveness on manual time. It leads. */
+public final class TestNode {
+    /** Ordinal of RocketMQ 5.3.3. */
+    private static final int VERSION = 479;
+
+    public final InMemoryLog log = new InMemoryLog();
+    public final ManualTime time = new ManualTime();
+    public final ManualWorkers workers = new ManualWorkers();
+    public final LeadershipWatch leadership = new LeadershipWatch();
+    public final ScriptedForwarder forwarder = new ScriptedForwarder();
+    public final ScriptedBarrier barrier = new ScriptedBarrier();
+    public final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    public final TestPeer peer = new TestPeer();
+    public final Controller desk;
+    public final LivenessService liveness;
+    public final RecordedActivity signs;
+    public final IsolationMonitor isolation;
+    public final PauseDetector standstill;
+    public final ManualWorkers loop = new ManualWorkers();
+    public final EventLoopLagMonitor loopDelays = new EventLoopLagMonitor(List.of(loop), time);
+    final Audit audit = new Audit();
+    final ScriptedConfiguration configuration = new ScriptedConfiguration();
+    public long leaderAgeMillis;
+    public NodeCondition condition = new NodeCondition(true, List.of());
+    public RuntimeException leaderAgeFault; // thrown once
+    public Runnable beforeLeaderAge = () -> {}; // run once
+    public final HandlerContext door;
+    public final RequestRouter router;
+
+    public TestNode() {
+        this(AdmissionLimits.DEFAULT);
+    }
+
+    public TestNode(AdmissionLimits gateLimits) {
+        leadership.publish(Nodes.leads(Nodes.N1, 1));
+        NodeMetrics metrics = new NodeMetrics(registry);
+        liveness = new LivenessService(
+                new LivenessService.Ports(
+                        Nodes.N1.id(),
+                        () -> List.of(Nodes.N1, Nodes.N2, Nodes.N3),
+                        new ViewBrokerDirectory(log.window()),
+                        leadership,
+                        forwarder,
+                        log,
+                        barrier,
+                        new ScriptedProber(),
+                        new ScriptedEventLoopLag(time),
+                        new RememberedPaths(),
+                        time,
+                        time,
+                        time,
+                        metrics),
+                LivenessLimits.DEFAULT);
+        signs = new RecordedActivity(liveness);
+        isolation = new IsolationMonitor(this::leaderAge, HandlerLimits.DEFAULT.maxStaleness(), metrics);
+        standstill = new PauseDetector(time);
+        WatchManager watches = new WatchManager(
+                log.window().view(),
+                new WatchManager.Ports(time, time, isolation::isIsolated, () -> {}, metrics),
+                WatchLimits.DEFAULT);
+        log.follow(watches::applied);
+        desk = new Controller(
+                new Controller.Ports(log.window(), leadership, log, barrier, liveness, time, time, workers, metrics),
+                ControllerLimits.DEFAULT);
+        WriteSubmitter submitter = new WriteSubmitter(
+                new WriteSubmitter.Ports(
+                        Nodes.N1.id(), leadership, desk, forwarder, barrier, time, time, workers, metrics),
+                SubmitLimits.DEFAULT);
+        door = new HandlerContext(
+                new NodeInfo("test", Nodes.N1, 42, "1.0", List.of(Nodes.N1, Nodes.N2, Nodes.N3)),
+                configuration,
+                log.window(),
+                leadership,
+                this::leaderAge,
+                () -> condition,
+                submitter,
+                barrier,
+                signs,
+                isolation,
+                standstill,
+                loopDelays,
+                audit,
+                watches,
+                new RegistrationBodyDecoder(BodyLimits.defaults()),
+                new AdmissionController(gateLimits, metrics),
+                time,
+                time,
+                workers,
+                metrics);
+        router = new RequestRouter(door, HandlerLimits.DEFAULT);
+    }
+
+    public RecordedCall ask(Request request) {
+        return ask(request, peer, null);
+    }
+
+    public RecordedCall ask(Request request, TestPeer from) {
+        return ask(request, from, null);
+    }
+
+    public RecordedCall askMarked(Request request) {
+        return ask(request, peer, Marks.PLAIN);
+    }
+
+    public RecordedCall ask(Request request, Marks marks) {
+        return ask(request, peer, marks);
+    }
+
+    public RecordedCall ask(Request request, TestPeer from, Marks marks) {
+        return ask(request, from, marks, VERSION);
+    }
+
+    /** @param version of RocketMQ, as the sender says */
+    public RecordedCall ask(Request request, TestPeer from, Marks marks, int version) {
+        RecordedCall call =
+                new RecordedCall(new RequestHeader(0, version, 1, false, HeaderForm.JSON, marks), request, from);
+        router.handle(call);
+        time.advance(Duration.ZERO); // liveness has a thread of its own
+        return call;
+    }
+
+    public RecordedCall askBeginning(Request request, int missingBytes, TestPeer from) {
+        RecordedCall call =
+                new RecordedCall(new RequestHeader(0, VERSION, 1, false, HeaderForm.JSON, null), request, from);
+        boolean taken = router.handleBeginning(call, missingBytes);
+        time.advance(Duration.ZERO);
+        assertThat(call.isAnswered()).as("answered if taken, and only then").isEqualTo(taken);
+        return call;
+    }
+
+    public RecordedCall register(Brokers broker) {
+        return ask(request(broker, 0));
+    }
+
+    public double count(String meter, String tag, String value) {
+        return registry.counter(meter, tag, value).count();
+    }
+
+    public static RegisterBrokerRequest request(Brokers broker, long mappingTimestamp) {
+        return request(broker, body(broker, mappingTimestamp), 0);
+    }
+
+    public static RegisterBrokerRequest request(Brokers broker, String body, int crc32) {
+        return RegistrationRequests.request(broker, body, crc32);
+    }
+
+    public static String body(Brokers broker, long mappingTimestamp) {
+        return RegistrationRequests.body(broker, mappingTimestamp);
+    }
+
+    /** Knows index 5 alone. */
+    static final class Audit implements StateAudit {
+        @Override
+        public Optional<String> digestAt(long index) {
+            return index == 5 ? Optional.of("d5") : Optional.empty();
+        }
+
+        @Override
+        public Range known() {
+            return new Range(3, 9);
+        }
+
+        @Override
+        public Optional<Recount> recount(long index) {
+            return index == 5
+                    ? Optional.of(new Recount("d5", "r5", "v5", List.of("r0", "r1"), List.of("v0")))
+                    : Optional.empty();
+        }
+
+        @Override
+        public Optional<Bucket> bucket(long index, int bucket) {
+            return index == 5
+                    ? Optional.of(
+                            new Bucket(List.of(new Row("topic/b/t", "d" + bucket)), List.of(new Row("topic/b/u", "e"))))
+                    : Optional.empty();
+        }
+    }
+
+    private long leaderAge() {
+        Runnable first = beforeLeaderAge;
+        beforeLeaderAge = () -> {};
+        first.run();
+        if (leaderAgeFault != null) {
+            RuntimeException fault = leaderAgeFault;
+            leaderAgeFault = null;
+            throw fault;
+        }
+        return leaderAgeMillis;
+    }
+}

@@ -1,0 +1,88 @@
+package io.github.raftns.namesrv.testing;
+
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.server.Peer;
+import io.github.raftns.rpc.server.PeerAnswer;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** A connection whose event loop is the test's thread. */
+public final class TestPeer implements Peer {
+    private final long id;
+    private Object attachment;
+    private int closings;
+    private int questions;
+    private PeerAnswer answer = PeerAnswer.ANSWERED;
+
+    public TestPeer() {
+        this(1);
+    }
+
+    private Runnable whenAsked = () -> {};
+
+    public TestPeer(long id) {
+        this.id = id;
+    }
+
+    /** How often it was told to close after its replies. */
+    public int closings() {
+        return closings;
+    }
+
+    @Override
+    public long connectionId() {
+        return id;
+    }
+
+    @Override
+    public String remoteAddress() {
+        return "127.0.0.1:50000";
+    }
+
+    @Override
+    public Object attachment() {
+        return attachment;
+    }
+
+    @Override
+    public void attach(Object value) {
+        attachment = value;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        task.run();
+    }
+
+    @Override
+    public CompletionStage<PeerAnswer> ask(OutgoingRequest request, Duration timeout) {
+        questions++;
+        whenAsked.run();
+        return CompletableFuture.completedStage(answer);
+    }
+
+    /** What it says from now on, whatever it is asked. */
+    public void answers(PeerAnswer next) {
+        answer = next;
+    }
+
+    /** What happens before it can say anything. */
+    public void whenAsked(Runnable event) {
+        whenAsked = event;
+    }
+
+    public int questions() {
+        return questions;
+    }
+
+    @Override
+    public void tell(OutgoingRequest request) {
+        throw new AssertionError("nobody watches here");
+    }
+
+    @Override
+    public void closeAfterReplies() {
+        closings++;
+    }
+}
