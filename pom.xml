@@ -16,6 +16,7 @@
   </licenses>
 
   <modules>
+    <module>testkit</module>
     <module>rpc</module>
     <module>store</module>
     <module>client</module>
@@ -83,11 +84,17 @@
     <protobuf-maven-plugin.version>0.6.1</protobuf-maven-plugin.version>
     <os-maven-plugin.version>1.7.1</os-maven-plugin.version>
 
-    <!-- test classes at a time; most of them wait more than they compute. Proofs run one -->
-    <test.forks>3</test.forks>
+    <!-- How many test classes run at a time. Integration tests wait more than they compute. -->
+    <test.forks>2</test.forks>
+    <it.forks>3</it.forks>
+    <!-- true skips the unit tests and leaves the integration tests; skipTests skips both -->
+    <skipUnitTests>${skipTests}</skipUnitTests>
+    <skipTests>false</skipTests>
 
-    <!-- what a node's JVM gets, in tests as in production; see docs/operations.md -->
+    <!-- What a node's JVM needs, in tests as in production; see docs/operations/install.md. -->
     <node.jvm.flags>-Dcom.google.protobuf.use_unsafe_pre22_gencode=true --add-opens=java.base/java.lang=ALL-UNNAMED --add-exports=java.base/sun.security.x509=ALL-UNNAMED</node.jvm.flags>
+    <!-- Test JVMs are short-lived, so the optimising compiler costs them more CPU time than it saves. -->
+    <test.jvm.flags>${node.jvm.flags} -XX:TieredStopAtLevel=1 -XX:+UseParallelGC -Xms256m -Xmx2g "-Djdk.net.hosts.file=${maven.multiModuleProjectDirectory}/etc/test-hosts" "-Dmaven.home=${maven.home}" "-Draftns.basedir=${maven.multiModuleProjectDirectory}"</test.jvm.flags>
   </properties>
 
   <dependencyManagement>
@@ -124,6 +131,12 @@
         <artifactId>raftns-namesrv</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.github.raftns</groupId>
+        <artifactId>raftns-testkit</artifactId>
+        <version>${project.version}</version>
       </dependency>
 
       <dependency>
@@ -394,8 +407,37 @@
             </dependency>
           </dependencies>
           <configuration>
+            <skipTests>${skipUnitTests}</skipTests>
             <forkCount>${test.forks}</forkCount>
-            <argLine>${node.jvm.flags} "@${maven.multiModuleProjectDirectory}/bin/lib/compiler.jvm" -Xmx2g "-Djdk.net.hosts.file=${maven.multiModuleProjectDirectory}/etc/test-hosts" "-Dmaven.home=${maven.home}" "-Draftns.basedir=${maven.multiModuleProjectDirectory}"</argLine>
+            <argLine>${test.jvm.flags}</argLine>
+            <reportFormat>plain</reportFormat>
+            <consoleOutputReporter>
+              <disable>true</disable>
+            </consoleOutputReporter>
+            <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5StatelessTestsetInfoTreeReporter">
+              <theme>ASCII</theme>
+            </statelessTestsetInfoReporter>
+            <trimStackTrace>false</trimStackTrace>
+            <useManifestOnlyJar>false</useManifestOnlyJar>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>${maven-surefire-plugin.version}</version>
+          <dependencies>
+            <dependency>
+              <groupId>me.fabriciorby</groupId>
+              <artifactId>maven-surefire-junit5-tree-reporter</artifactId>
+              <version>${surefire-tree-reporter.version}</version>
+            </dependency>
+          </dependencies>
+          <configuration>
+            <forkCount>${it.forks}</forkCount>
+            <!-- Child JVMs get this class path, so it names the classes and not the jar. -->
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <argLine>${test.jvm.flags}</argLine>
             <reportFormat>plain</reportFormat>
             <consoleOutputReporter>
               <disable>true</disable>
@@ -495,7 +537,8 @@
         </configuration>
         <executions>
           <execution>
-            <phase>process-sources</phase>
+            <id>lint</id>
+            <phase>pre-integration-test</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -525,7 +568,8 @@
         </configuration>
         <executions>
           <execution>
-            <phase>process-sources</phase>
+            <id>lint</id>
+            <phase>pre-integration-test</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -538,11 +582,23 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
             <id>used-is-declared</id>
-            <phase>process-test-classes</phase>
+            <phase>pre-integration-test</phase>
             <goals>
               <goal>analyze-only</goal>
             </goals>
@@ -575,4 +631,29 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- mvn verify -Pe2e [-Dgroups=compat|faults|scale] runs the long tests with real processes, and no others. -->
+    <profile>
+      <id>e2e</id>
+      <properties>
+        <skipUnitTests>true</skipUnitTests>
+        <!-- Some of these tests measure how soon a process reacts, so nothing else may run beside them. -->
+        <it.forks>1</it.forks>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>**/*E2E.java</include>
+              </includes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

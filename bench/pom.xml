@@ -8,7 +8,7 @@
   </parent>
   <artifactId>raftns-bench</artifactId>
   <name>raftns bench</name>
-  <description>Benchmarks, side-by-side runs against the stock NameServer, and the architecture test</description>
+  <description>The lab that runs nodes and stock RocketMQ as processes, the benchmarks, and the tests that span modules</description>
 
   <dependencies>
     <dependency>
@@ -29,21 +29,24 @@
     </dependency>
     <dependency>
       <groupId>io.github.raftns</groupId>
-      <artifactId>raftns-rpc</artifactId>
-      <type>test-jar</type>
-      <scope>compile</scope>
+      <artifactId>raftns-testkit</artifactId>
     </dependency>
-    <!-- the lab of the robustness tests, which starts stock servers and nodes of ours as processes -->
     <dependency>
-      <groupId>io.github.raftns</groupId>
-      <artifactId>raftns-namesrv</artifactId>
-      <type>test-jar</type>
-      <scope>compile</scope>
+      <groupId>com.alipay.sofa</groupId>
+      <artifactId>jraft-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.java.dev.jna</groupId>
+      <artifactId>jna</artifactId>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
-      <scope>runtime</scope>
+      <scope>compile</scope>
     </dependency>
     <dependency>
       <groupId>org.hamcrest</groupId>
@@ -67,6 +70,13 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For tests only: the in-JVM cluster and the builders of registrations. The lab and the benchmarks use neither. -->
+    <dependency>
+      <groupId>io.github.raftns</groupId>
+      <artifactId>raftns-namesrv</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -83,10 +93,6 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

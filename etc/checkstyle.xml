@@ -4,7 +4,7 @@
 <module name="Checker">
   <property name="severity" value="error"/>
   <module name="SuppressWarningsFilter"/>
-  <!-- every room has a door plate: purpose, what it owns, its threads, what it may know -->
+  <!-- every package says what it is for, what state it owns, and on which threads -->
   <module name="JavadocPackage"/>
   <module name="SuppressionSingleFilter">
     <property name="checks" value="JavadocPackage"/>

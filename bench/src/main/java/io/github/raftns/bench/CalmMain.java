@@ -2,8 +2,8 @@ package io.github.raftns.bench;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.github.raftns.bench.cluster.ProfiledCluster;
+import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.scenario.Calm;
-import io.github.raftns.namesrv.robustness.Lab;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

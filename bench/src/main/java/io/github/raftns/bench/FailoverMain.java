@@ -1,8 +1,8 @@
 package io.github.raftns.bench;
 
 import io.github.raftns.bench.cluster.ProfiledCluster;
+import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.scenario.Failover;
-import io.github.raftns.namesrv.robustness.Lab;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

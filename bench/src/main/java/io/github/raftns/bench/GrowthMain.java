@@ -2,9 +2,9 @@ package io.github.raftns.bench;
 
 import io.github.raftns.bench.cluster.RaftnsServer;
 import io.github.raftns.bench.cluster.Server;
+import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.scenario.Growth;
 import io.github.raftns.bench.scenario.Pace;
-import io.github.raftns.namesrv.robustness.Lab;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.github.raftns.bench;
 
 import io.github.raftns.bench.cluster.RaftnsServer;
+import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.scenario.Flood;
 import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.bench.scenario.Scenarios;
 import io.github.raftns.bench.scenario.Upkeep;
-import io.github.raftns.namesrv.robustness.Lab;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

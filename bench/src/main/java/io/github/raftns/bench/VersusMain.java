@@ -1,8 +1,8 @@
 package io.github.raftns.bench;
 
+import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.bench.report.Comparison;
 import io.github.raftns.bench.report.Report;
-import io.github.raftns.namesrv.robustness.RocketmqVersion;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.SortedMap;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the project's scripts on the class path of the tests, so that nothing is built. Owned by the test thread. */
-final class Scripts {
+public final class Scripts {
     private static final long PATIENCE_SECONDS = 120;
 
     /** The class path has the logging rules of the tests before those of the node. */
@@ -19,14 +19,14 @@ final class Scripts {
     private final Path scratch;
 
     /** @param scratch where the output goes; also the working directory, to show that it does not matter */
-    Scripts(Path scratch) {
+    public Scripts(Path scratch) {
         this.scratch = scratch;
     }
 
     /** How a script ended and what it printed. */
-    record Result(int code, String out, String err) {}
+    public record Result(int code, String out, String err) {}
 
-    Result run(String script, String... arguments) throws IOException, InterruptedException {
+    public Result run(String script, String... arguments) throws IOException, InterruptedException {
         Path file = Path.of(System.getProperty("raftns.basedir"), "bin", script);
         List<String> command = new ArrayList<>(List.of(file.toString()));
         command.addAll(Arrays.asList(arguments));

@@ -1,8 +1,8 @@
 package io.github.raftns.bench.cluster;
 
-import io.github.raftns.namesrv.robustness.Lab;
-import io.github.raftns.namesrv.robustness.RaftnsCluster;
-import io.github.raftns.namesrv.robustness.RaftnsNode;
+import io.github.raftns.bench.lab.node.RaftnsCluster;
+import io.github.raftns.bench.lab.node.RaftnsNode;
+import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
 import java.util.List;

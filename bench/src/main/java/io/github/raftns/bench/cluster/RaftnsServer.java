@@ -1,11 +1,11 @@
 package io.github.raftns.bench.cluster;
 
-import io.github.raftns.namesrv.robustness.FirstAnswer;
-import io.github.raftns.namesrv.robustness.Lab;
-import io.github.raftns.namesrv.robustness.Meters;
-import io.github.raftns.namesrv.robustness.RaftnsCluster;
-import io.github.raftns.namesrv.robustness.RaftnsNode;
-import io.github.raftns.namesrv.robustness.ReadyzLeaderSight;
+import io.github.raftns.bench.lab.node.RaftnsCluster;
+import io.github.raftns.bench.lab.node.RaftnsNode;
+import io.github.raftns.bench.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.bench.lab.node.ScrapedMetrics;
+import io.github.raftns.bench.lab.process.Lab;
+import io.github.raftns.bench.lab.traffic.FirstAnswer;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.store.Disk;
 import java.time.Duration;
@@ -44,7 +44,7 @@ public final class RaftnsServer implements Server {
             throws InterruptedException {
         List<String> all = new ArrayList<>(flags);
         all.add(AS_SHIPPED);
-        RaftnsCluster cluster = RaftnsCluster.start(lab, nodes, new ReadyzLeaderSight(), settings, all);
+        RaftnsCluster cluster = RaftnsCluster.start(lab, nodes, new ReadyzLeaderLookup(), settings, all);
         cluster.awaitReady(READY_TIMEOUT);
         return cluster;
     }
@@ -79,7 +79,7 @@ public final class RaftnsServer implements Server {
 
     private Spent.Log log() {
         try {
-            Meters now = asked.meters();
+            ScrapedMetrics now = asked.meters();
             return new Spent.Log(now.appliedIndex(), now.appliedBytes());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -142,7 +142,7 @@ public final class RaftnsServer implements Server {
 
     /** What the node that would be started again has on its disk. */
     public Kept kept() throws InterruptedException {
-        Meters now = spare().meters();
+        ScrapedMetrics now = spare().meters();
         return new Kept(
                 Disk.bytesBelow(spare().dataDirectory().resolve("raft/log")), now.snapshotBytes(), now.snapshotTook());
     }

@@ -1,9 +1,9 @@
 package io.github.raftns.bench.cluster;
 
-import io.github.raftns.namesrv.robustness.FirstAnswer;
-import io.github.raftns.namesrv.robustness.Lab;
-import io.github.raftns.namesrv.robustness.RocketmqVersion;
-import io.github.raftns.namesrv.robustness.StockNameServer;
+import io.github.raftns.bench.lab.process.Lab;
+import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.bench.lab.rocketmq.StockNameServer;
+import io.github.raftns.bench.lab.traffic.FirstAnswer;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
 import java.util.List;

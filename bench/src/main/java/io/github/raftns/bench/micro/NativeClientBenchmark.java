@@ -1,11 +1,11 @@
 package io.github.raftns.bench.micro;
 
 import io.github.raftns.bench.cluster.RaftnsServer;
+import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.load.BrokerTable;
 import io.github.raftns.bench.scenario.LiveBrokers;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.Route;
-import io.github.raftns.namesrv.robustness.Lab;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

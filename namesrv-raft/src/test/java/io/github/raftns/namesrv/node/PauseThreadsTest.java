@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** What it does to a node that is started as the scripts do it is shown by {@code NodePrioritiesTest}. */
+/** What it does to a node that is started as the scripts do it is shown by {@code NodePrioritiesE2E}. */
 @EnabledOnOs(OS.LINUX)
 class PauseThreadsTest {
     @Test

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * How replies are put together, and who is said to have ended a connection that failed; how real ones end is in {@link
- * RpcServerTest}.
+ * RpcServerIT}.
  */
 class ServerConnectionTest {
     private final RecordingHandler handler = new RecordingHandler();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** That frames arrive whatever the mark is: {@code LargeFramesTest}. */
+/** That frames arrive whatever the mark is: {@code LargeFramesIT}. */
 class WakeMarkTest {
     @ParameterizedTest
     @CsvSource({

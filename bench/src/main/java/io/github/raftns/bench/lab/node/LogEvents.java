@@ -1,0 +1,58 @@
+package io.github.raftns.bench.lab.node;
+
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What a node logs as events, over all its launches. Written by the reader thread of the node's child, read by the test. */
+public final class LogEvents {
+    private static final Pattern EVENT = Pattern.compile("\\bevent=([a-z-]+)(.*)");
+    private static final Pattern TERM = Pattern.compile("\\bterm=(\\d+)");
+
+    /**
+     * One line.
+     *
+     * @param node whose
+     * @param name of the event
+     * @param line all that follows it
+     * @param atNanos when it was read here, by {@link System#nanoTime()}
+     */
+    public record Event(int node, String name, String line, long atNanos) {
+        /** Whether the event tells of that broker. */
+        public boolean isAbout(String address) {
+            return line.contains("address=" + address + " ");
+        }
+    }
+
+    private final int node;
+    private final Queue<Event> all = new ConcurrentLinkedQueue<>();
+
+    LogEvents(int node) {
+        this.node = node;
+    }
+
+    void read(String line) {
+        Matcher found = EVENT.matcher(line);
+        if (found.find()) {
+            all.add(new Event(node, found.group(1), found.group(2), System.nanoTime()));
+        }
+    }
+
+    /** The newest term that it spoke of. */
+    long term() {
+        return all.stream()
+                .filter(event -> event.name().equals("leadership"))
+                .map(event -> TERM.matcher(event.line()))
+                .filter(Matcher::find)
+                .mapToLong(found -> Long.parseLong(found.group(1)))
+                .max()
+                .orElseThrow(() -> new AssertionError("node " + node + " speaks of no term"));
+    }
+
+    /** Those of that moment and later, in their order. */
+    public List<Event> since(long nanos) {
+        return all.stream().filter(each -> each.atNanos() - nanos >= 0).toList();
+    }
+}

@@ -1,0 +1,53 @@
+package io.github.raftns.bench.lab.node;
+
+import io.github.raftns.bench.lab.process.JavaProgram;
+import io.github.raftns.bench.lab.process.Lab;
+import io.github.raftns.bench.lab.process.RestartableProcess;
+import io.github.raftns.bench.lab.process.TestJvm;
+import io.github.raftns.rpc.model.HostPort;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** {@code ns proxy} in a process of its own: stock clients name its address and nothing else. Owned by the test thread. */
+public final class NsProxy {
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
+
+    private final HostPort address;
+    private final RestartableProcess process;
+
+    private NsProxy(HostPort address, RestartableProcess process) {
+        this.address = address;
+        this.process = process;
+    }
+
+    /**
+     * Starts it on loopback; does not wait.
+     *
+     * @param nameServers nodes of the cluster, joined by semicolons
+     */
+    public static NsProxy start(Lab lab, String nameServers) {
+        HostPort address = new HostPort("127.0.0.1", lab.freePort());
+        Path home = lab.directory("ns-proxy-" + address.port());
+        JavaProgram program = new JavaProgram(
+                TestJvm.classPath(),
+                List.of("-Xmx128m", "-XX:+UseSerialGC", "-Duser.home=" + home),
+                "io.github.raftns.client.cli.NsMain",
+                List.of("proxy", "--listen", address.toString(), "--address", nameServers));
+        return new NsProxy(address, new RestartableProcess(lab, "ns-proxy", home, program, Map.of()));
+    }
+
+    /** Waits until it has heard of a node, or has given up waiting for one. */
+    public void awaitReady() throws InterruptedException {
+        process.current().awaitLine("a proxy that listens", line -> line.startsWith("proxy on "), READY_TIMEOUT);
+    }
+
+    public HostPort address() {
+        return address;
+    }
+
+    public RestartableProcess process() {
+        return process;
+    }
+}

@@ -1,0 +1,188 @@
+package io.github.raftns.bench.lab.node;
+
+import io.github.raftns.bench.lab.process.JavaProgram;
+import io.github.raftns.bench.lab.process.Lab;
+import io.github.raftns.bench.lab.process.PropertiesFile;
+import io.github.raftns.bench.lab.process.RestartableProcess;
+import io.github.raftns.rpc.model.HostPort;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** One node of ours in a process of its own, on the class path and with the flags of the tests. Owned by the test thread. */
+public final class RaftnsNode {
+    private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(2);
+
+    /**
+     * Where a node listens.
+     *
+     * @param id within the cluster, from 1
+     * @param host its address
+     * @param name by which the others know the host
+     * @param remotingPort for brokers and clients
+     * @param raftPort for the other nodes
+     * @param httpPort for health and meters
+     */
+    public record Ports(int id, String host, String name, int remotingPort, int raftPort, int httpPort) {
+        /** On loopback. */
+        public Ports(int id, int remotingPort, int raftPort, int httpPort) {
+            this(id, NodePlace.LOOPBACK.host(), NodePlace.LOOPBACK.name(), remotingPort, raftPort, httpPort);
+        }
+
+        /** As in {@code raft.peers}. */
+        String peer() {
+            return id + "=" + name + ":" + remotingPort + ":" + raftPort;
+        }
+    }
+
+    private final Ports ports;
+    private final UUID clusterId;
+    private final Path home;
+    private final RestartableProcess process;
+    private final LogEvents events;
+    private final HttpClient http =
+            HttpClient.newBuilder().connectTimeout(HTTP_TIMEOUT).build();
+
+    private RaftnsNode(Ports ports, UUID clusterId, Path home, RestartableProcess process, LogEvents events) {
+        this.events = events;
+        this.ports = ports;
+        this.clusterId = clusterId;
+        this.home = home;
+        this.process = process;
+    }
+
+    /** Starts it; does not wait. */
+    static RaftnsNode start(Lab lab, UUID clusterId, Ports ports, List<Ports> peers, Map<String, String> extra) {
+        return start(lab, clusterId, ports, peers, extra, List.of());
+    }
+
+    /** @param flags of its JVM, which outdo the lab's own */
+    public static RaftnsNode start(
+            Lab lab, UUID clusterId, Ports ports, List<Ports> peers, Map<String, String> extra, List<String> flags) {
+        return start(lab, clusterId, ports, peers, extra, flags, NodePlace.LOOPBACK);
+    }
+
+    /** @param place where the ports are */
+    static RaftnsNode start(
+            Lab lab,
+            UUID clusterId,
+            Ports ports,
+            List<Ports> peers,
+            Map<String, String> extra,
+            List<String> flags,
+            NodePlace place) {
+        String name = "raftns-" + ports.id();
+        Path home = lab.directory(name);
+        Map<String, String> properties = new TreeMap<>();
+        properties.put("listenPort", Integer.toString(ports.remotingPort()));
+        properties.put("bindAddress", ports.host());
+        properties.put("raft.clusterId", clusterId.toString());
+        properties.put("raft.nodeId", Integer.toString(ports.id()));
+        properties.put("raft.peers", peers.stream().map(Ports::peer).collect(Collectors.joining(",")));
+        properties.put("raft.dataDir", place.data().orElse(home.resolve("data")).toString());
+        properties.put("raft.httpPort", Integer.toString(ports.httpPort()));
+        properties.putAll(extra);
+        Path config = PropertiesFile.write(home.resolve("node.properties"), properties);
+        JavaProgram program =
+                NodeProgram.of(home, flags, "-c", config.toString()).within(place.wrapper());
+        LogEvents events = new LogEvents(ports.id());
+        RestartableProcess process = new RestartableProcess(lab, name, home, program, Map.of(), events::read);
+        return new RaftnsNode(ports, clusterId, home, process, events);
+    }
+
+    public int id() {
+        return ports.id();
+    }
+
+    public HostPort address() {
+        return new HostPort(ports.host(), ports.remotingPort());
+    }
+
+    /** As clients name it. */
+    public HostPort namedAddress() {
+        return new HostPort(ports.name(), ports.remotingPort());
+    }
+
+    /** For the other nodes. */
+    HostPort raftAddress() {
+        return new HostPort(ports.host(), ports.raftPort());
+    }
+
+    public UUID clusterId() {
+        return clusterId;
+    }
+
+    /** Where its configuration is. */
+    public Path home() {
+        return home;
+    }
+
+    /** What it keeps. */
+    public Path dataDirectory() {
+        return home.resolve("data");
+    }
+
+    /** What it has logged as events since it was first started. */
+    public LogEvents events() {
+        return events;
+    }
+
+    public long pid() {
+        return process.current().pid();
+    }
+
+    public RestartableProcess process() {
+        return process;
+    }
+
+    public boolean isReady() throws InterruptedException {
+        return readyz().map(answer -> answer.statusCode() == 200).orElse(false);
+    }
+
+    /** The answer of its readiness endpoint; empty when it cannot be reached or does not answer in time. */
+    Optional<HttpResponse<String>> readyz() throws InterruptedException {
+        return get("/readyz");
+    }
+
+    /** The address list that it gives to clients; empty when it does not answer. */
+    public Optional<String> addressList() throws InterruptedException {
+        return get("/rocketmq/nsaddr")
+                .filter(answer -> answer.statusCode() == 200)
+                .map(HttpResponse::body);
+    }
+
+    /** Where it gives it, as stock clients are told by {@code rocketmq.namesrv.domain}. */
+    public String addressServer() {
+        return "127.0.0.1:" + ports.httpPort();
+    }
+
+    /** What its meters say now. */
+    public ScrapedMetrics meters() throws InterruptedException {
+        return get("/metrics")
+                .filter(answer -> answer.statusCode() == 200)
+                .map(answer -> ScrapedMetrics.parse(answer.body()))
+                .orElseThrow(() -> new AssertionError("no meters from node " + id()));
+    }
+
+    private Optional<HttpResponse<String>> get(String path) throws InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://" + ports.host() + ":" + ports.httpPort() + path))
+                .timeout(HTTP_TIMEOUT)
+                .build();
+        try {
+            return Optional.of(http.send(request, HttpResponse.BodyHandlers.ofString()));
+        } catch (IOException unreachable) {
+            return Optional.empty();
+        }
+    }
+}

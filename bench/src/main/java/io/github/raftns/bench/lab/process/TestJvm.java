@@ -1,0 +1,74 @@
+package io.github.raftns.bench.lab.process;
+
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** What the lab knows of the JVM that runs the tests; the only reader of system properties here. */
+public final class TestJvm {
+    private TestJvm() {}
+
+    /** The module's build directory: what is kept in it outlives a run and ends with {@code mvn clean}. */
+    public static Path buildDirectory() {
+        return Path.of(System.getProperty("basedir", ""), "target").toAbsolutePath();
+    }
+
+    static Path javaHome() {
+        return Path.of(System.getProperty("java.home"));
+    }
+
+    static String java() {
+        return javaHome().resolve("bin").resolve("java").toString();
+    }
+
+    /** Our own classes and libraries, as the tests see them. */
+    public static String classPath() {
+        return System.getProperty("java.class.path");
+    }
+
+    /** The flags a node's JVM needs: the build gives them to the tests as well, so they stand in one place. */
+    public static List<String> nodeFlags() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(flag -> flag.startsWith("--add-")
+                        || flag.startsWith("-Dcom.google.protobuf.")
+                        || flag.startsWith("-Djdk.net.hosts.file="))
+                .toList();
+    }
+
+    /** The Maven that runs this build, else the one on the PATH. */
+    static String maven() {
+        String home = System.getProperty("maven.home");
+        if (home != null) {
+            Path script = Path.of(home, "bin", "mvn");
+            if (Files.isExecutable(script)) {
+                return script.toString();
+            }
+        }
+        return "mvn";
+    }
+
+    /** How many rounds of the long scenarios are asked for. */
+    public static int rounds() {
+        int rounds = Integer.getInteger("raftns.rounds", 1);
+        if (rounds < 1) {
+            throw new IllegalArgumentException("raftns.rounds=" + rounds + " is no number of rounds");
+        }
+        return rounds;
+    }
+
+    /** Whether the full form of a test is asked for and not the short one of a build. */
+    public static boolean isFullForm() {
+        String full = System.getProperty("raftns.full", "false");
+        if (!full.isEmpty() && !full.equals("true") && !full.equals("false")) {
+            throw new IllegalArgumentException("raftns.full=" + full + " is neither true nor false");
+        }
+        return !full.equals("false");
+    }
+
+    /** A local repository named on the command line of the build; Maven hands it on as a system property. */
+    static Optional<String> mavenRepository() {
+        return Optional.ofNullable(System.getProperty("maven.repo.local"));
+    }
+}

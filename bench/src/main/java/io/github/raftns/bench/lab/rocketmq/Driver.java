@@ -1,0 +1,35 @@
+package io.github.raftns.bench.lab.rocketmq;
+
+import io.github.raftns.bench.lab.process.ChildProcess;
+import io.github.raftns.bench.lab.process.JavaProgram;
+import io.github.raftns.bench.lab.process.Lab;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Starts one of our programs on a stock client. */
+public final class Driver {
+    private Driver() {}
+
+    public static ChildProcess start(
+            Lab lab, RocketmqVersion version, String name, List<String> arguments, Consumer<String> listener)
+            throws InterruptedException {
+        Path home = lab.directory("client-" + version.number());
+        JavaProgram program = new JavaProgram(
+                Drivers.classPath(version), StockHome.flags(version, home, "128m"), Drivers.mainClass(name), arguments);
+        return lab.start(name + "-" + version.number(), home, program, StockHome.environment(home), listener);
+    }
+
+    /** Starts one on the client that speaks gRPC. */
+    static ChildProcess startGrpc(Lab lab, String name, List<String> arguments, Consumer<String> listener)
+            throws InterruptedException {
+        Path home = lab.directory("client-grpc");
+        JavaProgram program = new JavaProgram(
+                Drivers.grpcClassPath(),
+                List.of("-Xmx128m", "-Duser.home=" + home),
+                Drivers.mainClass(name),
+                arguments);
+        return lab.start(name, home, program, Map.of(), listener);
+    }
+}

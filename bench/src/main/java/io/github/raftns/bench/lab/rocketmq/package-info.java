@@ -1,0 +1,2 @@
+/** To be described. */
+package io.github.raftns.bench.lab.rocketmq;

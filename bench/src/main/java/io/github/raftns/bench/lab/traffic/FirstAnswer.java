@@ -1,0 +1,36 @@
+package io.github.raftns.bench.lab.traffic;
+
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.HostPort;
+import java.io.IOException;
+import java.time.Duration;
+
+/** How long a server that was just started keeps its clients waiting. Any thread. */
+public final class FirstAnswer {
+    private static final Duration POLL = Duration.ofMillis(10);
+    private static final Duration ASK_TIMEOUT = Duration.ofSeconds(2);
+
+    private FirstAnswer() {}
+
+    /**
+     * Asks for a topic until there is an answer.
+     *
+     * @param remembers whether the server still knows the topic; else "no such topic" is an answer as well
+     * @return since this call
+     */
+    public static Duration of(HostPort server, String topic, boolean remembers, Duration timeout) {
+        long begun = System.nanoTime();
+        await("an answer of " + server)
+                .atMost(timeout)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(POLL)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> {
+                    int code = RawClient.route(server, topic, ASK_TIMEOUT).code();
+                    return code == ResponseCode.SUCCESS || (!remembers && code == ResponseCode.TOPIC_NOT_EXIST);
+                });
+        return Duration.ofNanos(System.nanoTime() - begun);
+    }
+}

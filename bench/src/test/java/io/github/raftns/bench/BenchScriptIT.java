@@ -1,0 +1,53 @@
+package io.github.raftns.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What {@code bin/bench} says before it builds or starts anything. */
+@Timeout(60)
+final class BenchScriptIT {
+    private static final String CHOICES = "Usage: bench versus ";
+
+    @TempDir
+    private Path scratch;
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "''                     | which benchmark?",
+                "speed                  | there is no benchmark 'speed'",
+                "versus micro           | one benchmark at a time, not also 'micro'",
+                "versus --stock 5.0.0   | --stock wants 5.5.0 or 4.9.7",
+                "versus --nodes 2       | --nodes wants 1, 3 or 5",
+                "micro --check          | --check goes with all but micro",
+                "--check versus         | name the benchmark before --check",
+                "micro Lookup Header    | there is no benchmark 'Header'",
+                "versus --fast          | unknown option --fast"
+            })
+    void whatIsWrongIsNamedBeforeTheChoices(String arguments, String complaint)
+            throws IOException, InterruptedException {
+        String[] words = arguments.isEmpty() ? new String[0] : arguments.split(" ");
+        Scripts.Result result = new Scripts(scratch).run("bench", words);
+
+        assertThat(result.code()).isEqualTo(2);
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err()).startsWith("bench: " + complaint + "\n" + CHOICES);
+    }
+
+    @Test
+    void helpIsNoError() throws IOException, InterruptedException {
+        Scripts.Result result = new Scripts(scratch).run("bench", "versus", "--help");
+
+        assertThat(result.code()).isZero();
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out()).startsWith(CHOICES).contains("--quick");
+    }
+}

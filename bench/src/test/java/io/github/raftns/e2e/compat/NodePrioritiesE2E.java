@@ -1,0 +1,53 @@
+package io.github.raftns.e2e.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.github.raftns.bench.lab.node.RaftnsCluster;
+import io.github.raftns.bench.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.bench.lab.process.Command;
+import io.github.raftns.bench.lab.process.Lab;
+import io.github.raftns.e2e.Group;
+import io.github.raftns.namesrv.testing.NiceValues;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Whom the kernel runs first, of the threads of a node that was started as the scripts do it (decision 56). */
+@Tag(Group.COMPAT)
+@Timeout(180)
+final class NodePrioritiesE2E {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Path COLLECTOR = Path.of(System.getProperty("raftns.basedir"), "bin", "lib", "collector.jvm");
+
+    @Test
+    void whoWorksWhileAllWaitComesBeforeEventLoopsAndWhoMarksBesideThemDoesNot() throws Exception {
+        assumeTrue(Command.run("nice", "-n", "-20", "nice").strip().equals("-20"), "no right to raise priorities");
+        List<String> flags = List.of(
+                "-XX:-UseSerialGC",
+                "-XX:+UseG1GC",
+                "-XX:ParallelGCThreads=3",
+                "-XX:ThreadPriorityPolicy=1",
+                "@" + COLLECTOR);
+        try (Lab lab = Lab.open("priorities")) {
+            RaftnsCluster cluster = RaftnsCluster.start(lab, 1, new ReadyzLeaderLookup(), Map.of(), flags);
+            cluster.awaitReady(PATIENCE);
+            long pid = cluster.nodes().get(0).process().current().pid();
+
+            await().atMost(PATIENCE)
+                    .ignoreExceptionsInstanceOf(IOException.class) // of a thread that has just ended
+                    .untilAsserted(() -> assertThat(NiceValues.byThread(pid))
+                            .containsEntry("VM Thread", -20)
+                            .containsEntry("GC Thread#0", -20)
+                            .containsEntry("GC Thread#2", -20)
+                            .containsEntry("G1 Conc#0", -4)
+                            .containsEntry("raftns-io-2-1", -5));
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.github.raftns.e2e.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.bench.lab.node.RaftnsNode;
+import io.github.raftns.bench.lab.process.Lab;
+import io.github.raftns.bench.lab.process.PropertiesFile;
+import io.github.raftns.bench.lab.rocketmq.MqAdmin;
+import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.e2e.Group;
+import io.github.raftns.rpc.model.HostPort;
+import io.netty.handler.ssl.util.SelfSignedCertificate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Stock clients with {@code tls.enable=true}, and a node with the properties that operators of the stock server have. */
+@Tag(Group.COMPAT)
+@Timeout(240)
+final class StockTlsE2E {
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(20);
+    private static final String ENCRYPT = "-Dtls.enable=true";
+
+    /** The node's own answer, which no transport could make up. */
+    private static final String NO_SUCH_TOPIC = "CODE: 17";
+
+    /** What the client says of any connection that does not come up or is closed. */
+    private static final String NOT_CONNECTED = "org.apache.rocketmq.remoting.exception.Remoting";
+
+    private Lab lab;
+    private Path files;
+
+    @BeforeEach
+    void open() {
+        lab = Lab.open("stock-tls");
+        files = lab.directory("tls");
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        lab.close();
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.github.raftns.e2e.Rounds#eldestVersion")
+    void aClientThatTrustsEverybodyIsServedByANodeWithoutProperties(RocketmqVersion version) throws Exception {
+        HostPort node = start(List.of()).address();
+
+        assertThat(answer(version, List.of(ENCRYPT), node.toString())).contains(NO_SUCH_TOPIC);
+        assertThat(answer(version, List.of(), node.toString())).contains(NO_SUCH_TOPIC);
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.github.raftns.e2e.Rounds#latestVersion")
+    void aClientThatVerifiesIsServedUnderTheCertificateInUse(RocketmqVersion version) throws Exception {
+        Path trustedFirst = makeCertificate("first");
+        Path properties = PropertiesFile.write(
+                files.resolve("tls.properties"),
+                Map.of(
+                        "tls.test.mode.enable", "false",
+                        "tls.server.certPath", files.resolve("server.pem").toString(),
+                        "tls.server.keyPath", files.resolve("server.key").toString()));
+        RaftnsNode node = start(List.of("-Dtls.server.mode=enforcing", "-Dtls.config.file=" + properties));
+        String address = node.address().toString();
+
+        assertThat(answer(version, verifying(trustedFirst), address)).contains(NO_SUCH_TOPIC);
+        assertThat(answer(version, List.of(), address)).contains(NOT_CONNECTED).doesNotContain(NO_SUCH_TOPIC);
+
+        Path trustedSecond = makeCertificate("second");
+        await("the new certificate")
+                .atMost(RENEWAL_TIMEOUT)
+                .until(() -> node.meters().certificatesRenewed() == 1);
+        assertThat(answer(version, verifying(trustedSecond), address)).contains(NO_SUCH_TOPIC);
+        assertThat(answer(version, verifying(trustedFirst), address))
+                .contains(NOT_CONNECTED)
+                .doesNotContain(NO_SUCH_TOPIC);
+    }
+
+    private RaftnsNode start(List<String> flags) throws InterruptedException {
+        RaftnsNode.Ports ports = new RaftnsNode.Ports(1, lab.freePort(), lab.freePort(), lab.freePort());
+        RaftnsNode node = RaftnsNode.start(lab, UUID.randomUUID(), ports, List.of(ports), Map.of(), flags);
+        await("a node that serves").atMost(READY_TIMEOUT).until(node::isReady);
+        return node;
+    }
+
+    /** Puts a certificate of that name where the node looks; returns a copy for clients to trust. */
+    private Path makeCertificate(String name) throws IOException, GeneralSecurityException {
+        SelfSignedCertificate made = new SelfSignedCertificate(name, new SecureRandom(), "RSA", 2048);
+        try {
+            Files.copy(made.privateKey().toPath(), files.resolve("server.key"), StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(made.certificate().toPath(), files.resolve("server.pem"), StandardCopyOption.REPLACE_EXISTING);
+            return Files.copy(made.certificate().toPath(), files.resolve(name + ".pem"));
+        } finally {
+            made.delete();
+        }
+    }
+
+    private static List<String> verifying(Path trusted) {
+        return List.of(
+                ENCRYPT,
+                "-Dtls.test.mode.enable=false",
+                "-Dtls.client.authServer=true",
+                "-Dtls.client.trustCertPath=" + trusted);
+    }
+
+    /** What an administrator sees who asks for the route of a topic that is not there. */
+    private String answer(RocketmqVersion version, List<String> flags, String nameServer) throws InterruptedException {
+        return new MqAdmin(lab, version, flags)
+                .run("topicRoute", "-n", nameServer, "-t", "NoSuchTopic")
+                .output();
+    }
+}

@@ -1,0 +1,252 @@
+package io.github.raftns.e2e.faults;
+
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.bench.lab.network.LabNetwork;
+import io.github.raftns.bench.lab.network.RootAccess;
+import io.github.raftns.bench.lab.node.LeadershipTransfer;
+import io.github.raftns.bench.lab.node.NodePlace;
+import io.github.raftns.bench.lab.node.RaftnsCluster;
+import io.github.raftns.bench.lab.node.RaftnsNode;
+import io.github.raftns.bench.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.bench.lab.process.DueTime;
+import io.github.raftns.bench.lab.process.JavaProgram;
+import io.github.raftns.bench.lab.process.Lab;
+import io.github.raftns.bench.lab.process.TestJvm;
+import io.github.raftns.bench.lab.traffic.HeldReadFlood;
+import io.github.raftns.bench.lab.traffic.SimulatedBrokers;
+import io.github.raftns.rpc.model.HostPort;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Three nodes, on hosts of their own where that is permitted, that are hurt in every way their clients must bear, and
+ * simulated brokers that are well. Owned by the test thread.
+ */
+final class FaultLab implements AutoCloseable {
+    private static final int NODES = 3;
+    private static final int BROKERS = 20;
+    private static final String CLUSTER = "LabCluster";
+    private static final int FIRST_BROKER_HOST = 100;
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration LIFETIME_MAX = Duration.ofHours(3);
+
+    private static final Duration HURT = Duration.ofSeconds(TestJvm.isFullForm() ? 10 : 5);
+    private static final Duration DEAD = Duration.ofSeconds(3);
+    private static final Duration AFTERWARDS = Duration.ofSeconds(1);
+    /** For each way; an answer takes twice as much longer. */
+    private static final Duration DELAY = Duration.ofMillis(250);
+
+    /** By then an election is over. */
+    private static final Duration STANDS = Duration.ofSeconds(2);
+
+    private final Lab lab;
+    private final Optional<LabNetwork> network;
+    private final List<LabNetwork.Host> hosts;
+    private final RaftnsCluster cluster;
+    private final int brokerPort;
+
+    /**
+     * When an accident happened, by {@link System#nanoTime()}.
+     *
+     * @param untilNanos when all nodes were well again, and a second more
+     */
+    record Span(long fromNanos, long untilNanos) {}
+
+    private FaultLab(Lab lab, Optional<LabNetwork> network, List<LabNetwork.Host> hosts, RaftnsCluster cluster) {
+        this.lab = lab;
+        this.network = network;
+        this.hosts = hosts;
+        this.cluster = cluster;
+        this.brokerPort = lab.freePort();
+    }
+
+    /** All is up when it returns. */
+    static FaultLab open(String name) throws Exception {
+        Lab lab = Lab.open(name, LIFETIME_MAX);
+        Optional<LabNetwork> network = RootAccess.permitted("hosts of their own", () -> LabNetwork.open(lab));
+        List<LabNetwork.Host> hosts = new ArrayList<>();
+        if (network.isPresent()) {
+            for (int number = 1; number <= NODES; number++) {
+                hosts.add(network.get().host());
+            }
+        }
+        RaftnsCluster cluster = RaftnsCluster.start(
+                lab,
+                hosts.isEmpty()
+                        ? Collections.nCopies(NODES, NodePlace.LOOPBACK)
+                        : hosts.stream().map(NodePlace::on).toList(),
+                new ReadyzLeaderLookup(),
+                Map.of(),
+                List.of());
+        FaultLab opened = new FaultLab(lab, network, hosts, cluster);
+        boolean up = false;
+        try {
+            opened.ready();
+            opened.startBrokers();
+            up = true;
+            return opened;
+        } finally {
+            if (!up) {
+                opened.close();
+            }
+        }
+    }
+
+    private void startBrokers() throws InterruptedException {
+        List<String> arguments =
+                new ArrayList<>(List.of(cluster.nameServers(), "" + BROKERS, "" + brokerPort, CLUSTER));
+        if (network.isPresent()) {
+            // where the nodes can dial them
+            network.get().addOwnAddresses(FIRST_BROKER_HOST, BROKERS);
+            arguments.addAll(List.of(network.get().prefix(), "" + FIRST_BROKER_HOST));
+        }
+        JavaProgram program =
+                new JavaProgram(TestJvm.classPath(), List.of("-Xmx128m"), SimulatedBrokers.class.getName(), arguments);
+        lab.start("herd", lab.directory("herd"), program, Map.of())
+                .awaitLine("simulated brokers", "READY"::equals, READY_TIMEOUT);
+    }
+
+    Lab lab() {
+        return lab;
+    }
+
+    RaftnsCluster cluster() {
+        return cluster;
+    }
+
+    /** By its id, as answers name it. */
+    RaftnsNode node(String id) {
+        return cluster.nodes().get(Integer.parseInt(id) - 1);
+    }
+
+    /** Where nodes that dial it get an answer as from a broker, and none of the simulated ones is. */
+    HostPort spareBrokerAddress() {
+        return new HostPort(network.map(LabNetwork::ownAddress).orElse("127.0.0.1"), brokerPort);
+    }
+
+    /** Each of another broker. */
+    List<String> topics() {
+        return IntStream.range(0, BROKERS)
+                .mapToObj(number -> "of-" + CLUSTER + "-" + number)
+                .toList();
+    }
+
+    boolean canSuffer(NodeFault accident) {
+        return !accident.wantsHosts() || !hosts.isEmpty();
+    }
+
+    /**
+     * Gives the node the part it has in the accident: to lead, or not to. Where that is open it leads in odd rounds.
+     *
+     * @param victim whom it will happen to
+     */
+    void cast(NodeFault accident, int round, RaftnsNode victim) throws InterruptedException {
+        ready();
+        boolean leads =
+                switch (accident) {
+                    case LEADER_KILLED, LEADER_STOPPED -> true;
+                    case FOLLOWER_STOPPED -> false;
+                    case NONE, CUT_OFF, SLOW, TWO_OVERLOADED, ROLLING_RESTART -> round % 2 == 1;
+                };
+        RaftnsNode leader = cluster.awaitLeader(READY_TIMEOUT);
+        if (leads == (leader.id() == victim.id())) {
+            return;
+        }
+        RaftnsNode next = leads ? victim : cluster.nodes().get(victim.id() % NODES);
+        try (LeadershipTransfer transfer = new LeadershipTransfer(cluster)) {
+            // while others write, a node that stands for election may be a little behind, and not be elected
+            await("node " + next.id() + " leads")
+                    .atMost(READY_TIMEOUT)
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(STANDS)
+                    .ignoreExceptionsInstanceOf(IllegalStateException.class)
+                    .until(() -> {
+                        Optional<RaftnsNode> now = cluster.leader();
+                        boolean done =
+                                now.filter(each -> each.id() == next.id()).isPresent();
+                        if (now.isPresent() && !done) {
+                            transfer.from(now.get(), next);
+                        }
+                        return done;
+                    });
+        }
+    }
+
+    /** Lets it happen, and returns when all nodes are well again. */
+    Span suffer(NodeFault accident, RaftnsNode victim) throws IOException, InterruptedException {
+        long begun = System.nanoTime();
+        switch (accident) {
+            case NONE -> DueTime.after(HURT);
+            case LEADER_KILLED -> {
+                victim.process().kill();
+                DueTime.after(DEAD);
+                victim.process().restart();
+            }
+            case LEADER_STOPPED, FOLLOWER_STOPPED -> {
+                victim.process().pause();
+                try {
+                    DueTime.after(HURT);
+                } finally {
+                    victim.process().resume();
+                }
+            }
+            case CUT_OFF -> {
+                LabNetwork.Host host = hosts.get(victim.id() - 1);
+                host.cut();
+                try {
+                    DueTime.after(HURT);
+                } finally {
+                    host.heal();
+                }
+            }
+            case SLOW -> {
+                LabNetwork.Host host = hosts.get(victim.id() - 1);
+                host.slow(DELAY);
+                try {
+                    DueTime.after(HURT);
+                } finally {
+                    host.quicken();
+                }
+            }
+            case TWO_OVERLOADED -> {
+                RaftnsNode other = cluster.nodes().get(victim.id() % NODES);
+                HeldReadFlood full = HeldReadFlood.fill(List.of(victim.address(), other.address()));
+                try {
+                    DueTime.after(HURT);
+                } finally {
+                    full.close();
+                }
+            }
+            case ROLLING_RESTART -> {
+                for (RaftnsNode node : cluster.nodes()) {
+                    node.process().terminate(READY_TIMEOUT);
+                    node.process().restart();
+                    ready();
+                }
+            }
+        }
+        ready();
+        DueTime.after(AFTERWARDS);
+        return new Span(begun, System.nanoTime());
+    }
+
+    private void ready() throws InterruptedException {
+        cluster.awaitReady(READY_TIMEOUT);
+        cluster.awaitLeader(READY_TIMEOUT);
+    }
+
+    @Override
+    public void close() throws IOException {
+        lab.close();
+        if (network.isPresent()) {
+            network.get().close();
+        }
+    }
+}

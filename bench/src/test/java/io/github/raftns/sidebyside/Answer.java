@@ -1,0 +1,77 @@
+package io.github.raftns.sidebyside;
+
+import io.github.raftns.rpc.message.HeaderForm;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What one server did with a request.
+ *
+ * @param kind of what follows only a reply has the rest
+ * @param code -1 when there is no reply
+ * @param remark null when there is none
+ * @param extFields null when the header has none; the binary form cannot say that they are empty, so there empty is
+ *     none
+ * @param members of a JSON header in their order; empty in the binary form
+ * @param body as text
+ */
+record Answer(
+        Kind kind,
+        HeaderForm form,
+        int code,
+        String remark,
+        SortedMap<String, String> extFields,
+        List<String> members,
+        String body) {
+
+    enum Kind {
+        REPLY,
+        SILENCE,
+        CLOSED
+    }
+
+    static final Answer SILENCE = none(Kind.SILENCE);
+    static final Answer CLOSED = none(Kind.CLOSED);
+
+    Answer {
+        extFields = extFields == null ? null : Collections.unmodifiableSortedMap(new TreeMap<>(extFields));
+        members = List.copyOf(members);
+    }
+
+    private static Answer none(Kind kind) {
+        return new Answer(kind, null, -1, null, null, List.of(), "");
+    }
+
+    boolean isSuccess() {
+        return code == 0;
+    }
+
+    Answer withBody(String other) {
+        return new Answer(kind, form, code, remark, extFields, members, other);
+    }
+
+    /** Null leaves none. */
+    Answer withRemark(String other) {
+        List<String> rest = other == null
+                ? members.stream().filter(member -> !member.equals("remark")).toList()
+                : members;
+        return new Answer(kind, form, code, other, extFields, rest, body);
+    }
+
+    /** As if it had come in the binary form. */
+    Answer inBinary() {
+        SortedMap<String, String> said = extFields == null || extFields.isEmpty() ? null : extFields;
+        return new Answer(kind, HeaderForm.BINARY, code, remark, said, List.of(), body);
+    }
+
+    @Override
+    public String toString() {
+        if (kind != Kind.REPLY) {
+            return kind.toString();
+        }
+        return form + " code " + code + (remark == null ? "" : " remark '" + remark + "'")
+                + (extFields == null ? "" : " " + extFields) + " " + body;
+    }
+}

@@ -1,0 +1,137 @@
+package io.github.raftns.sidebyside;
+
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.testkit.JsonFrame;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * One speaker's connection to one server. One question at a time. While it awaits an answer it tells a server that asks something itself that it does not know that, as
+ * brokers do: a server that wants to know whether a broker is there would else wait in vain.
+ */
+final class Line implements AutoCloseable {
+    /** Longer than any server takes to answer, or to give a request up. */
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    /** How long a request waits for its answer before another is sent behind it. */
+    private static final Duration HOPE = Duration.ofMillis(500);
+    /** After the reply to a later request has come, how long an earlier one may still be on its way. */
+    private static final Duration OVERTAKEN = Duration.ofMillis(30);
+
+    private final HostPort server;
+    private final Socket socket = new Socket();
+    private final DataInputStream input;
+    private int opaque;
+
+    Line(HostPort server) {
+        this.server = server;
+        try {
+            socket.setTcpNoDelay(true);
+            socket.connect(new InetSocketAddress(server.host(), server.port()), Math.toIntExact(PATIENCE.toMillis()));
+            input = new DataInputStream(socket.getInputStream());
+        } catch (IOException refused) {
+            throw new UncheckedIOException(refused);
+        }
+    }
+
+    /**
+     * For servers that answer everything in the end.
+     *
+     * @throws IllegalStateException when this one does not
+     */
+    Answer ask(Ask ask) {
+        return exchange(() -> {
+            int mine = send(ask);
+            return await(mine, -1, PATIENCE)
+                    .orElseThrow(() -> new IllegalStateException(server + " is silent about " + ask));
+        });
+    }
+
+    /**
+     * For requests that may stay without an answer: another goes behind it, and when that one is answered the first
+     * would have been.
+     *
+     * @param hopeful first waits a while for an answer
+     * @param behind is answered by every server
+     */
+    Answer ask(Ask ask, boolean hopeful, Ask behind) {
+        return exchange(() -> {
+            int mine = send(ask);
+            Optional<Answer> answer = hopeful ? await(mine, -1, HOPE) : Optional.empty();
+            if (answer.isPresent()) {
+                return answer.orElseThrow();
+            }
+            int last = send(behind);
+            answer = await(mine, last, PATIENCE);
+            if (answer.isEmpty()) {
+                answer = await(mine, -1, hopeful ? HOPE : OVERTAKEN);
+            } else {
+                await(last, -1, PATIENCE);
+            }
+            return answer.orElse(Answer.SILENCE);
+        });
+    }
+
+    private Answer exchange(Exchanging exchanging) {
+        try {
+            return exchanging.exchange();
+        } catch (EOFException | SocketException closed) {
+            return Answer.CLOSED;
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
+    }
+
+    @FunctionalInterface
+    private interface Exchanging {
+        Answer exchange() throws IOException;
+    }
+
+    private int send(Ask ask) throws IOException {
+        int number = ++opaque;
+        write(WireForm.frame(ask, number));
+        return number;
+    }
+
+    private void write(byte[] frame) throws IOException {
+        socket.getOutputStream().write(frame);
+        socket.getOutputStream().flush();
+    }
+
+    /** Empty when the reply did not come in time, or the one to {@code instead} came first. */
+    private Optional<Answer> await(int number, int instead, Duration patience) throws IOException {
+        socket.setSoTimeout(Math.toIntExact(patience.toMillis()));
+        try {
+            while (true) {
+                WireForm.Incoming incoming = WireForm.read(input);
+                if (incoming.isReply() && incoming.opaque() == number) {
+                    return Optional.of(incoming.answer());
+                }
+                if (incoming.isReply() && incoming.opaque() == instead) {
+                    return Optional.empty();
+                }
+                if (incoming.isQuestion()) {
+                    write(JsonFrame.notSupported(incoming.opaque()));
+                }
+            }
+        } catch (SocketTimeoutException nothing) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+}

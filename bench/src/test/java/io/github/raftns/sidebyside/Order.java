@@ -1,0 +1,58 @@
+package io.github.raftns.sidebyside;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Gives bodies an order where stock has none: lists and tables that come out of its hash tables. Members of beans stay
+ * where they are, and so do the tables of a route in standard JSON, which stock sorts unless it filters them by zone.
+ */
+final class Order {
+    private static final Set<String> LISTS = Set.of("brokerDatas", "queueDatas", "topicList");
+    private static final Set<String> TABLES = Set.of(
+            "brokerAddrTable",
+            "clusterAddrTable",
+            "brokerAddrs",
+            "filterServerTable",
+            "topicQueueMappingByBroker",
+            "currIdMap",
+            "table");
+
+    private Order() {}
+
+    /** A body that is no JSON is left alone. */
+    static String defined(Ask ask, String body) {
+        if (!body.startsWith("{")) {
+            return body;
+        }
+        boolean sorted = ask.code() == Codes.ROUTE && standard(ask) && !Boolean.parseBoolean(ask.field("__ZONE_MODE"));
+        return order(Json.parse(body), "", !sorted).raw();
+    }
+
+    static boolean standard(Ask ask) {
+        return ask.version().getsStandardRoutes() || Boolean.parseBoolean(ask.field("acceptStandardJsonOnly"));
+    }
+
+    private static Json order(Json json, String name, boolean tables) {
+        if (json instanceof Json.Items items) {
+            List<Json> elements =
+                    items.elements().stream().map(one -> order(one, "", tables)).toList();
+            return new Json.Items(LISTS.contains(name) ? sorted(elements, Json::raw) : elements);
+        }
+        if (json instanceof Json.Table table) {
+            boolean clusters = name.equals("clusterAddrTable");
+            List<Json.Member> members = table.members().stream()
+                    .map(member -> new Json.Member(
+                            member.key(), order(member.value(), clusters ? "topicList" : member.name(), tables)))
+                    .toList();
+            return new Json.Table(tables && TABLES.contains(name) ? sorted(members, Json.Member::key) : members);
+        }
+        return json;
+    }
+
+    private static <T> List<T> sorted(List<T> all, Function<T, String> key) {
+        return all.stream().sorted(Comparator.comparing(key)).toList();
+    }
+}

@@ -1,0 +1,303 @@
+package io.github.raftns.sidebyside;
+
+import io.github.raftns.rpc.message.HeaderForm;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/**
+ * Requests drawn by a seed over a small world: 3 clusters, 6 broker names with ids 0 to 2, 12 topics. Every sequence of
+ * one seed is the same but for the prefix of its names, which is as long as any other.
+ *
+ * <p>Sequences of odd seeds say only what a 4.9 server understands too, so that both releases are compared to the end.
+ * In those of even seeds there are also acting masters, zones, static mappings, ids claimed from two addresses, 217,
+ * 318 and 904; from the first of these on, reads are compared with 5.5.0 alone.
+ */
+final class RandomSequence {
+    private static final int CLUSTERS = 3;
+    private static final int NAMES = 6;
+    private static final int IDS = 3;
+    private static final int TOPICS = 12;
+    private static final List<ClientVersion> VERSIONS = List.of(ClientVersion.values());
+    private static final List<HeaderForm> FORMS = List.of(HeaderForm.values());
+
+    /** Replicated switches that 5.5.0 has too, as a sequence begins and ends. */
+    private static final List<String> SWITCHES = List.of("orderMessageEnable", "supportActingMaster");
+
+    private final Random random;
+    private final String prefix;
+    private final boolean wide;
+    private final Map<Member, Table> reported = new LinkedHashMap<>();
+    private long version = 1_000;
+
+    private RandomSequence(long seed, String prefix) {
+        this.random = new Random(seed);
+        this.prefix = prefix;
+        this.wide = seed % 2 == 0;
+    }
+
+    static List<Ask> of(long seed, int length, String prefix) {
+        RandomSequence sequence = new RandomSequence(seed, prefix);
+        List<Ask> asks = new ArrayList<>();
+        for (int step = 0; step < length; step++) {
+            asks.add(sequence.next());
+        }
+        return asks;
+    }
+
+    /** Every table, read by one client of each dialect. */
+    static List<Ask> reads(String prefix) {
+        List<Ask> asks = new ArrayList<>();
+        for (ClientVersion version : List.of(ClientVersion.V4_5_0, ClientVersion.V5_5_0)) {
+            for (int topic = 0; topic < TOPICS; topic++) {
+                asks.add(Ask.of(Codes.ROUTE).as(version, HeaderForm.JSON).with("topic", prefix + "T" + topic));
+            }
+        }
+        for (int cluster = 0; cluster < CLUSTERS; cluster++) {
+            asks.add(Ask.of(Codes.CLUSTER_TOPICS).with("cluster", prefix + "C" + cluster));
+        }
+        for (int code : List.of(
+                Codes.CLUSTER_INFO,
+                Codes.ALL_TOPICS,
+                Codes.SYSTEM_TOPICS,
+                Codes.UNIT_TOPICS,
+                Codes.UNIT_SUBSCRIBED,
+                Codes.UNIT_SUBSCRIBED_NOT_UNIT)) {
+            asks.add(Ask.of(code));
+        }
+        asks.add(Ask.of(Codes.LIST_KV).with("namespace", prefix + "ns"));
+        return asks;
+    }
+
+    /** Takes away whatever a sequence may have left. */
+    static List<Ask> clear(List<Ask> sequence) {
+        List<Ask> asks = new ArrayList<>();
+        sequence.stream()
+                .filter(ask -> ask.code() == Codes.REGISTER_BROKER)
+                .map(ask -> ask.to(Codes.UNREGISTER_BROKER))
+                .map(Clearing::new)
+                .distinct()
+                .forEach(one -> asks.add(one.ask()));
+        sequence.stream()
+                .filter(ask -> ask.code() == Codes.PUT_KV)
+                .map(ask -> ask.without("value").to(Codes.DELETE_KV))
+                .map(Clearing::new)
+                .distinct()
+                .forEach(one -> asks.add(one.ask()));
+        if (sequence.stream().anyMatch(ask -> ask.code() == Codes.UPDATE_CONFIG)) {
+            SWITCHES.forEach(key -> asks.add(Ask.of(Codes.UPDATE_CONFIG).body(key + "=false\n")));
+        }
+        return asks;
+    }
+
+    /** One request to clear with for all that differ in what does not matter for it. */
+    private record Clearing(String speaker, int code, Map<String, String> names) {
+        private Clearing(Ask ask) {
+            this(ask.speaker(), ask.code(), named(ask));
+        }
+
+        private static Map<String, String> named(Ask ask) {
+            Map<String, String> names = new LinkedHashMap<>();
+            for (String field : List.of("clusterName", "brokerName", "brokerAddr", "brokerId", "namespace", "key")) {
+                if (ask.field(field) != null) {
+                    names.put(field, ask.field(field));
+                }
+            }
+            return names;
+        }
+
+        private Ask ask() {
+            Ask ask = Ask.of(code).by(speaker);
+            for (Map.Entry<String, String> name : names.entrySet()) {
+                ask = ask.with(name.getKey(), name.getValue());
+            }
+            return ask;
+        }
+    }
+
+    private Ask next() {
+        if (wide && random.nextInt(8) == 0) {
+            return saidSince5();
+        }
+        int draw = random.nextInt(100);
+        if (draw < 30) {
+            return register();
+        }
+        if (draw < 37) {
+            Member member = member();
+            reported.remove(member);
+            return member.goodbye();
+        }
+        if (draw < 60) {
+            Ask route = plain(Codes.ROUTE).with("topic", topic());
+            return wide && random.nextInt(3) == 0
+                    ? route.with("__ZONE_MODE", "true").with("__ZONE_NAME", "z" + random.nextInt(3))
+                    : route;
+        }
+        if (draw < 64) {
+            return plain(Codes.CLUSTER_INFO);
+        }
+        if (draw < 68) {
+            return plain(Codes.ALL_TOPICS);
+        }
+        if (draw < 72) {
+            return plain(random.nextBoolean() ? Codes.WIPE : Codes.ADD_WRITE)
+                    .with("brokerName", writable().name());
+        }
+        if (draw < 75) {
+            return plain(Codes.DELETE_TOPIC).with("topic", topic());
+        }
+        if (draw < 87) {
+            return keyValue();
+        }
+        if (draw < 90) {
+            return plain(Codes.CLUSTER_TOPICS).with("cluster", prefix + "C" + random.nextInt(CLUSTERS));
+        }
+        if (draw < 93) {
+            return plain(random.nextInt(2) + Codes.UNIT_TOPICS);
+        }
+        if (draw < 94) {
+            return plain(Codes.SYSTEM_TOPICS);
+        }
+        if (draw < 98) {
+            Member member = member();
+            return member.queryVersion(reported.getOrDefault(member, Table.of(random.nextInt(3))));
+        }
+        return member().group();
+    }
+
+    private Ask saidSince5() {
+        return switch (random.nextInt(4)) {
+            case 0 -> {
+                int topic = random.nextInt(TOPICS);
+                String name = writable().name();
+                reported.keySet()
+                        .removeIf(member -> member.name().equals(name)); // the broker's next report is a new one
+                yield plain(Codes.REGISTER_TOPIC)
+                        .with("topic", prefix + "T" + topic)
+                        .body(Corpus.queues(name, 1 + random.nextInt(8), topic % 4));
+            }
+            case 1 -> plain(Codes.UPDATE_CONFIG)
+                    .body(SWITCHES.get(random.nextInt(SWITCHES.size())) + "=" + random.nextBoolean() + "\n");
+            case 2 -> member().heartbeat();
+            default -> claim();
+        };
+    }
+
+    /** The id of another broker, from an address of its own; what that one reports next is new in any case. */
+    private Ask claim() {
+        Member member = member();
+        Member claimant = member.at(member.address().replace("127.9.1.", "127.9.2."));
+        reported.remove(member);
+        return grouped(claimant.register(table(member)));
+    }
+
+    /** With what a group has in common, which depends on its name alone. */
+    private Ask grouped(Ask registration) {
+        if (!wide) {
+            return registration;
+        }
+        int group = group(registration.field("brokerName"));
+        Ask acting = registration.with("enableActingMaster", Boolean.toString(acts(group)));
+        return group % 3 == 0 ? acting : acting.with("__ZONE_NAME", "z" + group % 3);
+    }
+
+    private int group(String brokerName) {
+        return brokerName.charAt(prefix.length() + 1) - '0';
+    }
+
+    private static boolean acts(int group) {
+        return group % 2 == 0;
+    }
+
+    /**
+     * A broker whose write permission no acting master takes away: what 205, 217 and 327 do to a group while its master
+     * is away, and what follows for its ids and zones, is left to the corpus.
+     */
+    private Member writable() {
+        Member member = member();
+        while (wide && acts(group(member.name()))) {
+            member = member();
+        }
+        return member;
+    }
+
+    /**
+     * A new table, or the former one again. Slaves do not repeat theirs where one may stand in for its master: whether
+     * the repeat then counts depends on the version that stock last saw.
+     */
+    private Ask register() {
+        Member member = member();
+        Table former = reported.get(member);
+        boolean mayRepeat = former != null && (!wide || member.id() == 0);
+        Table table = mayRepeat && random.nextInt(3) == 0 ? former : table(member);
+        reported.put(member, table);
+        return grouped(member.register(table));
+    }
+
+    /**
+     * Of a version that was never there. Not of one topic: stock treats a first registration of one in a way of its
+     * own. With mappings of masters alone.
+     */
+    private Table table(Member member) {
+        List<ReportedTopic> topics = new ArrayList<>();
+        for (int topic = 0; topic < TOPICS; topic++) {
+            if (random.nextInt(3) == 0) {
+                topics.add(ReportedTopic.of(prefix + "T" + topic)
+                        .queues(1 + random.nextInt(8))
+                        .permission(List.of(2, 4, 6, 7).get(random.nextInt(4)))
+                        .flags(topic % 4)); // the same at every broker: stock looks at any one of them
+            }
+        }
+        if (topics.size() == 1) {
+            topics.clear();
+        }
+        version++;
+        Table table = Table.of(version, topics);
+        return wide && member.id() == 0 && !topics.isEmpty() && random.nextInt(4) == 0
+                ? table.mapping(List.of(topics.get(0).name()))
+                : table;
+    }
+
+    private Ask keyValue() {
+        Ask ask = Ask.of(Codes.GET_KV).as(version(), form()).with("namespace", prefix + "ns");
+        Ask item = ask.with("key", "k" + random.nextInt(4));
+        return switch (random.nextInt(4)) {
+            case 0 -> item.to(Codes.PUT_KV).with("value", "v" + random.nextInt(100));
+            case 1 -> item.to(Codes.DELETE_KV);
+            case 2 -> item;
+            default -> ask.to(Codes.LIST_KV);
+        };
+    }
+
+    /** Always of one release, so that its data versions have one form. */
+    private Member member() {
+        int name = random.nextInt(NAMES);
+        int id = random.nextInt(IDS);
+        return new Member(
+                prefix + "C" + name % CLUSTERS,
+                prefix + "b" + name,
+                id,
+                "127.9.1." + (1 + name) + ":" + (10_000 + id),
+                VERSIONS.get((name * IDS + id) % VERSIONS.size()),
+                FORMS.get(id % 2));
+    }
+
+    private String topic() {
+        return prefix + "T" + random.nextInt(TOPICS);
+    }
+
+    private Ask plain(int code) {
+        return Ask.of(code).as(version(), form());
+    }
+
+    private ClientVersion version() {
+        return VERSIONS.get(random.nextInt(VERSIONS.size()));
+    }
+
+    private HeaderForm form() {
+        return FORMS.get(random.nextInt(2));
+    }
+}

@@ -1,0 +1,22 @@
+package io.github.raftns.sidebyside;
+
+import java.util.List;
+
+/**
+ * A part of the corpus that begins with empty tables.
+ *
+ * @param asks compared one by one
+ * @param after clears the tables again; not compared
+ * @param damages whether stock holds afterwards what no request can clear away
+ */
+record Section(String name, List<Ask> asks, List<Ask> after, boolean damages) {
+    Section {
+        asks = List.copyOf(asks);
+        after = List.copyOf(after);
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

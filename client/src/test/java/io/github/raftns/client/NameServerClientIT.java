@@ -1,0 +1,292 @@
+package io.github.raftns.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.client.api.Answer;
+import io.github.raftns.client.api.ClusterListener;
+import io.github.raftns.client.api.NameServerException;
+import io.github.raftns.client.api.NameServerException.Reason;
+import io.github.raftns.client.api.Route;
+import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.leader.AddressSource;
+import io.github.raftns.client.registration.BrokerProfile;
+import io.github.raftns.client.testing.ScriptedNode;
+import io.github.raftns.client.testing.ScriptedRoutes;
+import io.github.raftns.client.testing.ScriptedSessions;
+import io.github.raftns.client.testing.SocketNode;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.HostPort;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The whole client over real sockets; what it does in each case is tested without them. */
+class NameServerClientIT {
+    private final List<SocketNode> nodes = List.of(new SocketNode("1"), new SocketNode("2"), new SocketNode("3"));
+    private final ScriptedRoutes routes = new ScriptedRoutes();
+    private final ScriptedSessions sessions = new ScriptedSessions();
+
+    @BeforeEach
+    void script() {
+        ScriptedNode.cluster(nodes.stream().map(node -> node.node).toArray(ScriptedNode[]::new));
+        routes.brokers.put("T", "broker-a");
+        for (SocketNode each : nodes) {
+            each.node.script = request -> switch (request.code()) {
+                case RequestCode.LOOKUP_ROUTE, RequestCode.LOOKUP_TOPICS -> routes.apply(request);
+                default -> sessions.apply(request);
+            };
+        }
+    }
+
+    @AfterEach
+    void close() {
+        nodes.forEach(SocketNode::close);
+    }
+
+    @Test
+    void asksAndChangesWithAndWithoutFutures() throws Exception {
+        try (NameServerClient client = NameServerClient.connect(addresses())) {
+            assertThat(client.lookup("T").value().orElseThrow().groups()).hasSize(1);
+            assertThat(client.lookup("no-such-topic").value()).isEmpty();
+            assertThat(client.lookup(List.of("T", "U")).value()).containsOnlyKeys("T");
+            client.putKv("n", "k", "v");
+            assertThat(sessions.applied).containsExactly("v");
+
+            CompletableFuture<String> broker = client.async().lookup("T").thenApply(answer -> answer.value()
+                    .orElseThrow()
+                    .queues()
+                    .get(0)
+                    .broker()
+                    .value());
+            assertThat(broker.get(10, TimeUnit.SECONDS)).isEqualTo("broker-a");
+        }
+        await().untilAsserted(() -> assertThat(sessions.open).isEmpty());
+    }
+
+    @Test
+    void survivesTheEndOfOneNodeAfterTheOther() {
+        try (NameServerClient client = NameServerClient.connect(addresses())) {
+            for (SocketNode ill : nodes) {
+                client.lookup("T");
+                ill.kill();
+                for (int i = 0; i < 20; i++) {
+                    assertThat(client.lookup("T").isKept()).isFalse();
+                }
+                ill.restart();
+                await().until(() -> standing(client, ill) == Standing.WELL);
+            }
+        }
+    }
+
+    @Test
+    void frozenNodeCostsMillisecondsAndIsFoundOut() {
+        try (NameServerClient client = NameServerClient.connect(addresses())) {
+            for (int i = 0; i < 100; i++) {
+                client.lookup("T");
+            }
+            nodes.forEach(node -> node.node.requests.clear());
+            client.lookup("T");
+            SocketNode home = nodes.stream()
+                    .filter(node -> !node.node.requests.isEmpty())
+                    .findFirst()
+                    .orElseThrow();
+            home.node.silent = true;
+            for (int i = 0; i < 20; i++) {
+                assertThat(client.lookup("T").isKept()).isFalse();
+            }
+            await().until(() -> standing(client, home) == Standing.LEFT);
+            home.node.silent = false;
+            await().until(() -> standing(client, home) == Standing.WELL);
+            assertThat(client.statistics().nodesLeft()).isPositive();
+        }
+    }
+
+    @Test
+    void lastKnownRouteServesWhileAllAreGone() {
+        ClientOptions options = ClientOptions.of(addresses()).withTimeout(Duration.ofMillis(300));
+        try (NameServerClient client = NameServerClient.start(options)) {
+            client.within(Duration.ofSeconds(30)).lookup("T");
+            nodes.forEach(SocketNode::kill);
+            Answer<Optional<Route>> answer = client.lookup("T");
+            assertThat(answer.isKept()).isTrue();
+            assertThat(answer.value()).isPresent();
+            assertThat(client.statistics().keptServed()).isEqualTo(1);
+            assertThatThrownBy(() -> client.lookup("U"))
+                    .isInstanceOfSatisfying(NameServerException.class, failure -> assertThat(failure.reason())
+                            .isEqualTo(Reason.NO_ANSWER))
+                    .hasMessageContaining("no answer within 300 ms");
+        }
+    }
+
+    /** Its nodes are gone, and others answer at their addresses. */
+    @Test
+    void routesOfAClusterThatWasReplacedAreNoAnswerAnyMore() {
+        AtomicBoolean replaced = new AtomicBoolean();
+        ClientOptions options = ClientOptions.of(addresses())
+                .withTimeout(Duration.ofMillis(300))
+                .withListener(new ClusterListener() {
+                    @Override
+                    public void clusterReplaced(String formerId, String id) {
+                        replaced.set(true);
+                    }
+                });
+        try (NameServerClient client = NameServerClient.start(options)) {
+            client.within(Duration.ofSeconds(30)).lookup("T");
+            await().until(() -> client.cluster().id().equals("cluster-a"));
+            nodes.forEach(SocketNode::kill);
+            for (SocketNode each : nodes) {
+                each.node.clusterId = "cluster-b";
+                each.node.index = 1;
+                each.restart();
+            }
+            await().atMost(Duration.ofSeconds(60)).until(replaced::get);
+            nodes.forEach(SocketNode::kill);
+            assertThatThrownBy(() -> client.lookup("T")).hasMessageContaining("no answer");
+        }
+    }
+
+    @Test
+    void closingFailsWhatIsUnderWay() {
+        NameServerClient client = NameServerClient.connect(addresses());
+        client.lookup("T");
+        nodes.forEach(node -> node.node.silent = true);
+        CompletableFuture<?> lookup = client.async().lookup("U");
+        client.close();
+        client.close();
+        assertThatThrownBy(() -> lookup.get(10, TimeUnit.SECONDS))
+                .cause()
+                .isInstanceOfSatisfying(NameServerException.class, failure -> assertThat(failure.reason())
+                        .isEqualTo(Reason.CLOSED));
+        assertThatThrownBy(() -> client.lookup("T")).hasMessageContaining("closed");
+    }
+
+    @Test
+    void aSourceThatCannotBeClosedKeepsNoThreadAlive() {
+        List<HostPort> all = nodes.stream().map(node -> node.node.address).toList();
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        NameServerClient client = NameServerClient.start(ClientOptions.of(new AddressSource() {
+            @Override
+            public CompletableFuture<List<HostPort>> addresses() {
+                return CompletableFuture.completedFuture(all);
+            }
+
+            @Override
+            public void close() {
+                throw new IllegalStateException("planted");
+            }
+        }));
+        client.within(Duration.ofSeconds(30)).lookup("T");
+
+        assertThatThrownBy(client::close).hasMessage("planted");
+        await().until(() -> Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> !before.contains(thread))
+                .noneMatch(thread -> thread.getName().startsWith("raftns-client")));
+    }
+
+    @Test
+    void nothingIsBegunWithAClosedClient() {
+        NameServerClient client = NameServerClient.connect(addresses());
+        client.close();
+        BrokerProfile broker = BrokerProfile.of(new BrokerIdentity(
+                new ClusterName("C"), new BrokerName("b"), BrokerId.MASTER, new BrokerAddress("10.0.0.1:10911")));
+        InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        List<ThrowingCallable> beginnings = List.of(
+                () -> client.register(broker, List.of(), status -> {}),
+                () -> client.watch(List.of("T"), update -> {}),
+                () -> client.watchAll(update -> {}),
+                () -> client.serveStockClients(anyPort));
+        assertThat(beginnings).allSatisfy(beginning -> assertThatThrownBy(beginning)
+                .isInstanceOfSatisfying(NameServerException.class, failure -> assertThat(failure.reason())
+                        .isEqualTo(Reason.CLOSED)));
+    }
+
+    @Test
+    void whoWaitsCanBeInterrupted() throws Exception {
+        nodes.forEach(node -> node.node.silent = true);
+        try (NameServerClient client = NameServerClient.connect(addresses())) {
+            CompletableFuture<NameServerException> outcome = new CompletableFuture<>();
+            Thread waiting = new Thread(() -> {
+                try {
+                    client.within(Duration.ofMinutes(1)).lookup("T");
+                } catch (NameServerException failure) {
+                    assertThat(Thread.currentThread().isInterrupted()).isTrue();
+                    outcome.complete(failure);
+                }
+            });
+            waiting.start();
+            waiting.interrupt();
+            assertThat(outcome.get(10, TimeUnit.SECONDS).reason()).isEqualTo(Reason.INTERRUPTED);
+        }
+    }
+
+    @Test
+    void listenerThatThrowsCostsNobodyAnything() {
+        ConcurrentLinkedQueue<String> heard = new ConcurrentLinkedQueue<>();
+        ClientOptions options = ClientOptions.of(addresses())
+                .withListener(new ClusterListener() {
+                    @Override
+                    public void standingChanged(HostPort node, Standing before, Standing now, String reason) {
+                        throw new IllegalStateException("planted");
+                    }
+                })
+                .withListener(new ClusterListener() {
+                    @Override
+                    public void standingChanged(HostPort node, Standing before, Standing now, String reason) {
+                        heard.add(node + " " + now);
+                    }
+                });
+        try (NameServerClient client = NameServerClient.start(options)) {
+            client.lookup("T");
+            await().until(() -> heard.size() >= 3);
+        }
+    }
+
+    @Test
+    void callbacksDoNotHoldTheConnections() throws Exception {
+        try (NameServerClient client = NameServerClient.connect(addresses())) {
+            nodes.forEach(node -> node.node.delay = Duration.ofMillis(50));
+            CompletableFuture<Boolean> inside = client.async().lookup("T").thenApply(answer -> {
+                client.lookup("T"); // would wait for itself on the thread that reads answers
+                return true;
+            });
+            assertThat(inside.get(10, TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
+    @Test
+    void addressesInAnotherFormAreRefused() {
+        assertThatThrownBy(() -> NameServerClient.connect("ns-1")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> NameServerClient.connect(" ")).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    private static Standing standing(NameServerClient client, SocketNode node) {
+        return client.cluster().nodes().stream()
+                .filter(known -> known.address().equals(node.node.address))
+                .findFirst()
+                .orElseThrow()
+                .standing();
+    }
+
+    private String addresses() {
+        return nodes.stream().map(node -> node.node.address.toString()).collect(Collectors.joining(";"));
+    }
+}

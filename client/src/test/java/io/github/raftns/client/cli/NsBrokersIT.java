@@ -1,0 +1,129 @@
+package io.github.raftns.client.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.rpc.wire.BrokerRow;
+import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.WriteMask;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class NsBrokersIT {
+    @RegisterExtension
+    final FakeCluster cluster = new FakeCluster();
+
+    @BeforeEach
+    void aBrokerWhoseLeaseTheLeaderKnows() {
+        BrokerRow row = BrokerRow.newBuilder()
+                .setCluster("CL")
+                .setName("b1")
+                .setAddress("10.0.0.1:10911")
+                .setEpoch(7)
+                .setTopics(12)
+                .setHeardAgeMillis(1_540)
+                .setHeardBy("2")
+                .setLeaseLeftMillis(-1)
+                .build();
+        cluster.all()
+                .forEach(node ->
+                        node.brokers = BrokerTable.newBuilder().addBrokers(row).build());
+        cluster.node(1).brokers = BrokerTable.newBuilder()
+                .addBrokers(row.toBuilder()
+                        .setLeaseLeftMillis(118_460)
+                        .setPathProven(true)
+                        .setNotes("silent, 2 questions"))
+                .build();
+    }
+
+    @Test
+    void theLeaderIsAskedWhicheverNodeWasNamed() {
+        Ns ns = Ns.ask(List.of(cluster.node(3)), "brokers");
+
+        assertThat(ns.code()).isZero();
+        assertThat(ns.err()).isEmpty();
+        assertThat(ns.lines())
+                .containsExactly(
+                        "CLUSTER  BROKER  ID  ADDRESS         EPOCH  TOPICS  LEASE LEFT  HEARD  BY  PATH    FENCE  WRITE MASK  WHY",
+                        "CL       b1      0   10.0.0.1:10911  7      12      118.4 s     1.5 s  2   proven  -      -           silent, 2 questions");
+        assertThat(Ns.ask(cluster.all(), "brokers", "--json").out())
+                .contains("\"pathProven\":true,\"answersOnChannel\":false,\"notes\":\"silent, 2 questions\"");
+    }
+
+    @Test
+    void aBrokerThatIsAskedOnItsChannelIsShownAsSuch() {
+        BrokerTable table = cluster.node(1).brokers;
+        cluster.node(1).brokers = BrokerTable.newBuilder()
+                .addBrokers(table.getBrokers(0).toBuilder().setPathProven(false).setAnswersOnChannel(true))
+                .build();
+
+        assertThat(Ns.ask(cluster.all(), "brokers").out()).containsPattern("1.5 s +2 +channel +-");
+    }
+
+    @Test
+    void aWipedWritePermissionIsShownWithItsAge() {
+        long since = System.currentTimeMillis() - Duration.ofHours(3).toMillis() - 1_500;
+        BrokerTable masked = BrokerTable.newBuilder()
+                .addBrokers(cluster.node(1).brokers.getBrokers(0).toBuilder().setMaskSinceMillis(since))
+                .build();
+        cluster.node(1).brokers = masked;
+
+        Ns table = Ns.ask(cluster.all(), "brokers");
+        Ns json = Ns.ask(cluster.all(), "brokers", "--json");
+
+        String date =
+                Instant.ofEpochMilli(since).truncatedTo(ChronoUnit.SECONDS).toString();
+        assertThat(table.lines().get(1)).contains("wiped 3 h ago (" + date + ")");
+        assertThat(json.out())
+                .contains("\"maskSinceMillis\":" + since, "\"maskSince\":\"" + date + "\"")
+                .containsPattern("\"maskAgeMillis\":108\\d{5}[,}]");
+    }
+
+    @Test
+    void aFencedBrokerIsShownWithSinceWhenAndWhy() {
+        long since = System.currentTimeMillis() - Duration.ofHours(3).toMillis() - 1_500;
+        cluster.node(1).brokers = BrokerTable.newBuilder()
+                .addBrokers(cluster.node(1).brokers.getBrokers(0).toBuilder()
+                        .setFenced(true)
+                        .setFencedSinceMillis(since)
+                        .setFenceCause("address-silent"))
+                .build();
+
+        Ns table = Ns.ask(cluster.all(), "brokers");
+        Ns json = Ns.ask(cluster.all(), "brokers", "--json");
+
+        assertThat(table.lines().get(1)).contains("  address-silent 3 h ago  -");
+        assertThat(json.out())
+                .contains("\"fenced\":true,\"fencedSinceMillis\":" + since + ",\"fenceCause\":\"address-silent\"");
+    }
+
+    @Test
+    void aMaskThatWaitsForABrokerIsShownToo() {
+        long since = System.currentTimeMillis() - Duration.ofHours(3).toMillis();
+        cluster.node(1).brokers = cluster.node(1).brokers.toBuilder()
+                .addMasks(WriteMask.newBuilder().setBrokerName("gone").setSinceMillis(since))
+                .build();
+
+        Ns table = Ns.ask(cluster.all(), "brokers");
+        Ns json = Ns.ask(cluster.all(), "brokers", "--json");
+
+        assertThat(table.lines()).last().asString().contains(" gone ", "wiped 3 h ago (");
+        assertThat(json.out()).contains("{\"name\":\"gone\",\"maskSinceMillis\":" + since + ",");
+    }
+
+    @Test
+    void withoutALeaderAnotherNodeAnswersAndThatIsSaid() {
+        cluster.node(1).close();
+
+        Ns ns = Ns.ask(cluster.all(), "brokers", "--json");
+
+        assertThat(ns.code()).isZero();
+        assertThat(ns.out()).contains("\"leaseLeftMillis\":-1");
+        assertThat(ns.err())
+                .contains("not from a leader but from " + cluster.node(2).address());
+    }
+}

@@ -1,0 +1,219 @@
+package io.github.raftns.client.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.client.testing.AddressPage;
+import io.github.raftns.client.testing.ScriptedNode;
+import io.github.raftns.client.testing.SocketNode;
+import io.github.raftns.rpc.client.ClientLimits;
+import io.github.raftns.rpc.client.RpcClient;
+import io.github.raftns.rpc.client.RpcConnection;
+import io.github.raftns.rpc.client.RpcException;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.SystemTime;
+import io.github.raftns.rpc.transport.EventLoops;
+import io.github.raftns.testkit.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** {@code ns proxy} as a process, between a stock client and scripted nodes. */
+@Timeout(120)
+class NsProxyIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final int ENDED_BY_SIGTERM = 128 + 15;
+
+    private final List<AutoCloseable> open = new ArrayList<>();
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable each : open) {
+            each.close();
+        }
+    }
+
+    @Test
+    void aBusyAddressIsSaidInOneLine() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String address = "127.0.0.1:" + taken.getLocalPort();
+            Ns ns = Ns.run("proxy", "--listen", address, "--address", "127.0.0.1:1");
+
+            assertThat(ns.code()).isEqualTo(1);
+            assertThat(ns.err()).startsWith("ns: cannot listen on ").contains(address, "in use");
+            assertThat(ns.err().lines()).hasSize(1);
+            assertThat(ns.out()).isEmpty();
+        }
+    }
+
+    @Test
+    void anAddressOfAnotherMachineIsSaidInOneLine() {
+        Ns ns = Ns.run("proxy", "--listen", "192.0.2.1:9876", "--address", "127.0.0.1:1");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.err()).startsWith("ns: cannot listen on ").contains("192.0.2.1:9876");
+        assertThat(ns.err().lines()).hasSize(1);
+    }
+
+    /** It must not serve on one address and be missing on the other. */
+    @Test
+    void oneBusyAddressOfTwoIsAFailure() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String free = "127.0.0.1:" + FreePorts.one();
+            String busy = "127.0.0.1:" + taken.getLocalPort();
+            Ns ns = Ns.run("proxy", "--listen", free + "," + busy, "--address", "127.0.0.1:1");
+
+            assertThat(ns.code()).isEqualTo(1);
+            assertThat(ns.err()).startsWith("ns: cannot listen on ").contains(busy);
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void servesOnSeveralAddressesForNodesThatAPageNames() throws Exception {
+        SocketNode node = node("1");
+        ScriptedNode.cluster(node.node);
+        AddressPage page = new AddressPage(node.node.address.toString());
+        open.add(page);
+        HostPort one = new HostPort("127.0.0.1", FreePorts.one());
+        HostPort other = new HostPort("127.0.0.1", FreePorts.one());
+        Process proxy = start(one + "," + other, page.url());
+        assertThat(proxy.inputReader().readLine())
+                .startsWith("proxy on " + one + ", " + other + " for the cluster at " + page.url());
+
+        assertThat(ask(connect(one)).get(20, TimeUnit.SECONDS).isSuccess()).isTrue();
+        assertThat(ask(connect(other)).get(20, TimeUnit.SECONDS).isSuccess()).isTrue();
+    }
+
+    @Test
+    void aProxyIsNotItsOwnCluster() {
+        Ns ns = Ns.run("proxy", "--listen", "127.0.0.1:9876", "--address", "127.0.0.1:9876");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.err()).contains("where the proxy itself is to listen; name the nodes with --address");
+        assertThat(ns.err().lines()).hasSize(1);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void servesUntilItIsToldToEndAndThenAnswersWhatWasAsked() throws Exception {
+        List<SocketNode> nodes = List.of(node("1"), node("2"));
+        ScriptedNode.cluster(nodes.get(0).node, nodes.get(1).node);
+        HostPort address = new HostPort("127.0.0.1", FreePorts.one());
+        Process proxy = start(address, nodes);
+        // "yet" on a machine that has no time for a new process
+        assertThat(proxy.inputReader().readLine())
+                .startsWith("proxy on " + address + " for the cluster at " + nodes.get(0).node.address + ", "
+                        + nodes.get(1).node.address);
+
+        RpcConnection client = connect(address);
+        assertThat(ask(client).get(20, TimeUnit.SECONDS).isSuccess()).isTrue();
+        nodes.forEach(node -> {
+            node.node.requests.clear();
+            node.node.delay = Duration.ofMillis(500);
+        });
+        CompletableFuture<IncomingResponse> asked = client.send(lookup("U"), PATIENCE);
+        await().atMost(PATIENCE).until(() -> nodes.stream().anyMatch(node -> !node.node.requests.isEmpty()));
+        proxy.destroy();
+
+        assertThat(asked.get(20, TimeUnit.SECONDS).isSuccess()).isTrue();
+        client.onClose().get(20, TimeUnit.SECONDS);
+        assertThat(proxy.waitFor(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(proxy.exitValue()).isEqualTo(ENDED_BY_SIGTERM);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void outlivesEveryNodeAndSaysWhatItKnewMeanwhile() throws Exception {
+        SocketNode node = node("1");
+        ScriptedNode.cluster(node.node);
+        HostPort address = new HostPort("127.0.0.1", FreePorts.one());
+        Process proxy = start(address, List.of(node));
+        assertThat(proxy.inputReader().readLine()).startsWith("proxy on ");
+        IncomingResponse first = ask(connect(address)).get(20, TimeUnit.SECONDS);
+        node.kill();
+
+        RpcConnection client = connect(address);
+        assertThat(ask(client).get(20, TimeUnit.SECONDS)).isEqualTo(first);
+        CompletableFuture<IncomingResponse> unknown = client.send(lookup("another"), PATIENCE);
+        assertThat(unknown).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(RpcException.class);
+        client.onClose().get(20, TimeUnit.SECONDS);
+
+        node.restart();
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(connect(address)
+                        .send(lookup("another"), PATIENCE)
+                        .get(20, TimeUnit.SECONDS)
+                        .isSuccess())
+                .isTrue());
+    }
+
+    private SocketNode node(String id) {
+        SocketNode node = new SocketNode(id);
+        open.add(node);
+        return node;
+    }
+
+    private Process start(HostPort address, List<SocketNode> nodes) throws IOException {
+        return start(
+                address.toString(),
+                nodes.stream().map(node -> node.node.address.toString()).collect(Collectors.joining(",")));
+    }
+
+    private Process start(String listen, String cluster) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(
+                        Path.of(System.getProperty("raftns.basedir"), "bin", "ns")
+                                .toString(),
+                        "proxy",
+                        "--listen",
+                        listen,
+                        "--address",
+                        cluster)
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment()
+                .putAll(Map.of(
+                        "RAFTNS_NS_CLASSPATH",
+                        System.getProperty("java.class.path"),
+                        "JAVA_HOME",
+                        System.getProperty("java.home")));
+        Process process = builder.start();
+        open.add(process::destroyForcibly);
+        return process;
+    }
+
+    private RpcConnection connect(HostPort address) throws Exception {
+        EventLoops loops = EventLoops.start("stock-client", 1);
+        SystemTime time = new SystemTime("stock-client-timer");
+        RpcClient client = new RpcClient(loops, time, ClientLimits.defaults());
+        open.add(() -> {
+            client.close();
+            loops.close();
+            time.close();
+        });
+        return client.connect(address, PATIENCE).get(20, TimeUnit.SECONDS);
+    }
+
+    private static CompletableFuture<IncomingResponse> ask(RpcConnection client) {
+        return client.send(lookup("T"), PATIENCE);
+    }
+
+    private static OutgoingRequest lookup(String topic) {
+        return OutgoingRequest.of(RequestCode.LOOKUP_ROUTE, new TreeMap<>(Map.of("topic", topic)));
+    }
+}

@@ -1,0 +1,108 @@
+package io.github.raftns.namesrv.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.ResponseCode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two brokers of one name and id, through every node. */
+@Timeout(120)
+class StrictNamesIT {
+    /** Ordinal of RocketMQ 5.3.3. */
+    private static final int VERSION = 479;
+
+    @TempDir
+    Path directory;
+
+    private Cluster cluster;
+
+    @BeforeEach
+    void start() {
+        cluster = Cluster.start(directory, Map.of());
+    }
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    @Test
+    void aTakenNameIsRefusedByEveryNodeAtEveryRepeatWithoutAnEntryAndToldOfByTheLeaderOnce() throws IOException {
+        Broker holder = cluster.broker("twin").holds("Twin");
+        Broker claimant = cluster.broker("twin").at("elsewhere.example:10911").holds("Twin");
+        assertThat(holder.register(1).code()).isZero();
+        beStrict();
+        cluster.stabilise();
+        long term = cluster.status(1).getTerm();
+        long before = cluster.applied(1);
+
+        for (int repeat = 0; repeat < 3; repeat++) {
+            for (int node : cluster.numbers()) {
+                IncomingResponse answer = claimant.register(node);
+                assertThat(answer.code()).as("node %d", node).isEqualTo(ResponseCode.SYSTEM_ERROR);
+                assertThat(answer.remark()).contains("twin.example:10911", "elsewhere.example:10911");
+                assertThat(holder.register(node).code()).isZero();
+            }
+        }
+
+        cluster.stabilise();
+        assumeThat(cluster.status(1).getTerm())
+                .as("an election costs an entry and a leader's memory")
+                .isEqualTo(term);
+        assertThat(cluster.applied(1)).isEqualTo(before);
+        for (int node : cluster.numbers()) {
+            assertThat(conflicts(node)).as("at node %d", node).isEqualTo(cluster.leads(node) ? 1 : 0);
+        }
+
+        assertThat(holder.goodbye(1).code()).isZero();
+        assertThat(claimant.register(2).code()).as("the name is free").isZero();
+        cluster.healAndVerify();
+    }
+
+    @Test
+    void withoutStrictNamesTheIdGoesBackAndForthAndTheLeaderTellsOnce() throws IOException {
+        Broker one = cluster.broker("twin").holds("Twin");
+        Broker other = cluster.broker("twin").at("elsewhere.example:10911").holds("Twin");
+        for (int node : cluster.numbers()) {
+            assertThat(one.register(node).code()).isZero();
+            assertThat(other.register(node).code()).isZero();
+        }
+
+        assertThat(cluster.numbers().stream()
+                        .mapToDouble(node -> cluster.counter(node, series("taken_over")))
+                        .max())
+                .hasValue(1);
+        cluster.healAndVerify();
+    }
+
+    private double conflicts(int node) {
+        return cluster.counter(node, series("refused"));
+    }
+
+    private static String series(String result) {
+        return "raftns_broker_conflicts_total{result=\"" + result + "\"}";
+    }
+
+    private void beStrict() throws IOException {
+        try (StockConnection connection = new StockConnection(cluster.member(1).remoting())) {
+            IncomingResponse answer = connection.ask(
+                    RequestCode.UPDATE_CONFIG,
+                    VERSION,
+                    new TreeMap<>(),
+                    "raft.strictBrokerNames=true".getBytes(StandardCharsets.UTF_8));
+            assertThat(answer.code()).as(answer.remark()).isZero();
+        }
+    }
+}

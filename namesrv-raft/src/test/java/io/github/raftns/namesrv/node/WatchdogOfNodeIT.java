@@ -1,0 +1,175 @@
+package io.github.raftns.namesrv.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.github.raftns.namesrv.command.PutKv;
+import io.github.raftns.namesrv.config.ConfigFile;
+import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.replication.FailingStores;
+import io.github.raftns.namesrv.replication.peer.LinkFilter;
+import io.github.raftns.namesrv.testing.DatagramReceiver;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.store.rocksdb.RocksSettings;
+import io.github.raftns.store.rocksdb.RocksStore;
+import io.github.raftns.testkit.FreePorts;
+import io.netty.channel.epoll.Epoll;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A whole node, whose disk a test makes hang, as those see it who look after it from outside. */
+@Timeout(120)
+class WatchdogOfNodeIT {
+    private static final UUID CLUSTER = UUID.fromString("5a0e6f0e-6c5f-4e9c-9a57-0d6f6d3c1b2b");
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    @TempDir
+    Path temporary;
+
+    private final FailingStores stores = new FailingStores(RocksStore.opener(RocksSettings.defaults()));
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final List<Integer> ports = FreePorts.take(3);
+
+    @Test
+    void aStateWriteThatHangsShowsInLivezAndIsOverWhenItEnds() throws Exception {
+        try (NameServerNode node = start("")) {
+            assertThat(get("/livez").statusCode()).isEqualTo(200);
+            livezOfAHangingDisk(node);
+        }
+    }
+
+    private void livezOfAHangingDisk(NameServerNode node) throws Exception {
+        try {
+            stores.hang();
+            put(node);
+            await().atMost(PATIENCE).until(() -> get("/livez").body().contains("state write"));
+            assertThat(get("/livez").statusCode()).isEqualTo(503);
+            assertThat(get("/livez").body())
+                    .startsWith("{\"live\":false,\"stuck\":[{\"part\":\"apply\",\"millis\":")
+                    .contains("{\"part\":\"state write\",\"millis\":")
+                    .doesNotContain("event loop", "lease owner", "log write");
+
+            stores.goOn();
+            await().atMost(PATIENCE).until(() -> get("/livez").statusCode() == 200);
+        } finally {
+            stores.goOn(); // before the node is closed, which would wait for it
+        }
+    }
+
+    @Test
+    void aNodeShortOfSpaceSaysThatItIsNotReadyAndServes() throws Exception {
+        long more = Files.getFileStore(temporary).getUsableSpace() + (1L << 40);
+        try (NameServerNode node = start("raft.minFreeBytes=" + more + "\n")) {
+            HttpResponse<String> readyz = get("/readyz");
+            assertThat(readyz.statusCode()).isEqualTo(503);
+            assertThat(readyz.body()).contains("\"ready\":false", "bytes free, less than raft.minFreeBytes=" + more);
+            assertThat(node.serving().toCompletableFuture()).isCompleted();
+            assertThat(get("/livez").statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void theServiceManagerHearsAllOfIt() throws Exception {
+        managed(temporary.resolve("notify").toString());
+    }
+
+    @Test
+    void theServiceManagerMayListenInTheAbstractNamespace() throws Exception {
+        managed("@raftns-test-" + UUID.randomUUID());
+    }
+
+    private void managed(String socket) throws Exception {
+        if (!Epoll.isAvailable()) {
+            System.out.println("skipped: no epoll here: " + Epoll.unavailabilityCause());
+        }
+        assumeTrue(Epoll.isAvailable());
+        try (DatagramReceiver manager = DatagramReceiver.bind(socket);
+                NameServerNode node = start("")) {
+            told(manager, socket, node);
+        }
+    }
+
+    private void told(DatagramReceiver manager, String socket, NameServerNode node) {
+        try {
+            await().atMost(PATIENCE).until(() -> node.readiness().role().equals("LEADER"));
+            Supervisor told = Supervisor.of(Map.of("NOTIFY_SOCKET", socket, "WATCHDOG_USEC", "100000"), node);
+            manager.await("READY=1", PATIENCE);
+            manager.await("STATUS=leader of term " + node.readiness().term(), PATIENCE);
+            manager.await("WATCHDOG=1", PATIENCE);
+
+            stores.hang();
+            put(node);
+            await().atMost(PATIENCE).until(() -> !node.watchdog().health().live());
+            told.stopping(); // a mark in the stream: between it and the thaw there must be no sign of life
+            manager.await("STOPPING=1|STATUS=stopping", PATIENCE);
+            await().atMost(PATIENCE)
+                    .until(() -> node.watchdog().health().stuck().stream().anyMatch(stuck -> stuck.millis() > 1_000));
+            assertThat(manager.rest()).doesNotContain("WATCHDOG=1");
+            stores.goOn();
+            await().atMost(PATIENCE).until(() -> node.watchdog().health().live());
+            manager.await("WATCHDOG=1", PATIENCE);
+            told.close();
+        } finally {
+            stores.goOn();
+        }
+    }
+
+    @Test
+    void withoutAManagerNothingIsToldAndASocketThatIsNotThereHarmsNobody() throws Exception {
+        try (NameServerNode node = start("")) {
+            for (Map<String, String> environment :
+                    List.<Map<String, String>>of(Map.of(), Map.of("NOTIFY_SOCKET", "/nowhere/notify"))) {
+                Supervisor told = Supervisor.of(environment, node);
+                told.stopping();
+                told.close();
+            }
+            assertThat(get("/livez").statusCode()).isEqualTo(200);
+        }
+    }
+
+    private static void put(NameServerNode node) {
+        var ignored = node.replication()
+                .proposer()
+                .propose(new PutKv(new KvKey(new KvNamespace("n"), "k"), new KvValue("v")));
+    }
+
+    private NameServerNode start(String more) throws Exception {
+        Path directory = Files.createDirectories(temporary.resolve("node"));
+        Path file = temporary.resolve("node.properties");
+        Files.writeString(
+                file,
+                "bindAddress=127.0.0.1\nlistenPort=" + ports.get(0) + "\nraft.clusterId=" + CLUSTER
+                        + "\nraft.peers=1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1) + "\nraft.httpPort="
+                        + ports.get(2) + "\nraft.electionTimeout=3s\nraft.stuckAfter=500ms\nraft.dataDir=" + directory
+                        + "\n" + more);
+        NodeConfig config = ConfigFile.read(file, temporary, new Properties());
+        // a leader that hangs alone is a fault in the end: a process would exit, and this one does not
+        NameServerNode node = NameServerNode.start(config, CLUSTER, (reason, cause) -> {}, LinkFilter.OPEN, stores);
+        node.serving().toCompletableFuture().get(60, TimeUnit.SECONDS);
+        return node;
+    }
+
+    private HttpResponse<String> get(String path) throws Exception {
+        return http.send(
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.get(2) + path))
+                        .timeout(PATIENCE)
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+}

@@ -1,0 +1,285 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.alipay.remoting.exception.CodecException;
+import com.alipay.remoting.rpc.exception.RpcServerException;
+import com.alipay.remoting.serialization.SerializerManager;
+import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.leadership.LivenessQuery;
+import io.github.raftns.namesrv.leadership.LivenessReply;
+import io.github.raftns.namesrv.leadership.Member;
+import io.github.raftns.namesrv.leadership.NodeId;
+import io.github.raftns.namesrv.replication.Brokers;
+import io.github.raftns.namesrv.replication.GadgetLog;
+import io.github.raftns.namesrv.replication.Replica;
+import io.github.raftns.namesrv.replication.ReplicaGroup;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.Term;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The Raft port of a real node, and its client, against those who mean harm. */
+@Timeout(value = 60, unit = TimeUnit.SECONDS)
+class HostilePeerIT {
+    private static final String GADGET = HostileBytes.PACKAGE + "Gadget";
+    private static final String ENVELOPE = ForwardRequest.class.getName();
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void requestsThatNameForeignClassesAreRefusedAndTheNodeGoesOn() throws IOException {
+        try (ReplicaGroup group = ReplicaGroup.single(directory);
+                Socket socket = connect(group.leader().member().raft())) {
+            int id = 0;
+            for (byte[] hostile : HostileBytes.bringingToLife(GADGET).values()) {
+                for (String declared : List.of(
+                        ENVELOPE,
+                        HeartbeatReportRequest.class.getName(),
+                        LivenessQueryRequest.class.getName(),
+                        "java.util.HashMap",
+                        GADGET)) {
+                    for (int codec : new int[] {1, 0, 4, 5, 127, 255}) {
+                        id++;
+                        socket.getOutputStream().write(HostileBytes.request(id, declared, codec, hostile));
+                        Reply reply = Reply.read(socket);
+                        assertThat(reply.id()).isEqualTo(id);
+                        assertThat(reply.status()).as("status of %s", declared).isNotZero();
+                        if (reply.content().length > 0) {
+                            assertThat(reply.content()[0])
+                                    .as("first byte of a text")
+                                    .isEqualTo((byte) 0x7f);
+                        }
+                    }
+                }
+            }
+            assertThat(GadgetLog.touches("Gadget")).isZero();
+            assertThat(group.leader().propose(Brokers.register("after"))).isInstanceOf(Outcome.Applied.class);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {ForwardRequest.class, HeartbeatReportRequest.class, LivenessQueryRequest.class})
+    void anEnvelopeWithMissingOrBrokenPartsIsRefusedInWords(Class<?> type) throws IOException {
+        String envelope = type.getName();
+        try (ReplicaGroup group = ReplicaGroup.single(directory);
+                Socket socket = connect(group.leader().member().raft())) {
+            byte[] cluster = HostileBytes.concat(
+                    new byte[] {'S', 0, 36},
+                    group.leader().config().cluster().toString().getBytes(StandardCharsets.US_ASCII));
+            byte[] none = {'N'};
+            byte[] broken = {0x23, 1, 2, 3};
+            byte[] emptyText = HostileBytes.concat(new byte[] {0x24, 0x1a, 2, 0x0a, 0}); // a part with nothing in it
+            List<String> words = new ArrayList<>();
+            for (byte[] message : List.of(
+                    HostileBytes.object(envelope),
+                    HostileBytes.inField(envelope, none),
+                    HostileBytes.instance(envelope, cluster, none),
+                    HostileBytes.instance(envelope, cluster, broken),
+                    HostileBytes.instance(envelope, cluster, emptyText))) {
+                socket.getOutputStream().write(HostileBytes.request(words.size(), envelope, 1, message));
+                Reply reply = Reply.read(socket);
+                assertThat(reply.status()).isZero();
+                words.add(refusal(envelope.replace("Request", "Reply"), reply));
+            }
+            assertThat(words.get(0)).contains("this is cluster");
+            assertThat(words.get(1)).contains("this is cluster");
+            assertThat(words.get(2)).contains("missing");
+            assertThat(words.subList(3, 5)).doesNotContain("").doesNotContain("the node failed at it");
+            assertThat(group.leader().inquiries()).isEmpty();
+            assertThat(group.leader().propose(Brokers.register("after"))).isInstanceOf(Outcome.Applied.class);
+        }
+    }
+
+    private static String refusal(String envelope, Reply reply) {
+        try {
+            PeerReply read =
+                    SerializerManager.getSerializer(SerializerManager.Hessian2).deserialize(reply.content(), envelope);
+            return read.refusal();
+        } catch (CodecException failure) {
+            throw new AssertionError(failure);
+        }
+    }
+
+    @Test
+    void repliesThatNameForeignClassesAreRefused() throws IOException {
+        try (ReplicaGroup group = ReplicaGroup.single(directory);
+                RogueServer rogue = new RogueServer()) {
+            Replica node = group.leader();
+            Member liar = new Member(
+                    new NodeId("liar"), new HostPort("127.0.0.1", 1), new HostPort("127.0.0.1", rogue.port()));
+            ControllerRequest request = new ControllerRequest.Direct(Brokers.register("b"));
+            for (Map.Entry<String, byte[]> hostile :
+                    HostileBytes.bringingToLife(GADGET).entrySet()) {
+                for (String declared : List.of(
+                        "java.util.HashMap",
+                        GADGET,
+                        ForwardReply.class.getName(),
+                        RpcServerException.class.getName())) {
+                    for (int status : new int[] {0, 1, 2, 3, 5, 7, 8, 17}) {
+                        rogue.answerWith(status, declared, hostile.getValue());
+                        Outcome word =
+                                Replica.word(node.replication().forwarder().forward(liar, request, TIMEOUT));
+                        assertThat(word)
+                                .as("%s as %s with status %d", hostile.getKey(), declared, status)
+                                .matches(it -> it instanceof Outcome.Unknown || it instanceof Outcome.Overloaded);
+                    }
+                }
+            }
+            rogue.answerWith(0, "java.util.HashMap", HostileBytes.object(GADGET));
+            assertThat(node.replication()
+                            .forwarder()
+                            .report(liar, new HeartbeatReport(node.member().id(), List.of(), List.of()), TIMEOUT)
+                            .toCompletableFuture()
+                            .join())
+                    .isEqualTo(HeartbeatReportResult.NOT_ACCEPTED);
+            LivenessQuery query = new LivenessQuery(node.member().id(), new Term(1), List.of());
+            assertThat(node.told(liar, query)).isEmpty();
+            for (byte[] lie : List.of(
+                    HostileBytes.object(LivenessQueryReply.class.getName()),
+                    HostileBytes.object(ForwardReply.class.getName()),
+                    HostileBytes.object(LivenessQueryReply.class.getName(), "content"),
+                    HostileBytes.inField(LivenessQueryReply.class.getName(), new byte[] {0x23, 1, 2, 3}))) {
+                rogue.answerWith(0, LivenessQueryReply.class.getName(), lie);
+                assertThat(node.told(liar, query)).isEmpty();
+                rogue.answerWith(0, ForwardReply.class.getName(), lie);
+                assertThat(node.told(liar, query)).isEmpty();
+            }
+            rogue.answerWith(0, LivenessQueryReply.class.getName(), trueReply(liar));
+            assertThat(node.told(liar, query)).contains(new LivenessReply(liar.id(), List.of()));
+            assertThat(GadgetLog.touches("Gadget")).isZero();
+        }
+    }
+
+    /** Shows that what is refused beside it is refused for what it is. */
+    private static byte[] trueReply(Member from) {
+        try {
+            return SerializerManager.getSerializer(SerializerManager.Hessian2)
+                    .serialize(new LivenessQueryReply(
+                            "", LivenessQueryCodec.encode(new LivenessReply(from.id(), List.of()))));
+        } catch (CodecException impossible) {
+            throw new AssertionError(impossible);
+        }
+    }
+
+    @Test
+    void aFrameOfAbsurdLengthEndsTheConnectionAndNothingElse() throws IOException {
+        try (ReplicaGroup group = ReplicaGroup.single(directory);
+                Socket socket = connect(group.leader().member().raft())) {
+            byte[] frame = HostileBytes.request(1, ENVELOPE, 1, new byte[16]);
+            ByteBuffer.wrap(frame).putInt(18, 1_500_000_000);
+            socket.getOutputStream().write(frame);
+            assertThat(socket.getInputStream().read()).isEqualTo(-1);
+            assertThat(group.leader().propose(Brokers.register("after"))).isInstanceOf(Outcome.Applied.class);
+        }
+    }
+
+    @Test
+    void theNodeListensOnItsOwnAddressAlone() throws IOException {
+        try (ReplicaGroup group = ReplicaGroup.single(directory)) {
+            HostPort raft = group.leader().member().raft();
+            InetAddress another = InetAddress.getByAddress(new byte[] {127, 0, 0, 2}); // also this machine's, on Linux
+            assertThatThrownBy(() -> new Socket(another, raft.port()).close()).isInstanceOf(ConnectException.class);
+            connect(raft).close();
+        }
+    }
+
+    private static Socket connect(HostPort address) throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), address.port());
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
+        return socket;
+    }
+
+    /** A response of bolt's first protocol. */
+    private record Reply(int id, int status, EncodedBody body) {
+        static Reply read(Socket socket) throws IOException {
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            ByteBuffer header = ByteBuffer.wrap(in.readNBytes(20));
+            in.readNBytes(header.getShort(12));
+            in.readNBytes(header.getShort(14));
+            return new Reply(
+                    header.getInt(5), header.getShort(10), EncodedBody.owning(in.readNBytes(header.getInt(16))));
+        }
+
+        byte[] content() {
+            return body.toByteArray();
+        }
+    }
+
+    /** Takes any connection, and gives every request the same answer. */
+    private static final class RogueServer implements AutoCloseable {
+        private final ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+        private final AtomicReference<Answer> answer = new AtomicReference<>();
+        private final Thread thread = new Thread(this::serve, "rogue");
+
+        private record Answer(int status, String className, EncodedBody content) {}
+
+        RogueServer() throws IOException {
+            thread.setDaemon(true);
+            thread.start();
+        }
+
+        int port() {
+            return server.getLocalPort();
+        }
+
+        void answerWith(int status, String className, byte[] content) {
+            answer.set(new Answer(status, className, EncodedBody.owning(content)));
+        }
+
+        private void serve() {
+            while (!server.isClosed()) {
+                try (Socket socket = server.accept()) {
+                    DataInputStream in = new DataInputStream(socket.getInputStream());
+                    while (true) {
+                        int protocol = in.readByte();
+                        ByteBuffer header = ByteBuffer.wrap(in.readNBytes(protocol == 1 ? 21 : 23));
+                        int fixed = protocol == 1 ? 13 : 15;
+                        in.readNBytes(header.getShort(fixed));
+                        in.readNBytes(header.getShort(fixed + 2));
+                        in.readNBytes(header.getInt(fixed + 4));
+                        Answer now = answer.get();
+                        socket.getOutputStream()
+                                .write(HostileBytes.response(
+                                        header.getInt(protocol == 1 ? 4 : 5),
+                                        now.status(),
+                                        now.className(),
+                                        now.content().toByteArray()));
+                    }
+                } catch (IOException ended) {
+                    // the connection or the server was closed; the loop looks which
+                }
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            server.close();
+        }
+    }
+}

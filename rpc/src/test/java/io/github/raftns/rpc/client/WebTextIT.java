@@ -1,0 +1,136 @@
+package io.github.raftns.rpc.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.raftns.rpc.time.SystemTime;
+import io.github.raftns.rpc.transport.EventLoops;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The server is a plain socket that says what the test says. */
+class WebTextIT {
+    private static final Duration LONG = Duration.ofSeconds(30);
+
+    private final EventLoops loops = EventLoops.start("web-test", 1);
+    private final SystemTime time = new SystemTime("web-test-timers");
+    private final HostResolver resolver = new HostResolver(time, 4, WebTextIT::lookUp);
+    private final WebText web = new WebText(loops, time, resolver);
+    private ServerSocket listener;
+
+    private static InetAddress[] lookUp(String name) throws UnknownHostException {
+        if (!name.equals("lists.example")) {
+            throw new UnknownHostException(name);
+        }
+        return new InetAddress[] {InetAddress.getByName("127.0.0.2"), InetAddress.getLoopbackAddress()};
+    }
+
+    @BeforeEach
+    void listen() throws IOException {
+        listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        listener.setSoTimeout(10_000);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        resolver.close();
+        listener.close();
+        loops.close();
+        time.close();
+    }
+
+    @Test
+    void aPageIsFetchedFromAnyAddressOfItsHost() throws Exception {
+        CompletableFuture<String> text = web.fetch(page("/rocketmq/nsaddr-u?nofix=1"), LONG);
+        try (Socket server = listener.accept()) {
+            assertThat(request(server))
+                    .startsWith("GET /rocketmq/nsaddr-u?nofix=1 HTTP/1.1\r\n")
+                    .containsIgnoringCase("\r\nhost: lists.example:" + listener.getLocalPort() + "\r\n");
+            answer(server, "HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\na:1;b:2\n");
+            assertThat(text.get(10, TimeUnit.SECONDS)).isEqualTo("a:1;b:2\n");
+            assertThat(server.getInputStream().read())
+                    .as("end of the connection")
+                    .isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void everythingButAWholeTextIsAFailure() throws Exception {
+        assertFails("HTTP/1.1 503 no\r\nContent-Length: 0\r\n\r\n");
+        assertFails("HTTP/1.1 302 there\r\nLocation: /\r\nContent-Length: 0\r\n\r\n");
+        assertFails("HTTP/1.1 200 OK\r\nContent-Length: 65537\r\n\r\n");
+        assertFails("HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\na:1");
+        assertFails("");
+    }
+
+    @Test
+    void aServerThatSaysNothingIsGivenUpInTime() {
+        assertThatThrownBy(() -> web.fetch(page("/"), Duration.ofMillis(100)).get(10, TimeUnit.SECONDS))
+                .isInstanceOf(ExecutionException.class)
+                .hasCauseInstanceOf(TimeoutException.class);
+    }
+
+    @Test
+    void whoeverStopsWaitingLeavesNoConnectionBehind() throws Exception {
+        CompletableFuture<String> text = web.fetch(page("/"), LONG);
+        try (Socket server = listener.accept()) {
+            request(server);
+            text.cancel(false);
+            assertThat(server.getInputStream().read())
+                    .as("end of the connection")
+                    .isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void hostsThatAreUnknownOrDoNotListenAreFailures() throws Exception {
+        assertThatThrownBy(
+                        () -> web.fetch(URI.create("http://no.example/"), LONG).get(10, TimeUnit.SECONDS))
+                .hasCauseInstanceOf(UnknownHostException.class);
+        URI gone = page("/");
+        listener.close();
+        assertThatThrownBy(() -> web.fetch(gone, LONG).get(10, TimeUnit.SECONDS))
+                .hasCauseInstanceOf(IOException.class);
+    }
+
+    private void assertFails(String answer) throws Exception {
+        CompletableFuture<String> text = web.fetch(page("/"), LONG);
+        try (Socket server = listener.accept()) {
+            request(server);
+            answer(server, answer);
+        }
+        assertThatThrownBy(() -> text.get(10, TimeUnit.SECONDS)).isInstanceOf(ExecutionException.class);
+    }
+
+    private URI page(String path) {
+        return URI.create("http://lists.example:" + listener.getLocalPort() + path);
+    }
+
+    private static void answer(Socket server, String text) throws IOException {
+        server.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+        server.getOutputStream().flush();
+    }
+
+    private static String request(Socket server) throws IOException {
+        StringBuilder read = new StringBuilder();
+        while (read.indexOf("\r\n\r\n") < 0) {
+            int next = server.getInputStream().read();
+            assertThat(next).as("a byte after: " + read).isNotNegative();
+            read.append((char) next);
+        }
+        return read.toString();
+    }
+}
