@@ -32,9 +32,9 @@ import org.slf4j.LoggerFactory;
 final class AdminWrites {
     private static final Logger LOG = LoggerFactory.getLogger(AdminWrites.class);
 
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
 
-    AdminWrites(HandlerContext handlerContext) {
+    AdminWrites(HandlerDependencies handlerContext) {
         this.handlerContext = handlerContext;
     }
 

@@ -22,10 +22,10 @@ final class ConfigHandler {
     /** Stock's own text. */
     static final String LOCKED = "Can not update config in black list.";
 
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
     private final AdminWrites writes;
 
-    ConfigHandler(HandlerContext handlerContext, AdminWrites writes) {
+    ConfigHandler(HandlerDependencies handlerContext, AdminWrites writes) {
         this.handlerContext = handlerContext;
         this.writes = writes;
     }

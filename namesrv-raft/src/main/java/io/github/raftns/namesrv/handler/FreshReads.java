@@ -33,9 +33,9 @@ final class FreshReads {
     /** Whatever a sender says: a client that waits for longer had better ask another node. */
     static final Duration PATIENCE_MAX = Duration.ofSeconds(5);
 
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
 
-    FreshReads(HandlerContext handlerContext) {
+    FreshReads(HandlerDependencies handlerContext) {
         this.handlerContext = handlerContext;
     }
 

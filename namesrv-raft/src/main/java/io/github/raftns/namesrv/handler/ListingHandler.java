@@ -25,10 +25,10 @@ final class ListingHandler {
     /** Stock's own word. */
     private static final Response DISABLED = Response.error(ResponseCode.SYSTEM_ERROR, "disable");
 
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
     private final WorkerReplies workerAnswers;
 
-    ListingHandler(HandlerContext handlerContext) {
+    ListingHandler(HandlerDependencies handlerContext) {
         this.handlerContext = handlerContext;
         this.workerAnswers = new WorkerReplies(handlerContext.workers());
     }

@@ -19,10 +19,10 @@ import java.util.Optional;
  * for an unknown topic is held, looked at once more, and its connection closed, which moves its sender to another node.
  */
 final class LookupRouteHandler {
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
     private final HandlerLimits limits;
 
-    LookupRouteHandler(HandlerContext handlerContext, HandlerLimits limits) {
+    LookupRouteHandler(HandlerDependencies handlerContext, HandlerLimits limits) {
         this.handlerContext = handlerContext;
         this.limits = limits;
     }

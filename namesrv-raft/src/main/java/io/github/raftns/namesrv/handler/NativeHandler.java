@@ -34,14 +34,14 @@ import java.util.function.Supplier;
  * and sessions go through the log. Status and digests are answered inline, tables and recounts on a worker.
  */
 final class NativeHandler {
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
     private final Duration sessionIdle;
     private final NativeReplies replies;
     private final WorkerReplies workerAnswers;
     private final WatchHandler watches;
 
     /** @param sessionIdle unused for so long, a session may be evicted */
-    NativeHandler(HandlerContext handlerContext, Duration sessionIdle) {
+    NativeHandler(HandlerDependencies handlerContext, Duration sessionIdle) {
         this.handlerContext = handlerContext;
         this.sessionIdle = sessionIdle;
         this.replies = new NativeReplies(handlerContext);

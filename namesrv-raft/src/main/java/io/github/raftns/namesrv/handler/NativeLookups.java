@@ -40,10 +40,10 @@ final class NativeLookups {
     /** So short a question names a few dozen topics: encoding them all takes less than a millisecond. */
     static final int INLINE_BYTES_MAX = 2 << 10;
 
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
     private final WorkerReplies workerAnswers;
 
-    NativeLookups(HandlerContext handlerContext) {
+    NativeLookups(HandlerDependencies handlerContext) {
         this.handlerContext = handlerContext;
         this.workerAnswers = new WorkerReplies(handlerContext.workers());
     }

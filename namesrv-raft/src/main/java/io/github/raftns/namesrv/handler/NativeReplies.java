@@ -28,9 +28,9 @@ import java.util.Optional;
 
 /** Builds the bodies of native replies from what the rooms say. Any thread. */
 final class NativeReplies {
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
 
-    NativeReplies(HandlerContext handlerContext) {
+    NativeReplies(HandlerDependencies handlerContext) {
         this.handlerContext = handlerContext;
     }
 

@@ -56,7 +56,7 @@ public final class RequestRouter implements RequestHandler {
     /** How often a connection's frames are noted as signs of life; reports go out no more often. */
     private static final Duration SIGN_INTERVAL = Duration.ofMillis(500);
 
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
     private final RegisterBrokerHandler registerBroker;
     private final UnregisterBrokerHandler unregisterBroker;
     private final LookupRouteHandler lookupRoute;
@@ -72,7 +72,7 @@ public final class RequestRouter implements RequestHandler {
     private final ConfigHandler config;
     private final LeaseRenewals renewals;
 
-    public RequestRouter(HandlerContext handlerContext, HandlerLimits limits) {
+    RequestRouter(HandlerDependencies handlerContext, HandlerLimits limits) {
         this.handlerContext = handlerContext;
         this.renewals = new LeaseRenewals(handlerContext, limits.renewalFreshness());
         this.registerBroker = new RegisterBrokerHandler(handlerContext, limits, renewals);

@@ -10,7 +10,8 @@ import io.github.raftns.namesrv.controller.ControllerLimits;
 import io.github.raftns.namesrv.controller.StorageQuota;
 import io.github.raftns.namesrv.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
-import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.handler.HandlerDependencies;
+import io.github.raftns.namesrv.handler.HandlerWiring;
 import io.github.raftns.namesrv.handler.RequestRouter;
 import io.github.raftns.namesrv.handler.WorkerPool;
 import io.github.raftns.namesrv.health.DiskSpaceMonitor;
@@ -254,8 +255,8 @@ public final class NameServerNode implements AutoCloseable {
                         new CommitNotifier(() -> leadership.current().isLeader(), replication.barrier())::routesChanged,
                         metrics),
                 WatchLimits.forHeap(Runtime.getRuntime().maxMemory()));
-        routers = counting -> new RequestRouter(
-                new HandlerContext(
+        routers = counting -> HandlerWiring.createRouter(
+                new HandlerDependencies(
                         new NodeInfo(
                                 clusterId.toString(),
                                 config.self(),

@@ -6,7 +6,7 @@ import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.controller.ControllerLimits;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
-import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.handler.HandlerDependencies;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.codec.BodyException;
@@ -45,10 +45,10 @@ final class BrokerWriteQueue {
     /** For one that was read too late: the hold is that much shorter than any broker's patience. */
     private static final Duration LEFT_MIN = Duration.ofSeconds(1);
 
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
     private final PerBrokerQueue turns = new PerBrokerQueue(ControllerLimits.DEFAULT.waitingPerBroker());
 
-    BrokerWriteQueue(HandlerContext handlerContext) {
+    BrokerWriteQueue(HandlerDependencies handlerContext) {
         this.handlerContext = handlerContext;
     }
 

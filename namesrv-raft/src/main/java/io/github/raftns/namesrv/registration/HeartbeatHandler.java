@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.registration;
 
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.handler.HandlerDependencies;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.message.HeartbeatRequest;
 import io.github.raftns.rpc.message.Response;
@@ -19,10 +19,10 @@ import java.util.TreeMap;
  * <p>A native broker names the epoch it beats for, is told when that has gone, and when to beat next.
  */
 public final class HeartbeatHandler {
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
     private final LeaseRenewals renewals;
 
-    public HeartbeatHandler(HandlerContext handlerContext, LeaseRenewals renewals) {
+    public HeartbeatHandler(HandlerDependencies handlerContext, LeaseRenewals renewals) {
         this.handlerContext = handlerContext;
         this.renewals = renewals;
     }

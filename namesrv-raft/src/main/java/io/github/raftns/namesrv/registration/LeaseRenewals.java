@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.registration;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.handler.HandlerDependencies;
 import io.github.raftns.namesrv.liveness.BrokerActivity;
 import io.github.raftns.namesrv.liveness.ChannelProbe;
 import io.github.raftns.namesrv.metrics.ConfirmationResult;
@@ -34,12 +34,12 @@ import java.util.concurrent.CompletionStage;
  * <p>A broker that beats regularly on one connection is in none of these cases: it costs the leader nothing.
  */
 public final class LeaseRenewals {
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
     private final long freshnessMillis;
     private final InFlightRequests goodbyes = new InFlightRequests();
     private final InFlightRequests abandoned = new InFlightRequests();
 
-    public LeaseRenewals(HandlerContext handlerContext, Duration freshness) {
+    public LeaseRenewals(HandlerDependencies handlerContext, Duration freshness) {
         this.handlerContext = handlerContext;
         this.freshnessMillis = freshness.toMillis();
     }

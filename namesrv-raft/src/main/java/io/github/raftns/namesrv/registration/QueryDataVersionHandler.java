@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.registration;
 
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.handler.HandlerDependencies;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.codec.DataVersionBody;
 import io.github.raftns.rpc.message.QueryDataVersionRequest;
@@ -23,10 +23,10 @@ import java.util.TreeMap;
  * epoch is told what is the case instead: that it has gone, or that no leader said so in time.
  */
 public final class QueryDataVersionHandler {
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
     private final LeaseRenewals renewals;
 
-    public QueryDataVersionHandler(HandlerContext handlerContext, LeaseRenewals renewals) {
+    public QueryDataVersionHandler(HandlerDependencies handlerContext, LeaseRenewals renewals) {
         this.handlerContext = handlerContext;
         this.renewals = renewals;
     }

@@ -11,7 +11,7 @@ import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.controller.TopicChunks;
-import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.handler.HandlerDependencies;
 import io.github.raftns.namesrv.metrics.RegistrationResult;
 import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.BrokerSender;
@@ -86,7 +86,7 @@ public final class RegisterBrokerHandler {
     /** Of names in one entry. */
     private static final int DROP_BYTES = 256 << 10;
 
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
     private final LeaseRenewals renewals;
     private final StaleRequestGuard staleRequests;
     private final FingerprintCache known;
@@ -95,7 +95,7 @@ public final class RegisterBrokerHandler {
     private final RegistrationOffers offers;
     private final BrokerWriteQueue writeQueue;
 
-    public RegisterBrokerHandler(HandlerContext handlerContext, HandlerLimits limits, LeaseRenewals renewals) {
+    public RegisterBrokerHandler(HandlerDependencies handlerContext, HandlerLimits limits, LeaseRenewals renewals) {
         this.handlerContext = handlerContext;
         this.renewals = renewals;
         this.staleRequests = new StaleRequestGuard(handlerContext);

@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.controller.Controller;
 import io.github.raftns.namesrv.forwarding.SubmitLimits;
-import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.handler.HandlerDependencies;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.codec.RegistrationFingerprint;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -50,12 +50,12 @@ final class RegistrationOffers {
     /** With less time left it would be read in vain. */
     private static final Duration TO_BE_SENT = Duration.ofSeconds(1);
 
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
     private final int bytesMin;
     /** When a leader last said that it {@linkplain Controller#BUSY reads no more}, which holds for all that wait here. */
     private volatile long busyNanos;
 
-    RegistrationOffers(HandlerContext handlerContext, int bytesMin) {
+    RegistrationOffers(HandlerDependencies handlerContext, int bytesMin) {
         this.handlerContext = handlerContext;
         this.bytesMin = bytesMin;
         this.busyNanos = handlerContext.clock().nanoTime();

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.registration;
 
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.handler.HandlerDependencies;
 import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.message.OutgoingRequest;
@@ -30,9 +30,9 @@ final class StaleRequestGuard {
         GONE
     }
 
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
 
-    StaleRequestGuard(HandlerContext handlerContext) {
+    StaleRequestGuard(HandlerDependencies handlerContext) {
         this.handlerContext = handlerContext;
     }
 

@@ -6,7 +6,7 @@ import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.UnregisterBroker;
-import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.handler.HandlerDependencies;
 import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.OutcomeReply;
@@ -32,12 +32,12 @@ import java.util.concurrent.CompletionStage;
  * for: stock says so too, and the broker that leaves could do nothing about it.
  */
 public final class UnregisterBrokerHandler {
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
     private final LeaseRenewals renewals;
     private final StaleRequestGuard staleRequests;
 
     /** @param renewals told of each goodbye until it is decided: renewals that come meanwhile wait for it */
-    public UnregisterBrokerHandler(HandlerContext handlerContext, LeaseRenewals renewals) {
+    public UnregisterBrokerHandler(HandlerDependencies handlerContext, LeaseRenewals renewals) {
         this.handlerContext = handlerContext;
         this.renewals = renewals;
         this.staleRequests = new StaleRequestGuard(handlerContext);

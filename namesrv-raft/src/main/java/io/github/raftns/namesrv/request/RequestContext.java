@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.request;
 
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.handler.HandlerDependencies;
 import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.message.ReplicaStamp;
@@ -22,18 +22,18 @@ import java.util.Optional;
  */
 public final class RequestContext {
     private final Call call;
-    private final HandlerContext handlerContext;
+    private final HandlerDependencies handlerContext;
     private RouteView view; // null while it waits
     private BrokerConnection connection; // null for clients: what they are answered is not kept
     private long askedNanos;
     private WriteNumber number; // null unless the request is a write in a session
 
-    public RequestContext(Call call, HandlerContext handlerContext) {
+    public RequestContext(Call call, HandlerDependencies handlerContext) {
         this(call, handlerContext, handlerContext.window().view());
     }
 
     /** @param view by which the call was judged already */
-    public RequestContext(Call call, HandlerContext handlerContext, RouteView view) {
+    public RequestContext(Call call, HandlerDependencies handlerContext, RouteView view) {
         this.call = call;
         this.handlerContext = handlerContext;
         this.view = view;

@@ -13,7 +13,8 @@ import io.github.raftns.namesrv.controller.Controller;
 import io.github.raftns.namesrv.controller.ControllerLimits;
 import io.github.raftns.namesrv.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
-import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.handler.HandlerDependencies;
+import io.github.raftns.namesrv.handler.HandlerWiring;
 import io.github.raftns.namesrv.handler.NodeConfiguration;
 import io.github.raftns.namesrv.handler.RequestRouter;
 import io.github.raftns.namesrv.health.EventLoopLagMonitor;
@@ -314,8 +315,8 @@ final class SimulatedNode {
         IsolationMonitor isolation =
                 new IsolationMonitor(this::leaderAge, HandlerLimits.DEFAULT.maxStaleness(), metrics);
         PauseDetector pauses = new PauseDetector(time);
-        router = new RequestRouter(
-                new HandlerContext(
+        router = HandlerWiring.createRouter(
+                new HandlerDependencies(
                         new NodeInfo("simulated", member(), number, "1", members),
                         new NoConfiguration(),
                         views,

@@ -8,7 +8,8 @@ import io.github.raftns.namesrv.controller.Controller;
 import io.github.raftns.namesrv.controller.ControllerLimits;
 import io.github.raftns.namesrv.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
-import io.github.raftns.namesrv.handler.HandlerContext;
+import io.github.raftns.namesrv.handler.HandlerDependencies;
+import io.github.raftns.namesrv.handler.HandlerWiring;
 import io.github.raftns.namesrv.handler.RequestRouter;
 import io.github.raftns.namesrv.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.health.IsolationMonitor;
@@ -62,7 +63,7 @@ public final class TestNode {
     public NodeCondition condition = new NodeCondition(true, List.of());
     public RuntimeException leaderAgeFault; // thrown once
     public Runnable beforeLeaderAge = () -> {}; // run once
-    public final HandlerContext door;
+    public final HandlerDependencies door;
     public final RequestRouter router;
 
     public TestNode() {
@@ -104,7 +105,7 @@ public final class TestNode {
                 new WriteSubmitter.Ports(
                         Nodes.N1.id(), leadership, desk, forwarder, barrier, time, time, workers, metrics),
                 SubmitLimits.DEFAULT);
-        door = new HandlerContext(
+        door = new HandlerDependencies(
                 new NodeInfo("test", Nodes.N1, 42, "1.0", List.of(Nodes.N1, Nodes.N2, Nodes.N3)),
                 configuration,
                 log.window(),
@@ -125,7 +126,7 @@ public final class TestNode {
                 time,
                 workers,
                 metrics);
-        router = new RequestRouter(door, HandlerLimits.DEFAULT);
+        router = HandlerWiring.createRouter(door, HandlerLimits.DEFAULT);
     }
 
     public RecordedCall ask(Request request) {

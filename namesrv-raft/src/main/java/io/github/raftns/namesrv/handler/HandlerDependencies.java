@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  *
  * @param condition of this node; any thread, cheap
  */
-public record HandlerContext(
+public record HandlerDependencies(
         NodeInfo facts,
         NodeConfiguration configuration,
         RouteViewHolder window,
