@@ -400,7 +400,7 @@ public final class Controller implements ControllerApi {
     /** Nothing differs from what this view shows, which a goodbye or a verdict may be about to remove. */
     private void confirm(RegistrationJob job, RouteView view) {
         BrokerIdentity broker = job.registration().broker();
-        if (goodbyes.waits(BrokerSender.of(broker), () -> work(job))) {
+        if (goodbyes.deferIfAny(BrokerSender.of(broker), () -> work(job))) {
             return;
         }
         Epoch epoch = view.member(broker.key()).epoch();

@@ -44,7 +44,7 @@ final class AdminWrites {
      * @param success what is answered when the write holds, given a view that shows it
      */
     void write(RequestContext context, Write write, BiFunction<RouteView, Outcome, Response> success) {
-        Optional<WriteNumber> number = context.number();
+        Optional<WriteNumber> number = context.writeNumber();
         if (number.isEmpty()) {
             submit(context, write, success);
             return;
@@ -71,19 +71,19 @@ final class AdminWrites {
             Command command,
             BiFunction<RouteView, Outcome, Response> success,
             Function<Outcome, Response> failure) {
-        Optional<Permit> permit = handlerContext.gate().control(context.heldBytes());
+        Optional<Permit> permit = handlerContext.admission().control(context.heldBytes());
         if (permit.isEmpty()) {
             context.reply(OutcomeReply.overloaded());
             return;
         }
-        context.letGo();
+        context.releaseView();
         handlerContext
                 .submitter()
                 .submit(
                         new ControllerRequest.Direct(command),
                         handlerContext.submitter().limits().controlHold())
                 .thenAccept(outcome -> {
-                    context.latest();
+                    context.refreshView();
                     context.reply(answer(context, outcome, success, failure));
                 })
                 .whenComplete((done, fault) -> {

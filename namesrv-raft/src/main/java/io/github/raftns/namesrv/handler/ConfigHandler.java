@@ -34,14 +34,14 @@ final class ConfigHandler {
     void read(RequestContext context) {
         context.reply(Response.ok(PropertiesBody.encode(handlerContext
                 .configuration()
-                .shown(context.view().configuration().settings()))));
+                .values(context.view().configuration().settings()))));
     }
 
     /** 318: answered once the change shows here. */
     void update(RequestContext context, UpdateConfigRequest request) {
         SortedMap<ClusterSetting, Boolean> switches;
         try {
-            switches = handlerContext.configuration().judge(request.properties());
+            switches = handlerContext.configuration().validate(request.properties());
         } catch (ConfigRefused refused) {
             LOG.warn(
                     "event=config-refused from={} reason=\"{}\"", context.peer().remoteAddress(), refused.getMessage());

@@ -17,7 +17,7 @@ public final class ConfigRefused extends Exception {
     }
 
     /** Key or value are wrong. */
-    public static ConfigRefused wrong(Exception problem) {
+    public static ConfigRefused invalid(Exception problem) {
         return new ConfigRefused(false, problem.getMessage(), problem);
     }
 

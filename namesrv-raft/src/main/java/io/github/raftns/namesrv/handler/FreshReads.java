@@ -31,7 +31,7 @@ final class FreshReads {
     private static final Logger LOG = LoggerFactory.getLogger(FreshReads.class);
 
     /** Whatever a sender says: a client that waits for longer had better ask another node. */
-    static final Duration PATIENCE_MAX = Duration.ofSeconds(5);
+    static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
     private final HandlerDependencies handlerContext;
 
@@ -40,40 +40,40 @@ final class FreshReads {
     }
 
     /** @param read answers the exchange; runs now, later or never */
-    void answer(RequestContext context, Runnable read) {
-        answer(context, context.header().marked() ? context.header().marks().freshness() : Freshness.LOCAL, read);
+    void whenFresh(RequestContext context, Runnable read) {
+        whenFresh(context, context.header().marked() ? context.header().marks().freshness() : Freshness.LOCAL, read);
     }
 
     /**
      * The same for a request that speaks for a registration: where that is not shown after the wait, it has gone, as an
      * epoch never comes back.
      */
-    void answerOfEpoch(RequestContext context, Runnable answer) {
+    void whenEpochApplied(RequestContext context, Runnable answer) {
         Epoch named = context.namedEpoch();
-        answer(
+        whenFresh(
                 context,
                 named == null ? Freshness.LOCAL : Freshness.atLeast(named.index(), Freshness.USUAL_PATIENCE),
                 answer);
     }
 
-    private void answer(RequestContext context, Freshness asked, Runnable read) {
-        if (shows(context.view(), asked)) {
+    private void whenFresh(RequestContext context, Freshness asked, Runnable read) {
+        if (isFreshEnough(context.view(), asked)) {
             read.run();
             return;
         }
-        Optional<Permit> permit = handlerContext.gate().waitingRead(context.heldBytes());
+        Optional<Permit> permit = handlerContext.admission().waitingRead(context.heldBytes());
         if (permit.isEmpty()) {
             context.reply(OutcomeReply.overloaded());
             return;
         }
-        context.letGo();
+        context.releaseView();
         handlerContext
-                .reads()
-                .await(policy(asked), patience(asked))
+                .readBarrier()
+                .await(policy(asked), timeout(asked))
                 .whenComplete((fresh, late) -> permit.get().close())
                 .handleAsync(
                         (fresh, late) -> {
-                            context.latest();
+                            context.refreshView();
                             if (late == null) {
                                 read.run();
                             } else {
@@ -89,7 +89,7 @@ final class FreshReads {
                 });
     }
 
-    private static boolean shows(RouteView view, Freshness asked) {
+    private static boolean isFreshEnough(RouteView view, Freshness asked) {
         return !asked.linearizable() && view.at().index().value() >= asked.index();
     }
 
@@ -97,8 +97,8 @@ final class FreshReads {
         return asked.linearizable() ? ReadPolicy.LINEARIZABLE : new ReadPolicy.AtLeast(asked.index());
     }
 
-    private static Duration patience(Freshness asked) {
-        return asked.patience().compareTo(PATIENCE_MAX) < 0 ? asked.patience() : PATIENCE_MAX;
+    private static Duration timeout(Freshness asked) {
+        return asked.patience().compareTo(MAX_WAIT) < 0 ? asked.patience() : MAX_WAIT;
     }
 
     private static Response behind(Throwable late) {

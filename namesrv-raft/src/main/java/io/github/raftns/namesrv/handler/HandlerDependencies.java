@@ -27,23 +27,23 @@ import java.util.function.Supplier;
  * @param condition of this node; any thread, cheap
  */
 public record HandlerDependencies(
-        NodeInfo facts,
+        NodeInfo nodeInfo,
         NodeConfiguration configuration,
-        RouteViewHolder window,
+        RouteViewHolder views,
         LeadershipWatch leadership,
         LeaderAge leaderAge,
         Supplier<NodeCondition> condition,
         WriteSubmitter submitter,
-        ReadBarrier reads,
+        ReadBarrier readBarrier,
         BrokerActivity liveness,
         IsolationMonitor isolation,
-        PauseDetector standstill,
-        EventLoopLagMonitor loopDelays,
+        PauseDetector pauseDetector,
+        EventLoopLagMonitor eventLoopLag,
         StateAudit audit,
         WatchManager watches,
         RegistrationBodyDecoder decoder,
-        AdmissionController gate,
+        AdmissionController admission,
         MonotonicClock clock,
         Timers timers,
         Executor workers,
-        NodeMetrics meters) {}
+        NodeMetrics metrics) {}

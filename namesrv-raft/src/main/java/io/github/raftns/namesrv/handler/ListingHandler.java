@@ -26,11 +26,11 @@ final class ListingHandler {
     private static final Response DISABLED = Response.error(ResponseCode.SYSTEM_ERROR, "disable");
 
     private final HandlerDependencies handlerContext;
-    private final WorkerReplies workerAnswers;
+    private final WorkerReplies workerReplies;
 
     ListingHandler(HandlerDependencies handlerContext) {
         this.handlerContext = handlerContext;
-        this.workerAnswers = new WorkerReplies(handlerContext.workers());
+        this.workerReplies = new WorkerReplies(handlerContext.workers());
     }
 
     void clusterInfo(RequestContext context) {
@@ -48,11 +48,11 @@ final class ListingHandler {
     }
 
     void clusterTopics(RequestContext context, ClusterTopicsRequest request) {
-        cutOfTopics(context, view -> view.topicsOfCluster(request.cluster()));
+        filteredTopics(context, view -> view.topicsOfCluster(request.cluster()));
     }
 
     void unitTopics(RequestContext context, UnitTopicsRequest request) {
-        cutOfTopics(context, view -> view.unitTopics(request.kind()));
+        filteredTopics(context, view -> view.unitTopics(request.kind()));
     }
 
     /** Stock has no switch for it. */
@@ -60,7 +60,7 @@ final class ListingHandler {
         answer(context, context.view().brokerCount() <= INLINE_MAX, RouteView::systemTopics);
     }
 
-    private void cutOfTopics(RequestContext context, Function<RouteView, EncodedBody> body) {
+    private void filteredTopics(RequestContext context, Function<RouteView, EncodedBody> body) {
         RouteView view = context.view();
         if (isOn(view, ClusterSetting.ENABLE_TOPIC_LIST)) {
             answer(context, view.topicCount() <= INLINE_MAX, body);
@@ -78,12 +78,12 @@ final class ListingHandler {
             context.reply(Response.ok(body.apply(context.view())));
             return;
         }
-        Optional<Permit> permit = handlerContext.gate().listing();
+        Optional<Permit> permit = handlerContext.admission().listing();
         if (permit.isEmpty()) {
             context.reply(OutcomeReply.overloaded());
             return;
         }
-        context.letGo();
-        workerAnswers.answer(context, permit.get(), () -> body.apply(context.latest()));
+        context.releaseView();
+        workerReplies.answer(context, permit.get(), () -> body.apply(context.refreshView()));
     }
 }

@@ -28,43 +28,43 @@ final class LookupRouteHandler {
     }
 
     void handle(RequestContext context, LookupRouteRequest request) {
-        if (answer(context, request) || context.header().oneway()) {
+        if (tryAnswer(context, request) || context.header().oneway()) {
             return;
         }
-        Optional<Permit> place = handlerContext.gate().waitingRead(0);
+        Optional<Permit> place = handlerContext.admission().waitingRead(0);
         if (place.isEmpty()) {
-            handlerContext.meters().lookup(LookupResult.CLOSED);
+            handlerContext.metrics().lookup(LookupResult.CLOSED);
             context.closeInstead();
             return;
         }
-        handlerContext.meters().lookup(LookupResult.HELD);
-        context.letGo();
-        handlerContext.timers().after(limits.unknownTopicHold(), () -> lookAgain(context, request, place.get()));
+        handlerContext.metrics().lookup(LookupResult.HELD);
+        context.releaseView();
+        handlerContext.timers().after(limits.unknownTopicHold(), () -> retry(context, request, place.get()));
     }
 
-    private void lookAgain(RequestContext context, LookupRouteRequest request, Permit place) {
+    private void retry(RequestContext context, LookupRouteRequest request, Permit place) {
         place.close();
-        context.latest();
-        if (!answer(context, request)) {
-            handlerContext.meters().lookup(LookupResult.CLOSED);
+        context.refreshView();
+        if (!tryAnswer(context, request)) {
+            handlerContext.metrics().lookup(LookupResult.CLOSED);
             context.closeInstead();
         }
     }
 
     /** Whether there was an answer to give. */
-    private boolean answer(RequestContext context, LookupRouteRequest request) {
+    private boolean tryAnswer(RequestContext context, LookupRouteRequest request) {
         Optional<EncodedBody> route = route(context.view(), request);
         if (route.isEmpty()) {
-            if (!isSure()) {
+            if (!hasRecentLeaderContact()) {
                 return false;
             }
-            route = route(context.latest(), request); // what made this node sure may have brought the topic
+            route = route(context.refreshView(), request); // what made this node sure may have brought the topic
         }
         if (route.isPresent()) {
-            handlerContext.meters().lookup(LookupResult.FOUND);
+            handlerContext.metrics().lookup(LookupResult.FOUND);
             context.reply(Response.ok(route.get()));
         } else {
-            handlerContext.meters().lookup(LookupResult.UNKNOWN_TOPIC);
+            handlerContext.metrics().lookup(LookupResult.UNKNOWN_TOPIC);
             context.reply(FrameworkReplies.unknownTopic(request.topic().value()));
         }
         return true;
@@ -74,7 +74,7 @@ final class LookupRouteHandler {
         return view.route(request.topic(), request.standardJson(), request.zone());
     }
 
-    private boolean isSure() {
+    private boolean hasRecentLeaderContact() {
         long age = handlerContext.leaderAge().millis();
         return age >= 0 && age <= limits.maxStaleness().toMillis();
     }

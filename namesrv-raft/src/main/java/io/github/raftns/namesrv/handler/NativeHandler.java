@@ -37,7 +37,7 @@ final class NativeHandler {
     private final HandlerDependencies handlerContext;
     private final Duration sessionIdle;
     private final NativeReplies replies;
-    private final WorkerReplies workerAnswers;
+    private final WorkerReplies workerReplies;
     private final WatchHandler watches;
 
     /** @param sessionIdle unused for so long, a session may be evicted */
@@ -45,7 +45,7 @@ final class NativeHandler {
         this.handlerContext = handlerContext;
         this.sessionIdle = sessionIdle;
         this.replies = new NativeReplies(handlerContext);
-        this.workerAnswers = new WorkerReplies(handlerContext.workers());
+        this.workerReplies = new WorkerReplies(handlerContext.workers());
         this.watches = new WatchHandler(handlerContext.watches());
     }
 
@@ -60,9 +60,9 @@ final class NativeHandler {
                     EncodedBody.owning(replies.status(context.view()).toByteArray())));
             return;
         }
-        Optional<Permit> permit = recounts(request.code())
-                ? handlerContext.gate().recount()
-                : handlerContext.gate().nativeRequest();
+        Optional<Permit> permit = isRecount(request.code())
+                ? handlerContext.admission().recount()
+                : handlerContext.admission().nativeRequest();
         if (permit.isEmpty()) {
             context.reply(OutcomeReply.overloaded());
             return;
@@ -90,7 +90,7 @@ final class NativeHandler {
                 "body of request " + request.code() + " is not readable: " + why.getMessage());
     }
 
-    private static boolean recounts(int code) {
+    private static boolean isRecount(int code) {
         return code == RequestCode.RECOUNT || code == RequestCode.RECOUNT_BUCKET;
     }
 
@@ -112,12 +112,12 @@ final class NativeHandler {
             }
             case RequestCode.KV_NAMESPACES -> onWorker(context, permit, () -> replies.kvNamespaces(context.view()));
             case RequestCode.END_WATCH -> watches.end(context, permit, request);
-            case RequestCode.MARK_STATE -> throughLog(context, permit, new MarkState(), NativeHandler::marked);
-            case RequestCode.OPEN_SESSION -> throughLog(context, permit, new OpenSession(), this::opened);
+            case RequestCode.MARK_STATE -> submit(context, permit, new MarkState(), NativeHandler::markReply);
+            case RequestCode.OPEN_SESSION -> submit(context, permit, new OpenSession(), this::sessionReply);
             case RequestCode.CLOSE_SESSION -> {
                 SessionId session =
                         session(SessionClose.parseFrom(request.body().buffer()));
-                throughLog(context, permit, new CloseSession(session), outcome -> Response.ok());
+                submit(context, permit, new CloseSession(session), outcome -> Response.ok());
             }
             default -> {
                 permit.close();
@@ -140,19 +140,18 @@ final class NativeHandler {
     }
 
     private void onWorker(RequestContext context, Permit permit, Supplier<MessageLite> work) {
-        workerAnswers.answer(
+        workerReplies.answer(
                 context, permit, () -> EncodedBody.owning(work.get().toByteArray()));
     }
 
     /** Native senders find a leader themselves: without one they are told at once instead of being held. */
-    private void throughLog(
-            RequestContext context, Permit permit, Command command, Function<Outcome, Response> success) {
+    private void submit(RequestContext context, Permit permit, Command command, Function<Outcome, Response> success) {
         if (!handlerContext.leadership().current().hasLeader()) {
             permit.close();
             context.reply(OutcomeReply.nativeFailure(new Outcome.NotLeader("")));
             return;
         }
-        context.letGo();
+        context.releaseView();
         handlerContext
                 .submitter()
                 .submit(
@@ -164,11 +163,11 @@ final class NativeHandler {
                 });
     }
 
-    private static Response marked(Outcome outcome) {
+    private static Response markReply(Outcome outcome) {
         return ok(MarkReply.newBuilder().setIndex(index(outcome)).build());
     }
 
-    private Response opened(Outcome outcome) {
+    private Response sessionReply(Outcome outcome) {
         return ok(SessionOpened.newBuilder()
                 .setSession(index(outcome))
                 .setWindow(WriteNumber.WINDOW)

@@ -41,23 +41,23 @@ final class NativeLookups {
     static final int INLINE_BYTES_MAX = 2 << 10;
 
     private final HandlerDependencies handlerContext;
-    private final WorkerReplies workerAnswers;
+    private final WorkerReplies workerReplies;
 
     NativeLookups(HandlerDependencies handlerContext) {
         this.handlerContext = handlerContext;
-        this.workerAnswers = new WorkerReplies(handlerContext.workers());
+        this.workerReplies = new WorkerReplies(handlerContext.workers());
     }
 
     /** 105, with a tag in request and reply. A lookup with a zone has none. */
-    void one(RequestContext context, LookupRouteRequest request) {
-        if (isOld(context)) {
+    void lookUpOne(RequestContext context, LookupRouteRequest request) {
+        if (shedIfLagging(context)) {
             return;
         }
-        boolean sure = isSure(context); // first: what made this node sure may have brought the topic
-        RouteView view = context.latest();
+        boolean sure = isUpToDate(context); // first: what made this node sure may have brought the topic
+        RouteView view = context.refreshView();
         Optional<EncodedBody> route = view.route(request.topic(), request.standardJson(), request.zone());
         if (route.isEmpty()) {
-            handlerContext.meters().lookup(sure ? LookupResult.UNKNOWN_TOPIC : LookupResult.UNSURE);
+            handlerContext.metrics().lookup(sure ? LookupResult.UNKNOWN_TOPIC : LookupResult.UNSURE);
             context.reply(
                     sure
                             ? FrameworkReplies.unknownTopic(request.topic().value())
@@ -72,18 +72,18 @@ final class NativeLookups {
             String tag = view.routeTag(request.topic());
             fields.put(Marker.TAG, tag);
             if (tag.equals(context.header().marks().tag())) {
-                handlerContext.meters().lookup(LookupResult.NOT_CHANGED);
+                handlerContext.metrics().lookup(LookupResult.NOT_CHANGED);
                 context.reply(new Response(ResponseCode.NOT_CHANGED, null, fields, EncodedBody.EMPTY));
                 return;
             }
         }
-        handlerContext.meters().lookup(LookupResult.FOUND);
+        handlerContext.metrics().lookup(LookupResult.FOUND);
         context.reply(Response.ok(fields, route.get()));
     }
 
     /** {@code LOOKUP_TOPICS}. */
-    void many(RequestContext context, NativeRequest request) {
-        if (isOld(context)) {
+    void lookUpMany(RequestContext context, NativeRequest request) {
+        if (shedIfLagging(context)) {
             return;
         }
         if (request.body().length() <= INLINE_BYTES_MAX) {
@@ -95,16 +95,16 @@ final class NativeLookups {
 
     /** In the lane of lists, which keep workers from registrations as well. */
     private void onWorker(RequestContext context, NativeRequest request) {
-        Optional<Permit> permit = handlerContext.gate().listing();
+        Optional<Permit> permit = handlerContext.admission().listing();
         if (permit.isEmpty()) {
             context.reply(OutcomeReply.overloaded());
             return;
         }
-        context.letGo();
+        context.releaseView();
         long since = handlerContext.clock().nanoTime();
-        workerAnswers.respond(context, permit.get(), () -> {
+        workerReplies.respond(context, permit.get(), () -> {
             if (handlerContext.clock().nanoTime() - since > EventLoopLagMonitor.LONG.toNanos()) {
-                handlerContext.gate().shedOldRead();
+                handlerContext.admission().shedOldRead();
                 return OutcomeReply.overloaded();
             }
             return answer(context, request);
@@ -118,28 +118,28 @@ final class NativeLookups {
         } catch (InvalidProtocolBufferException malformed) {
             return unreadable(malformed.getMessage());
         }
-        boolean sure = isSure(context);
-        RouteView view = context.latest();
+        boolean sure = isUpToDate(context);
+        RouteView view = context.refreshView();
         TopicAnswersBody answers = new TopicAnswersBody();
         for (TopicQuestion question : questions.subList(0, Math.min(questions.size(), TOPICS_MAX))) {
             Optional<TopicName> topic = topic(question);
             Optional<EncodedBody> route = topic.flatMap(named -> view.route(named, true, null));
             if (route.isEmpty()) {
                 boolean surely = sure || topic.isEmpty();
-                handlerContext.meters().lookup(surely ? LookupResult.UNKNOWN_TOPIC : LookupResult.UNSURE);
+                handlerContext.metrics().lookup(surely ? LookupResult.UNKNOWN_TOPIC : LookupResult.UNSURE);
                 answers.add(surely ? ResponseCode.TOPIC_NOT_EXIST : ResponseCode.BEHIND, "");
                 continue;
             }
             String tag = view.routeTag(topic.get());
             if (tag.equals(question.getTag())) {
-                handlerContext.meters().lookup(LookupResult.NOT_CHANGED);
+                handlerContext.metrics().lookup(LookupResult.NOT_CHANGED);
                 answers.add(ResponseCode.NOT_CHANGED, tag);
                 continue;
             }
             if (answers.routeBytes() > 0 && answers.routeBytes() + route.get().length() > ROUTE_BYTES_MAX) {
                 break;
             }
-            handlerContext.meters().lookup(LookupResult.FOUND);
+            handlerContext.metrics().lookup(LookupResult.FOUND);
             answers.add(tag, route.get());
         }
         return Response.ok(answers.joined());
@@ -159,17 +159,17 @@ final class NativeLookups {
     }
 
     /** A linearizable read has just heard of a majority. */
-    private boolean isSure(RequestContext context) {
+    private boolean isUpToDate(RequestContext context) {
         return (context.header().marked()
                         && context.header().marks().freshness().linearizable())
                 || !handlerContext.isolation().isUnheard();
     }
 
     /** Says so, too: the time it would take to answer is better spent on those who still wait. */
-    private boolean isOld(RequestContext context) {
-        boolean old = handlerContext.loopDelays().isLong();
+    private boolean shedIfLagging(RequestContext context) {
+        boolean old = handlerContext.eventLoopLag().isLong();
         if (old) {
-            handlerContext.gate().shedOldRead();
+            handlerContext.admission().shedOldRead();
             context.reply(OutcomeReply.overloaded());
         }
         return old;

@@ -35,7 +35,7 @@ final class NativeReplies {
     }
 
     NodeStatus status(RouteView view) {
-        NodeInfo facts = handlerContext.facts();
+        NodeInfo facts = handlerContext.nodeInfo();
         Leadership belief = handlerContext.leadership().current();
         NodeCondition condition = handlerContext.condition().get();
         NodeStatus.Builder status = NodeStatus.newBuilder()

@@ -11,7 +11,7 @@ public interface NodeConfiguration {
      *
      * @param settings the switches of the whole cluster as they stand
      */
-    SortedMap<String, String> shown(ClusterSettings settings);
+    SortedMap<String, String> values(ClusterSettings settings);
 
     /**
      * What a request to change all of these amounts to: the switches to set, for nothing else changes while a node
@@ -19,5 +19,5 @@ public interface NodeConfiguration {
      *
      * @throws ConfigRefused when one of them cannot be changed, so that none is
      */
-    SortedMap<ClusterSetting, Boolean> judge(SortedMap<String, String> properties) throws ConfigRefused;
+    SortedMap<ClusterSetting, Boolean> validate(SortedMap<String, String> properties) throws ConfigRefused;
 }

@@ -96,11 +96,11 @@ public final class RequestRouter implements RequestHandler {
         if (isForAnotherCluster(call)) {
             call.reply(Response.error(
                     ResponseCode.OTHER_CLUSTER,
-                    "this node belongs to cluster " + handlerContext.facts().clusterId()));
+                    "this node belongs to cluster " + handlerContext.nodeInfo().clusterId()));
             return;
         }
         call.request().accept(new Dispatch(new RequestContext(call, handlerContext)));
-        BrokerConnection connection = BrokerConnection.known(call.peer());
+        BrokerConnection connection = BrokerConnection.find(call.peer());
         if (connection != null) {
             signOfLife(connection); // after the request itself: a renewal asks how long its broker was silent
         }
@@ -116,14 +116,14 @@ public final class RequestRouter implements RequestHandler {
 
     private boolean isForAnotherCluster(Call call) {
         String named = call.header().marked() ? call.header().marks().cluster() : null;
-        return named != null && !named.equals(handlerContext.facts().clusterId());
+        return named != null && !named.equals(handlerContext.nodeInfo().clusterId());
     }
 
     private void signOfLife(BrokerConnection connection) {
         BrokerConnection.Registered heard =
-                connection.speaksFor(handlerContext.clock().nanoTime(), SIGN_INTERVAL.toNanos());
+                connection.takeDueHeartbeat(handlerContext.clock().nanoTime(), SIGN_INTERVAL.toNanos());
         if (heard != null) {
-            MemberRecord member = handlerContext.window().view().member(heard.broker());
+            MemberRecord member = handlerContext.views().view().member(heard.broker());
             if (member != null && member.epoch().equals(heard.epoch())) {
                 handlerContext.liveness().heard(heard.broker(), heard.epoch());
             }
@@ -139,10 +139,10 @@ public final class RequestRouter implements RequestHandler {
     public void closed(Peer peer, Ending ending) {
         handlerContext.isolation().closed(peer);
         handlerContext.watches().closed(peer);
-        BrokerConnection connection = BrokerConnection.known(peer);
+        BrokerConnection connection = BrokerConnection.find(peer);
         if (connection != null) {
             boolean counts = counts(connection, ending);
-            connection.end(renewals.abandoned(), counts);
+            connection.markClosed(renewals.abandoned(), counts);
             handlerContext.liveness().closed(peer.connectionId(), counts);
         }
     }
@@ -156,9 +156,9 @@ public final class RequestRouter implements RequestHandler {
     private boolean counts(BrokerConnection connection, Ending ending) {
         return ending.byPeer()
                 && !connection.isNative()
-                && !connection.answers().isBad(handlerContext.clock().nanoTime())
-                && !handlerContext.standstill().isRecent()
-                && !handlerContext.loopDelays().wasLateLately()
+                && !connection.replies().hasRecentFailure(handlerContext.clock().nanoTime())
+                && !handlerContext.pauseDetector().isRecent()
+                && !handlerContext.eventLoopLag().wasLateLately()
                 && !handlerContext.isolation().isUnheard();
     }
 
@@ -182,7 +182,7 @@ public final class RequestRouter implements RequestHandler {
 
         @Override
         public Void on(UnregisterBrokerRequest request) {
-            reads.answerOfEpoch(context, () -> unregisterBroker.handle(context, request));
+            reads.whenEpochApplied(context, () -> unregisterBroker.handle(context, request));
             return null;
         }
 
@@ -191,7 +191,7 @@ public final class RequestRouter implements RequestHandler {
                 "IllegalCatch") // R5: a stock producer reacts to any error code by creating the topic elsewhere
         public Void on(LookupRouteRequest request) {
             if (context.header().marked()) {
-                reads.answer(context, () -> nativeLookups.one(context, request));
+                reads.whenFresh(context, () -> nativeLookups.lookUpOne(context, request));
                 return null;
             }
             try {
@@ -205,25 +205,25 @@ public final class RequestRouter implements RequestHandler {
 
         @Override
         public Void on(ClusterInfoRequest request) {
-            reads.answer(context, () -> listings.clusterInfo(context));
+            reads.whenFresh(context, () -> listings.clusterInfo(context));
             return null;
         }
 
         @Override
         public Void on(TopicListRequest request) {
-            reads.answer(context, () -> listings.topicList(context));
+            reads.whenFresh(context, () -> listings.topicList(context));
             return null;
         }
 
         @Override
         public Void on(QueryDataVersionRequest request) {
-            reads.answerOfEpoch(context, () -> queryDataVersion.handle(context, request));
+            reads.whenEpochApplied(context, () -> queryDataVersion.handle(context, request));
             return null;
         }
 
         @Override
         public Void on(MemberGroupRequest request) {
-            reads.answer(
+            reads.whenFresh(
                     context,
                     () -> context.reply(Response.ok(context.view().memberGroup(request.cluster(), request.name()))));
             return null;
@@ -231,19 +231,21 @@ public final class RequestRouter implements RequestHandler {
 
         @Override
         public Void on(HeartbeatRequest request) {
-            reads.answerOfEpoch(context, () -> heartbeat.handle(context, request));
+            reads.whenEpochApplied(context, () -> heartbeat.handle(context, request));
             return null;
         }
 
         @Override
         public Void on(NativeRequest request) {
             switch (request.code()) {
-                case RequestCode.LOOKUP_TOPICS -> reads.answer(context, () -> nativeLookups.many(context, request));
+                case RequestCode.LOOKUP_TOPICS -> reads.whenFresh(
+                        context, () -> nativeLookups.lookUpMany(context, request));
                 case RequestCode.DIGEST_AT,
                         RequestCode.BROKER_TABLE,
                         RequestCode.RECOUNT,
                         RequestCode.RECOUNT_BUCKET,
-                        RequestCode.KV_NAMESPACES -> reads.answer(context, () -> nativeCodes.handle(context, request));
+                        RequestCode.KV_NAMESPACES -> reads.whenFresh(
+                        context, () -> nativeCodes.handle(context, request));
                     // what a node says of itself is asked to find out how fresh it is
                 default -> nativeCodes.handle(context, request);
             }
@@ -258,7 +260,7 @@ public final class RequestRouter implements RequestHandler {
 
         @Override
         public Void on(GetKvRequest request) {
-            reads.answer(context, () -> kv.get(context, request));
+            reads.whenFresh(context, () -> kv.get(context, request));
             return null;
         }
 
@@ -270,7 +272,7 @@ public final class RequestRouter implements RequestHandler {
 
         @Override
         public Void on(ListKvRequest request) {
-            reads.answer(context, () -> kv.list(context, request));
+            reads.whenFresh(context, () -> kv.list(context, request));
             return null;
         }
 
@@ -294,25 +296,25 @@ public final class RequestRouter implements RequestHandler {
 
         @Override
         public Void on(SequencedRequest request) {
-            context.joins(request.number());
+            context.setWriteNumber(request.number());
             return request.write().accept(this);
         }
 
         @Override
         public Void on(ClusterTopicsRequest request) {
-            reads.answer(context, () -> listings.clusterTopics(context, request));
+            reads.whenFresh(context, () -> listings.clusterTopics(context, request));
             return null;
         }
 
         @Override
         public Void on(SystemTopicsRequest request) {
-            reads.answer(context, () -> listings.systemTopics(context));
+            reads.whenFresh(context, () -> listings.systemTopics(context));
             return null;
         }
 
         @Override
         public Void on(UnitTopicsRequest request) {
-            reads.answer(context, () -> listings.unitTopics(context, request));
+            reads.whenFresh(context, () -> listings.unitTopics(context, request));
             return null;
         }
 

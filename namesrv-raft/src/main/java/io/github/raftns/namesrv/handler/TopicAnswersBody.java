@@ -16,7 +16,7 @@ final class TopicAnswersBody {
     private static final int DELIMITED = 2;
 
     private final List<EncodedBody> parts = new ArrayList<>();
-    private final ByteArrayOutputStream between = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private int routeBytes;
 
     /** Of all routes so far. */
@@ -27,44 +27,44 @@ final class TopicAnswersBody {
     void add(int code, String tag) {
         byte[] answer =
                 TopicAnswer.newBuilder().setCode(code).setTag(tag).build().toByteArray();
-        begin(TopicAnswers.ANSWERS_FIELD_NUMBER, answer.length);
-        between.writeBytes(answer);
+        writeFieldHeader(TopicAnswers.ANSWERS_FIELD_NUMBER, answer.length);
+        buffer.writeBytes(answer);
     }
 
     void add(String tag, EncodedBody route) {
         byte[] answer = TopicAnswer.newBuilder().setTag(tag).build().toByteArray();
-        int routeHead = 1 + numberBytes(route.length());
-        begin(TopicAnswers.ANSWERS_FIELD_NUMBER, answer.length + routeHead + route.length());
-        between.writeBytes(answer);
-        begin(TopicAnswer.ROUTE_FIELD_NUMBER, route.length());
-        cut();
+        int routeHead = 1 + varintSize(route.length());
+        writeFieldHeader(TopicAnswers.ANSWERS_FIELD_NUMBER, answer.length + routeHead + route.length());
+        buffer.writeBytes(answer);
+        writeFieldHeader(TopicAnswer.ROUTE_FIELD_NUMBER, route.length());
+        flush();
         parts.add(route);
         routeBytes += route.length();
     }
 
     EncodedBody joined() {
-        cut();
+        flush();
         return EncodedBody.joined(parts);
     }
 
-    private void cut() {
-        if (between.size() > 0) {
-            parts.add(EncodedBody.owning(between.toByteArray()));
-            between.reset();
+    private void flush() {
+        if (buffer.size() > 0) {
+            parts.add(EncodedBody.owning(buffer.toByteArray()));
+            buffer.reset();
         }
     }
 
-    private void begin(int field, int length) {
-        between.write((field << 3) | DELIMITED);
+    private void writeFieldHeader(int field, int length) {
+        buffer.write((field << 3) | DELIMITED);
         int left = length;
         while (left > 0x7F) {
-            between.write((left & 0x7F) | 0x80);
+            buffer.write((left & 0x7F) | 0x80);
             left >>>= 7;
         }
-        between.write(left);
+        buffer.write(left);
     }
 
-    private static int numberBytes(int number) {
+    private static int varintSize(int number) {
         int bytes = 1;
         for (int left = number >>> 7; left > 0; left >>>= 7) {
             bytes++;

@@ -30,7 +30,7 @@ final class WatchHandler {
             context.reply(Response.error(ResponseCode.SYSTEM_ERROR, noTopic.getMessage()));
             return;
         }
-        context.letGo();
+        context.releaseView();
         watches.watch(
                 context.peer(),
                 asked.getWatch(),
@@ -41,7 +41,7 @@ final class WatchHandler {
 
     void end(RequestContext context, Permit permit, NativeRequest request) throws InvalidProtocolBufferException {
         WatchEnd asked = WatchEnd.parseFrom(request.body().buffer());
-        context.letGo();
+        context.releaseView();
         watches.end(context.peer(), asked.getWatch(), reply -> {
             permit.close();
             context.reply(reply);

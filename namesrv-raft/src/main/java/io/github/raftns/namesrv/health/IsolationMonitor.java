@@ -92,7 +92,7 @@ public final class IsolationMonitor {
 
     /** On the peer's event loop. */
     private void sendAway(Peer peer, Episode begun) {
-        if (BrokerConnection.known(peer) != null) {
+        if (BrokerConnection.find(peer) != null) {
             begun.spared.incrementAndGet();
         } else {
             begun.closed.incrementAndGet();

@@ -22,7 +22,7 @@ final class ConfiguredNode implements NodeConfiguration {
     }
 
     @Override
-    public SortedMap<String, String> shown(ClusterSettings settings) {
+    public SortedMap<String, String> values(ClusterSettings settings) {
         SortedMap<String, String> shown = new TreeMap<>(effective);
         for (ClusterSetting setting : ClusterSetting.values()) {
             shown.put(setting.key(), Boolean.toString(settings.isOn(setting)));
@@ -31,7 +31,7 @@ final class ConfiguredNode implements NodeConfiguration {
     }
 
     @Override
-    public SortedMap<ClusterSetting, Boolean> judge(SortedMap<String, String> properties) throws ConfigRefused {
+    public SortedMap<ClusterSetting, Boolean> validate(SortedMap<String, String> properties) throws ConfigRefused {
         Optional<String> locked = rules.lockedAmong(properties.keySet());
         if (locked.isPresent()) {
             throw ConfigRefused.locked(locked.get());
@@ -39,7 +39,7 @@ final class ConfiguredNode implements NodeConfiguration {
         try {
             return rules.switches(properties);
         } catch (ConfigFault wrong) {
-            throw ConfigRefused.wrong(wrong);
+            throw ConfigRefused.invalid(wrong);
         }
     }
 }

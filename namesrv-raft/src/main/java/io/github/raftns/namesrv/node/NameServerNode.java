@@ -287,7 +287,7 @@ public final class NameServerNode implements AutoCloseable {
                         config.maxStaleness(),
                         HandlerLimits.DEFAULT.unknownTopicHold(),
                         HandlerLimits.DEFAULT.renewalFreshness(),
-                        HandlerLimits.DEFAULT.knownRegistrations(),
+                        HandlerLimits.DEFAULT.cachedFingerprints(),
                         HandlerLimits.DEFAULT.offeredBytes(),
                         SessionLimits.DEFAULT.idle()));
         gauges(leaderAge);

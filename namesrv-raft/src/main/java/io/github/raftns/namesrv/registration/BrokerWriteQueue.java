@@ -40,20 +40,20 @@ import java.util.concurrent.RejectedExecutionException;
  * <p>Any thread; compares on the workers.
  */
 final class BrokerWriteQueue {
-    private static final int COMPARED_MAX = 3;
+    private static final int MAX_DIFF_ATTEMPTS = 3;
 
     /** For one that was read too late: the hold is that much shorter than any broker's patience. */
-    private static final Duration LEFT_MIN = Duration.ofSeconds(1);
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
 
     private final HandlerDependencies handlerContext;
-    private final PerBrokerQueue turns = new PerBrokerQueue(ControllerLimits.DEFAULT.waitingPerBroker());
+    private final PerBrokerQueue queues = new PerBrokerQueue(ControllerLimits.DEFAULT.waitingPerBroker());
 
     BrokerWriteQueue(HandlerDependencies handlerContext) {
         this.handlerContext = handlerContext;
     }
 
     /** A registration on its way. Any thread, one at a time. */
-    interface Errand {
+    interface Write {
         /** Without what is known to be no difference from the view that it was last compared with. */
         Registration changes();
 
@@ -62,7 +62,7 @@ final class BrokerWriteQueue {
          *
          * @throws CompletionException of a {@link BodyException} when there is no memory for it now
          */
-        RegistrationDifference against(RouteView view);
+        RegistrationDifference diff(RouteView view);
 
         /**
          * All of it.
@@ -72,103 +72,103 @@ final class BrokerWriteQueue {
         Registration whole();
 
         /** When it must have been answered, as its broker gives up soon after. */
-        long endNanos();
+        long deadlineNanos();
 
         /** Of a registration that other nodes may offer to the leader; null of any other. */
-        RegistrationHash wording();
+        RegistrationHash hash();
 
         /** Whether it may still come true. */
         boolean isWanted();
 
         /** Whether this node may say by itself that the registration stands. */
-        boolean isAnswerable();
+        boolean canAnswerLocally();
 
         /** The state has all of it since this entry, the last one that changed its broker's group. */
-        void inForce(LogIndex revision);
+        void markApplied(LogIndex revision);
     }
 
-    private record Way(Errand errand, long deadlineNanos) {}
+    private record TimedWrite(Write write, long deadlineNanos) {}
 
     /**
-     * Completes within the hold of registrations, by {@link Errand#endNanos} unless that is less than a second away, and
+     * Completes within the hold of registrations, by {@link Write#deadlineNanos} unless that is less than a second away, and
      * never exceptionally but by a fault.
      *
      * @param difference of the changes from what this node shows
      */
-    CompletionStage<Outcome> bring(Errand errand, RegistrationDifference difference) {
+    CompletionStage<Outcome> submit(Write errand, RegistrationDifference difference) {
         long now = handlerContext.clock().nanoTime();
         long hold = handlerContext.submitter().limits().registrationHold().toNanos();
-        long left = Math.min(hold, errand.endNanos() - now);
-        long deadline = now + Math.max(left, LEFT_MIN.toNanos());
-        Way way = new Way(errand, deadline);
+        long left = Math.min(hold, errand.deadlineNanos() - now);
+        long deadline = now + Math.max(left, MIN_TIMEOUT.toNanos());
+        TimedWrite way = new TimedWrite(errand, deadline);
         BrokerSender broker = BrokerSender.of(errand.changes().broker());
-        boolean inTurn = difference.isSmall() || turns.any(broker); // a whole table joins those that wait
-        CompletionStage<Outcome> outcome = inTurn ? sendInTurn(broker, way, difference) : send(way, difference, 1);
+        boolean inTurn = difference.isSmall() || queues.any(broker); // a whole table joins those that wait
+        CompletionStage<Outcome> outcome = inTurn ? enqueue(broker, way, difference) : send(way, difference, 1);
         return outcome.exceptionally(BrokerWriteQueue::overloaded);
     }
 
-    private CompletionStage<Outcome> sendInTurn(BrokerSender broker, Way way, RegistrationDifference difference) {
-        Optional<CompletableFuture<Void>> place = turns.enter(broker);
+    private CompletionStage<Outcome> enqueue(BrokerSender broker, TimedWrite way, RegistrationDifference difference) {
+        Optional<CompletableFuture<Void>> place = queues.enter(broker);
         if (place.isEmpty()) {
             return CompletableFuture.completedStage(new Outcome.Overloaded("changes of one broker"));
         }
         CompletableFuture<Void> turn = place.get();
         CompletionStage<Outcome> outcome =
-                turn.isDone() ? turn.thenCompose(now -> send(way, difference, 1)) : compareAfter(turn, way);
-        return outcome.whenComplete((word, fault) -> turns.leave(broker, turn));
+                turn.isDone() ? turn.thenCompose(now -> send(way, difference, 1)) : diffWhenFirst(turn, way);
+        return outcome.whenComplete((word, fault) -> queues.leave(broker, turn));
     }
 
     /** Waits for half of its time at most: in a line that only grows, each would get its turn when it is too late. */
-    private CompletionStage<Outcome> compareAfter(CompletableFuture<Void> turn, Way way) {
+    private CompletionStage<Outcome> diffWhenFirst(CompletableFuture<Void> turn, TimedWrite way) {
         Timers.Timer patience = handlerContext.timers().after(timeLeft(way).dividedBy(2), () -> turn.complete(null));
-        return turn.thenRun(patience::cancel).thenComposeAsync(now -> compare(way, 1), handlerContext.workers());
+        return turn.thenRun(patience::cancel).thenComposeAsync(now -> diffAndSend(way, 1), handlerContext.workers());
     }
 
     /** @param compared how often the state was another one, and once more */
-    private CompletionStage<Outcome> send(Way way, RegistrationDifference difference, int compared) {
-        Errand errand = way.errand();
-        if (compared > COMPARED_MAX || !difference.isSmall()) {
-            return submit(way, new ControllerRequest.Register(errand.whole(), null, errand.wording()));
+    private CompletionStage<Outcome> send(TimedWrite way, RegistrationDifference difference, int compared) {
+        Write errand = way.write();
+        if (compared > MAX_DIFF_ATTEMPTS || !difference.isSmall()) {
+            return submitToLeader(way, new ControllerRequest.Register(errand.whole(), null, errand.hash()));
         }
-        return submit(way, new ControllerRequest.Register(difference.of(errand.changes()), difference.base()))
+        return submitToLeader(way, new ControllerRequest.Register(difference.of(errand.changes()), difference.base()))
                 .thenCompose(outcome -> {
                     if (outcome instanceof Outcome.Applied applied) {
-                        errand.inForce(applied.index());
+                        errand.markApplied(applied.index());
                     }
                     return isOutOfDate(outcome)
-                            ? compareAgain(way, compared + 1)
+                            ? catchUpAndRetry(way, compared + 1)
                             : CompletableFuture.completedStage(outcome);
                 });
     }
 
-    private CompletionStage<Outcome> submit(Way way, ControllerRequest request) {
-        return handlerContext.submitter().submit(request, timeLeft(way), way.errand()::isWanted);
+    private CompletionStage<Outcome> submitToLeader(TimedWrite way, ControllerRequest request) {
+        return handlerContext.submitter().submit(request, timeLeft(way), way.write()::isWanted);
     }
 
     private static boolean isOutOfDate(Outcome outcome) {
         return outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.BASE_MOVED;
     }
 
-    private CompletionStage<Outcome> compareAgain(Way way, int compared) {
+    private CompletionStage<Outcome> catchUpAndRetry(TimedWrite way, int compared) {
         return handlerContext
                 .submitter()
                 .catchUp(timeLeft(way))
-                .handle((shown, late) -> late == null ? compared : COMPARED_MAX + 1)
-                .thenComposeAsync(count -> compare(way, count), handlerContext.workers());
+                .handle((shown, late) -> late == null ? compared : MAX_DIFF_ATTEMPTS + 1)
+                .thenComposeAsync(count -> diffAndSend(way, count), handlerContext.workers());
     }
 
-    private CompletionStage<Outcome> compare(Way way, int compared) {
-        RouteView view = handlerContext.window().view();
-        RegistrationDifference difference = way.errand().against(view);
-        if (difference.isNone() && way.errand().isAnswerable()) {
-            way.errand().inForce(difference.base().revision());
+    private CompletionStage<Outcome> diffAndSend(TimedWrite way, int compared) {
+        RouteView view = handlerContext.views().view();
+        RegistrationDifference difference = way.write().diff(view);
+        if (difference.isNone() && way.write().canAnswerLocally()) {
+            way.write().markApplied(difference.base().revision());
             return CompletableFuture.completedStage(
                     new Outcome.Unchanged(view.at().index()));
         }
         return send(way, difference, compared);
     }
 
-    private Duration timeLeft(Way way) {
+    private Duration timeLeft(TimedWrite way) {
         return Duration.ofNanos(
                 Math.max(1, way.deadlineNanos() - handlerContext.clock().nanoTime()));
     }

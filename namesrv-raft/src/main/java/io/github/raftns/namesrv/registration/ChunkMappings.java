@@ -18,7 +18,7 @@ final class ChunkMappings {
     private ChunkMappings() {}
 
     /** The body's table, and the topics of the view that the body has mappings of. */
-    static TopicTable placed(RouteView view, BrokerName broker, RegistrationBody body) {
+    static TopicTable attach(RouteView view, BrokerName broker, RegistrationBody body) {
         if (body.strays().isEmpty()) {
             return body.table();
         }

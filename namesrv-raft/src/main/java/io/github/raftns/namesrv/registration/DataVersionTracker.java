@@ -19,7 +19,7 @@ import java.util.Objects;
  */
 final class DataVersionTracker {
     /** A table that was changed and changed back moves a version once; twice in a row with nothing new is a clock. */
-    static final int MOVES_TOLERATED = 1;
+    static final int BUMPS_TOLERATED = 1;
 
     /**
      * Contents of all brokers together: those of hundreds of brokers in chunks, in a few megabytes whatever their
@@ -32,7 +32,7 @@ final class DataVersionTracker {
 
     private record Content(BrokerKey broker, long sum) {}
 
-    private record Seen(DataVersion version, int moves) {}
+    private record Seen(DataVersion version, int bumps) {}
 
     private final Map<Content, Seen> seen;
 
@@ -54,14 +54,14 @@ final class DataVersionTracker {
      * @return whether its content is an old one, and its version has moved with each of its last arrivals. The same
      *     version a second time ends that: it has come to rest
      */
-    boolean onlyMoves(Registration registration) {
+    boolean recordAndCheckVersionOnly(Registration registration) {
         Content content = content(registration);
         DataVersion version = registration.table().version();
         synchronized (seen) {
             Seen before = seen.get(content);
-            int moves = before == null || before.version().equals(version) ? 0 : before.moves() + 1;
+            int moves = before == null || before.version().equals(version) ? 0 : before.bumps() + 1;
             seen.put(content, new Seen(version, moves));
-            return moves > MOVES_TOLERATED;
+            return moves > BUMPS_TOLERATED;
         }
     }
 

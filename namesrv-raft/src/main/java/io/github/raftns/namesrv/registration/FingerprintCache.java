@@ -46,7 +46,7 @@ public final class FingerprintCache {
         return known != null && known.lacksTopics();
     }
 
-    boolean addsNothing(BrokerKey key, LogIndex revision, RegistrationFingerprint fingerprint) {
+    boolean isUnchanged(BrokerKey key, LogIndex revision, RegistrationFingerprint fingerprint) {
         Broker broker = brokers.get(key);
         if (broker == null) {
             return false;

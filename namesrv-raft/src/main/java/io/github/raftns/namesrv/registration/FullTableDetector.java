@@ -25,11 +25,11 @@ final class FullTableDetector {
     /** Whether it could be whole, and the view then has topics that its broker has not. */
     static boolean lacksTopics(RouteView view, Registration registration) {
         GroupView group = view.group(registration.broker().name());
-        return group != null && couldBeWhole(registration) && shown(view, registration) < group.topicCount();
+        return group != null && couldBeWhole(registration) && countInView(view, registration) < group.topicCount();
     }
 
     /** Topics of the view that are not in the table, sorted. */
-    static List<TopicName> lacking(RouteView view, Registration registration) {
+    static List<TopicName> missingTopics(RouteView view, Registration registration) {
         Set<TopicName> reported = new HashSet<>();
         registration.table().topics().forEach(topic -> reported.add(topic.name()));
         List<TopicName> lacking =
@@ -53,7 +53,7 @@ final class FullTableDetector {
     }
 
     /** Topics of the table that the view shows; a deleted one is not. */
-    private static long shown(RouteView view, Registration registration) {
+    private static long countInView(RouteView view, Registration registration) {
         BrokerName name = registration.broker().name();
         return registration.table().topics().stream()
                 .filter(topic -> view.topic(name, topic.name()) != null)

@@ -30,22 +30,22 @@ public final class HeartbeatHandler {
     /** On the event loop of the call's peer. */
     public void handle(RequestContext context, HeartbeatRequest request) {
         MemberRecord member = context.view().memberByAddress(request.name(), request.address());
-        if (member == null || !member.cluster().equals(request.cluster()) || !context.speaksFor(member)) {
+        if (member == null || !member.cluster().equals(request.cluster()) || !context.matchesEpochOf(member)) {
             context.reply(
                     context.namedEpoch() == null ? Response.ok() : NativeHeartbeats.unknownEpoch(context.namedEpoch()));
             return;
         }
-        boolean doubtful = renewals.areDoubtful(context.connection(), member);
+        boolean doubtful = renewals.needsConfirmation(context.connection(), member);
         handlerContext.liveness().heard(member.key(), member.epoch());
         if (!doubtful) {
-            context.reply(heard(context, member));
+            context.reply(success(context, member));
             return;
         }
-        context.letGo();
+        context.releaseView();
         renewals.confirm(context, member).thenAccept(word -> {
             if (word.holds()) {
-                context.latest();
-                context.reply(heard(context, member));
+                context.refreshView();
+                context.reply(success(context, member));
             } else if (!(word instanceof Outcome.Refused)) {
                 context.reply(context.failure(word));
             } else if (context.namedEpoch() == null) {
@@ -56,12 +56,12 @@ public final class HeartbeatHandler {
         });
     }
 
-    private static Response heard(RequestContext context, MemberRecord member) {
+    private static Response success(RequestContext context, MemberRecord member) {
         if (!context.header().marked()) {
             return Response.ok();
         }
         SortedMap<String, String> fields = new TreeMap<>();
-        NativeHeartbeats.suggest(context.view(), member.heartbeatTimeoutMillis(), fields);
+        NativeHeartbeats.suggestInterval(context.view(), member.heartbeatTimeoutMillis(), fields);
         return Response.ok(fields, EncodedBody.EMPTY);
     }
 }

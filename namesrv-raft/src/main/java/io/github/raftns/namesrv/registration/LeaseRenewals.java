@@ -36,7 +36,7 @@ import java.util.concurrent.CompletionStage;
 public final class LeaseRenewals {
     private final HandlerDependencies handlerContext;
     private final long freshnessMillis;
-    private final InFlightRequests goodbyes = new InFlightRequests();
+    private final InFlightRequests unregisters = new InFlightRequests();
     private final InFlightRequests abandoned = new InFlightRequests();
 
     public LeaseRenewals(HandlerDependencies handlerContext, Duration freshness) {
@@ -45,8 +45,8 @@ public final class LeaseRenewals {
     }
 
     /** Goodbyes that came by this node and are not decided yet. */
-    InFlightRequests goodbyes() {
-        return goodbyes;
+    InFlightRequests unregisters() {
+        return unregisters;
     }
 
     /**
@@ -58,17 +58,17 @@ public final class LeaseRenewals {
     }
 
     /** Whether this node, whatever it shows, must not answer any renewal alone. Any thread. */
-    boolean areAllDoubtful() {
+    boolean allNeedConfirmation() {
         long age = handlerContext.leaderAge().millis();
         return age < 0 || age > freshnessMillis;
     }
 
     /** On the connection's event loop; before the renewal is noted as a sign of life. */
-    boolean areDoubtful(BrokerConnection connection, MemberRecord member) {
-        return areAllDoubtful()
+    boolean needsConfirmation(BrokerConnection connection, MemberRecord member) {
+        return allNeedConfirmation()
                 || member.isFenced()
                 || !acknowledged(connection, member)
-                || goodbyes.any(BrokerSender.of(member.identity()))
+                || unregisters.any(BrokerSender.of(member.identity()))
                 || handlerContext.liveness().isDoubtful(member.key(), member.epoch(), member.heartbeatTimeoutMillis());
     }
 
@@ -84,8 +84,8 @@ public final class LeaseRenewals {
         BrokerConnection connection = BrokerConnection.of(peer);
         if (connection.acknowledge(broker, epoch, handlerContext.clock().nanoTime())) {
             handlerContext.liveness().opened(broker.key(), epoch, peer.connectionId(), timeout -> ask(peer, timeout));
-            if (connection.hasEnded()) { // a broker may die before its registration is through
-                handlerContext.liveness().closed(peer.connectionId(), connection.endCounts());
+            if (connection.isClosed()) { // a broker may die before its registration is through
+                handlerContext.liveness().closed(peer.connectionId(), connection.closeSuggestsFailure());
             }
         }
     }
@@ -106,21 +106,21 @@ public final class LeaseRenewals {
     private CompletionStage<Outcome> confirm(Peer peer, MemberRecord member, boolean oneway) {
         BrokerConnection connection = BrokerConnection.of(peer);
         BrokerSender broker = BrokerSender.of(member.identity());
-        CompletableFuture<Outcome> awaited = connection.confirmation(broker);
+        CompletableFuture<Outcome> awaited = connection.pendingConfirmation(broker);
         if (awaited != null) {
             // who wants no answer has asked already; what waits for none must not pile up
             return oneway ? new CompletableFuture<>() : awaited;
         }
         CompletableFuture<Outcome> word = new CompletableFuture<>();
-        connection.confirmationBegins(broker, word);
+        connection.confirmationStarted(broker, word);
         // a goodbye that came before comes first
-        goodbyes.after(broker, () -> ask(member)
+        unregisters.after(broker, () -> ask(member)
                 .whenComplete((outcome, fault) -> peer.execute(() -> {
-                    connection.confirmationEnds(broker);
+                    connection.confirmationFinished(broker);
                     if (outcome.holds()) {
                         acknowledge(peer, member.identity(), member.epoch());
                     }
-                    handlerContext.meters().confirmation(result(outcome));
+                    handlerContext.metrics().confirmation(result(outcome));
                     word.complete(outcome);
                 })));
         return word;
@@ -128,7 +128,7 @@ public final class LeaseRenewals {
 
     /** The same for the sender of a request. */
     CompletionStage<Outcome> confirm(RequestContext context, MemberRecord member) {
-        return context.findsALeaderElsewhere()
+        return context.shouldTryAnotherNode()
                 ? CompletableFuture.completedStage(new Outcome.NotLeader(""))
                 : confirm(context.peer(), member, context.header().oneway());
     }

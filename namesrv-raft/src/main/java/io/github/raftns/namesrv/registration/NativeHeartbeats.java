@@ -15,13 +15,13 @@ import java.util.SortedMap;
  */
 final class NativeHeartbeats {
     /** Half of the silence after which a broker that answers nobody is hidden. */
-    static final Duration USUAL = Duration.ofSeconds(5);
+    static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(5);
 
     /** All brokers together; with more than ten thousand of them each beats less often. */
     static final int PER_SECOND_MAX = 2_000;
 
     /** Of the silence that a broker asks to be tolerated. */
-    private static final int PART = 3;
+    private static final int HEARTBEATS_PER_TIMEOUT = 3;
 
     private NativeHeartbeats() {}
 
@@ -30,16 +30,17 @@ final class NativeHeartbeats {
      *
      * @param timeoutMillis how long the broker asks its silence to be tolerated; 0 when it did not say
      */
-    static void suggest(RouteView view, long timeoutMillis, SortedMap<String, String> fields) {
-        fields.put(Marker.BEAT, Long.toString(millis(view.brokerCount(), timeoutMillis)));
+    static void suggestInterval(RouteView view, long timeoutMillis, SortedMap<String, String> fields) {
+        fields.put(Marker.BEAT, Long.toString(intervalMillis(view.brokerCount(), timeoutMillis)));
     }
 
-    static long millis(int brokers, long timeoutMillis) {
+    static long intervalMillis(int brokers, long timeoutMillis) {
         long tolerated = timeoutMillis > 0
                 ? timeoutMillis
                 : LivenessLimits.DEFAULT.timeout().toMillis();
         long bearable = brokers * 1_000L / PER_SECOND_MAX;
-        return Math.min(Math.max(USUAL.toMillis(), bearable), Math.max(1, tolerated / PART));
+        return Math.min(
+                Math.max(DEFAULT_INTERVAL.toMillis(), bearable), Math.max(1, tolerated / HEARTBEATS_PER_TIMEOUT));
     }
 
     /** To one that speaks for a registration that has gone: it must register anew, in full. */

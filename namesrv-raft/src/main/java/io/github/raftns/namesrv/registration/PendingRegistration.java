@@ -15,37 +15,37 @@ import java.util.Optional;
  *
  * @param request its own body view is not valid any more
  * @param body a copy on the heap; null when there was no room for one, so that it can only be offered
- * @param doubtful whether this node must not answer it on its own word
- * @param proven the state beyond which its table is known to hold no topic of its broker; empty for all but a whole
+ * @param needsConfirmation whether this node must not answer it on its own word
+ * @param fullTableBase the state beyond which its table is known to hold no topic of its broker; empty for all but a whole
  *     table
  * @param permit for its memory
- * @param wording by which it may be offered to the leader; null when it is too small for that
+ * @param hash by which it may be offered to the leader; null when it is too small for that
  */
 record PendingRegistration(
-        RequestContext exchange,
+        RequestContext context,
         RegisterBrokerRequest request,
         ByteBuffer body,
         RegistrationFingerprint fingerprint,
-        boolean doubtful,
-        Optional<Base> proven,
+        boolean needsConfirmation,
+        Optional<Base> fullTableBase,
         GrowingPermit permit,
-        RegistrationHash wording) {
+        RegistrationHash hash) {
     BrokerKey broker() {
         return request.broker().key();
     }
 
     /** Whether it can be read. */
-    boolean isHere() {
+    boolean hasBody() {
         return body != null;
     }
 
     /** Its broker may have said goodbye since, or hung up to do so on another connection (L5). */
     boolean isWanted() {
-        return exchange.connection().wants(request.broker());
+        return context.connection().wantsRegistration(request.broker());
     }
 
     /** Whether its body is of a size to be {@linkplain RegistrationOffers offered}. */
     boolean isLarge() {
-        return wording != null;
+        return hash != null;
     }
 }

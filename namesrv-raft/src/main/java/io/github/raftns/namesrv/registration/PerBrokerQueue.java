@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class PerBrokerQueue {
     private final int waitingMax;
-    private final Map<BrokerSender, Queue<CompletableFuture<Void>>> lines = new HashMap<>(); // guarded by this
+    private final Map<BrokerSender, Queue<CompletableFuture<Void>>> queues = new HashMap<>(); // guarded by this
 
     /** @param waitingMax behind the first of one line */
     PerBrokerQueue(int waitingMax) {
@@ -22,7 +22,7 @@ final class PerBrokerQueue {
     }
 
     synchronized boolean any(BrokerSender broker) {
-        return lines.containsKey(broker);
+        return queues.containsKey(broker);
     }
 
     /**
@@ -32,7 +32,7 @@ final class PerBrokerQueue {
      * @return empty when the line is full
      */
     synchronized Optional<CompletableFuture<Void>> enter(BrokerSender broker) {
-        Queue<CompletableFuture<Void>> line = lines.computeIfAbsent(broker, first -> new ArrayDeque<>());
+        Queue<CompletableFuture<Void>> line = queues.computeIfAbsent(broker, first -> new ArrayDeque<>());
         if (line.size() > waitingMax) {
             return Optional.empty();
         }
@@ -45,11 +45,11 @@ final class PerBrokerQueue {
     void leave(BrokerSender broker, CompletableFuture<Void> turn) {
         CompletableFuture<Void> next;
         synchronized (this) {
-            Queue<CompletableFuture<Void>> line = lines.get(broker);
+            Queue<CompletableFuture<Void>> line = queues.get(broker);
             line.removeIf(place -> place == turn);
             next = line.peek();
             if (next == null) {
-                lines.remove(broker);
+                queues.remove(broker);
                 return;
             }
         }

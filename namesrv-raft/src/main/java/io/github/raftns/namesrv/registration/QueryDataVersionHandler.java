@@ -38,16 +38,16 @@ public final class QueryDataVersionHandler {
             context.reply(NativeHeartbeats.unknownEpoch(context.namedEpoch()));
             return;
         }
-        boolean doubtful = member.isPresent() && renewals.areDoubtful(context.connection(), member.get());
+        boolean doubtful = member.isPresent() && renewals.needsConfirmation(context.connection(), member.get());
         member.ifPresent(found -> handlerContext.liveness().heard(found.key(), found.epoch()));
         Optional<MemberRecord> live = member.filter(found -> !found.isFenced());
         if (!doubtful || isChanged(live, request)) {
             context.reply(answer(context, live, isChanged(live, request)));
             return;
         }
-        context.letGo();
+        context.releaseView();
         renewals.confirm(context, member.get()).thenAccept(word -> {
-            context.latest();
+            context.refreshView();
             if (word instanceof Outcome.Refused && context.header().oneway()) {
                 context.closeInstead();
             } else if (word.holds()) {
@@ -69,7 +69,7 @@ public final class QueryDataVersionHandler {
                         .memberByAddress(
                                 request.broker().name(), request.broker().address()))
                 .filter(found -> found.cluster().equals(request.broker().cluster()))
-                .filter(context::speaksFor);
+                .filter(context::matchesEpochOf);
     }
 
     private static boolean isChanged(Optional<MemberRecord> live, QueryDataVersionRequest request) {
@@ -80,7 +80,8 @@ public final class QueryDataVersionHandler {
         TreeMap<String, String> fields = new TreeMap<>();
         fields.put("changed", Boolean.toString(changed));
         if (context.header().marked()) {
-            live.ifPresent(found -> NativeHeartbeats.suggest(context.view(), found.heartbeatTimeoutMillis(), fields));
+            live.ifPresent(
+                    found -> NativeHeartbeats.suggestInterval(context.view(), found.heartbeatTimeoutMillis(), fields));
         }
         return Response.ok(
                 fields,

@@ -99,7 +99,7 @@ public final class RegisterBrokerHandler {
         this.handlerContext = handlerContext;
         this.renewals = renewals;
         this.staleRequests = new StaleRequestGuard(handlerContext);
-        this.known = new FingerprintCache(limits.knownRegistrations());
+        this.known = new FingerprintCache(limits.cachedFingerprints());
         this.moves = new DataVersionTracker(DataVersionTracker.CONTENTS_MAX);
         this.tables = new TopicTableReader(handlerContext.decoder());
         this.offers = new RegistrationOffers(handlerContext, limits.offeredBytes());
@@ -113,7 +113,7 @@ public final class RegisterBrokerHandler {
         boolean repeated = context.namedEpoch() == null // else it is a part, and proves nothing by what it lacks
                 && dropsTopics(context.view())
                 && context.view().member(request.broker().key()) != null // or any name would cost memory
-                && context.connection().repeats(request.broker(), fingerprint);
+                && context.connection().recordAndCheckRepeat(request.broker(), fingerprint);
         boolean doubtful = isDoubtful(context, request.broker());
         boolean renews = !doubtful && isKnown(context.view(), request.broker().key(), fingerprint);
         Optional<Base> proven = renews && repeated ? proven(context.view(), request, fingerprint) : Optional.empty();
@@ -121,12 +121,12 @@ public final class RegisterBrokerHandler {
             recognised(context, request);
             return;
         }
-        RegistrationHash hash = offers.wording(request.body(), fingerprint);
+        RegistrationHash hash = offers.hash(request.body(), fingerprint);
         int bytes = request.body().remaining();
-        boolean offered = offers.isWorthwhile(context, request.broker().key(), hash);
+        boolean offered = offers.shouldOffer(context, request.broker().key(), hash);
         Optional<GrowingPermit> permit = offered
-                ? handlerContext.gate().waitingRegistration(bytes)
-                : handlerContext.gate().registration(bytes, isRegistered(context.view(), request.broker()));
+                ? handlerContext.admission().waitingRegistration(bytes)
+                : handlerContext.admission().registration(bytes, isRegistered(context.view(), request.broker()));
         if (permit.isEmpty() && renews) {
             recognised(context, request); // what it proves can wait
             return;
@@ -134,25 +134,25 @@ public final class RegisterBrokerHandler {
         boolean here = permit.isPresent();
         if (!here && offered) {
             permit = handlerContext
-                    .gate()
+                    .admission()
                     .registration(0, false); // a place: its broker may have told the leader as well
         }
         if (permit.isEmpty()) {
             fail(context, OutcomeReply.overloaded());
             return;
         }
-        context.letGo();
+        context.releaseView();
         // the view of the receive buffer ends with this turn
         ByteBuffer body = here
                 ? ByteBuffer.allocate(bytes).put(request.body().duplicate()).flip()
                 : null;
         PendingRegistration pending =
                 new PendingRegistration(context, request, body, fingerprint, doubtful, proven, permit.get(), hash);
-        context.connection().registrationBegins(request.broker());
-        staleRequests.judge(context, () -> beginAfterGoodbyes(pending), () -> {
+        context.connection().registrationStarted(request.broker());
+        staleRequests.check(context, () -> beginAfterGoodbyes(pending), () -> {
             pending.permit().close();
-            context.connection().registrationEnds(request.broker());
-            fail(context, StaleRequestGuard.obsolete(context));
+            context.connection().registrationFinished(request.broker());
+            fail(context, StaleRequestGuard.staleReply(context));
         });
     }
 
@@ -163,12 +163,12 @@ public final class RegisterBrokerHandler {
      * @return whether it was answered
      */
     public boolean renewByBeginning(Call call, RegisterBrokerRequest request, int missingBytes) {
-        RouteView view = handlerContext.window().view();
+        RouteView view = handlerContext.views().view();
         BrokerIdentity broker = request.broker();
-        BrokerConnection connection = BrokerConnection.known(call.peer());
+        BrokerConnection connection = BrokerConnection.find(call.peer());
         if (connection == null
                 || !isRegistered(view, broker)
-                || renewals.areDoubtful(connection, view.member(broker.key()))) {
+                || renewals.needsConfirmation(connection, view.member(broker.key()))) {
             return false;
         }
         Optional<RegistrationFingerprint> repeat = RegistrationFingerprint.ofBeginning(
@@ -180,7 +180,7 @@ public final class RegisterBrokerHandler {
             return false;
         }
         if (dropsTopics(view)) {
-            connection.repeats(broker, repeat.get()); // it stands between the one before and the next
+            connection.recordAndCheckRepeat(broker, repeat.get()); // it stands between the one before and the next
         }
         recognised(new RequestContext(call, handlerContext, view), request);
         return true;
@@ -188,10 +188,10 @@ public final class RegisterBrokerHandler {
 
     /** On the event loop of the call's peer. */
     private void beginAfterGoodbyes(PendingRegistration pending) {
-        boolean waits = renewals.goodbyes()
-                .waits(
+        boolean waits = renewals.unregisters()
+                .deferIfAny(
                         BrokerSender.of(pending.request().broker()),
-                        () -> pending.exchange().peer().execute(() -> begin(pending)));
+                        () -> pending.context().peer().execute(() -> begin(pending)));
         if (!waits) {
             begin(pending);
         }
@@ -203,13 +203,13 @@ public final class RegisterBrokerHandler {
      */
     private boolean isDoubtful(RequestContext context, BrokerIdentity broker) {
         if (!isRegistered(context.view(), broker)) {
-            return context.namedEpoch() != null || renewals.areAllDoubtful();
+            return context.namedEpoch() != null || renewals.allNeedConfirmation();
         }
         MemberRecord member = context.view().member(broker.key());
-        if (!context.speaksFor(member)) {
+        if (!context.matchesEpochOf(member)) {
             return true;
         }
-        boolean doubtful = renewals.areDoubtful(context.connection(), member);
+        boolean doubtful = renewals.needsConfirmation(context.connection(), member);
         handlerContext.liveness().heard(member.key(), member.epoch());
         return doubtful;
     }
@@ -221,7 +221,7 @@ public final class RegisterBrokerHandler {
 
     /** On the event loop of the call's peer. */
     private void begin(PendingRegistration pending) {
-        CompletionStage<Void> decided = offers.isWorthwhile(pending)
+        CompletionStage<Void> decided = offers.shouldOffer(pending)
                 ? offers.offer(pending).thenCompose(outcome -> offered(pending, outcome))
                 : read(pending);
         decided.whenComplete((done, fault) -> end(pending, fault));
@@ -229,16 +229,16 @@ public final class RegisterBrokerHandler {
 
     private CompletionStage<Void> offered(PendingRegistration pending, Outcome outcome) {
         if (RegistrationOffers.mustBeSent(outcome)) {
-            Runnable expected = handlerContext.submitter().expect(pending.broker(), pending.wording());
+            Runnable expected = handlerContext.submitter().expect(pending.broker(), pending.hash());
             return read(pending).whenComplete((done, fault) -> expected.run());
         }
-        answer(pending.exchange(), pending.request().broker(), outcome);
+        answer(pending.context(), pending.request().broker(), outcome);
         return CompletableFuture.completedStage(null);
     }
 
     private CompletionStage<Void> read(PendingRegistration pending) {
-        if (!pending.isHere()) {
-            fail(pending.exchange(), OutcomeReply.overloaded());
+        if (!pending.hasBody()) {
+            fail(pending.context(), OutcomeReply.overloaded());
             return CompletableFuture.completedStage(null);
         }
         try {
@@ -247,16 +247,16 @@ public final class RegisterBrokerHandler {
                             handlerContext.workers())
                     .thenCompose(whenJudged -> whenJudged);
         } catch (RejectedExecutionException full) {
-            fail(pending.exchange(), OutcomeReply.overloaded());
+            fail(pending.context(), OutcomeReply.overloaded());
             return CompletableFuture.completedStage(null);
         }
     }
 
     private void end(PendingRegistration pending, Throwable fault) {
-        RequestContext context = pending.exchange();
+        RequestContext context = pending.context();
         BrokerIdentity broker = pending.request().broker();
         pending.permit().close();
-        context.peer().execute(() -> context.connection().registrationEnds(broker));
+        context.peer().execute(() -> context.connection().registrationFinished(broker));
         if (fault != null) {
             LOG.error("event=registration-failed broker={}", broker, fault);
             fail(context, context.failure(new Outcome.Unknown("fault: " + fault)));
@@ -268,7 +268,7 @@ public final class RegisterBrokerHandler {
     }
 
     private void recognised(RequestContext context, RegisterBrokerRequest request) {
-        handlerContext.meters().registration(RegistrationResult.RENEWAL_RECOGNISED);
+        handlerContext.metrics().registration(RegistrationResult.RENEWAL_RECOGNISED);
         succeed(context, request.broker(), context.view().at().index());
     }
 
@@ -285,17 +285,17 @@ public final class RegisterBrokerHandler {
 
     private boolean isKnown(RouteView view, BrokerKey key, RegistrationFingerprint fingerprint) {
         return view.member(key) != null
-                && known.addsNothing(key, RegistrationDifference.revision(view, key.name()), fingerprint);
+                && known.isUnchanged(key, RegistrationDifference.revision(view, key.name()), fingerprint);
     }
 
     /** On a worker. */
     private CompletionStage<Void> judge(PendingRegistration pending) {
         try {
-            RouteView view = pending.exchange().latest();
+            RouteView view = pending.context().refreshView();
             // a part proves nothing by what it lacks; of a table that does, every topic is wanted
-            boolean wanted =
-                    pending.exchange().namedEpoch() == null && pending.proven().isEmpty();
-            Optional<TopicTableReader.Report> changes = wanted ? tables.changes(pending, view) : Optional.empty();
+            boolean wanted = pending.context().namedEpoch() == null
+                    && pending.fullTableBase().isEmpty();
+            Optional<TopicTableReader.Report> changes = wanted ? tables.readChanges(pending, view) : Optional.empty();
             if (changes.isPresent()) {
                 RegistrationDifference difference =
                         RegistrationDifference.between(view, changes.get().registration());
@@ -304,8 +304,8 @@ public final class RegisterBrokerHandler {
                     return judge(pending, view, changes.get(), difference);
                 }
             }
-            TopicTableReader.Report whole = tables.whole(pending);
-            RouteView latest = pending.exchange().latest();
+            TopicTableReader.Report whole = tables.readWhole(pending);
+            RouteView latest = pending.context().refreshView();
             return judge(pending, latest, whole, RegistrationDifference.between(latest, whole.registration()));
         } catch (BodyException unreadable) {
             giveUp(pending, unreadable);
@@ -320,17 +320,20 @@ public final class RegisterBrokerHandler {
             RegistrationDifference difference) {
         Registration registration = report.registration();
         // a native broker counts its version up for a reason, and asks whether it is known
-        boolean onlyMoves = report.isWhole() && !pending.exchange().header().marked() && moves.onlyMoves(registration);
+        boolean onlyMoves = report.isWhole()
+                && !pending.context().header().marked()
+                && moves.recordAndCheckVersionOnly(registration);
         if (difference.isNone()) {
             LogIndex revision = difference.base().revision();
             boolean lacksTopics = report.isWhole() && FullTableDetector.lacksTopics(view, registration);
             known.remember(pending.broker(), revision, pending.fingerprint(), lacksTopics);
-            tables.inForce(revision, report);
+            tables.markApplied(revision, report);
         }
         boolean renewal = difference.isNone() || (onlyMoves && difference.versionAlone());
         if (renewal && isAnswerable(pending, view)) {
-            boolean proves = pending.proven().filter(difference.base()::equals).isPresent();
-            return proves ? drop(pending.exchange(), registration, difference.base()) : renewed(pending, registration);
+            boolean proves =
+                    pending.fullTableBase().filter(difference.base()::equals).isPresent();
+            return proves ? drop(pending.context(), registration, difference.base()) : renewed(pending, registration);
         }
         return bring(pending, report, difference);
     }
@@ -338,24 +341,24 @@ public final class RegisterBrokerHandler {
     /** All renewals also may have become doubtful since it came. */
     private boolean isAnswerable(PendingRegistration pending, RouteView view) {
         MemberRecord member = view.member(pending.request().broker().key());
-        return !pending.doubtful()
-                && !renewals.areAllDoubtful()
-                && (member == null || pending.exchange().speaksFor(member));
+        return !pending.needsConfirmation()
+                && !renewals.allNeedConfirmation()
+                && (member == null || pending.context().matchesEpochOf(member));
     }
 
     private CompletionStage<Void> bring(
             PendingRegistration pending, TopicTableReader.Report report, RegistrationDifference difference) {
-        RequestContext context = pending.exchange();
+        RequestContext context = pending.context();
         BrokerIdentity broker = pending.request().broker();
-        if (context.findsALeaderElsewhere()) {
+        if (context.shouldTryAnotherNode()) {
             answer(context, broker, new Outcome.NotLeader(""));
             return CompletableFuture.completedStage(null);
         }
-        context.letGo();
+        context.releaseView();
         Delivery delivery = new Delivery(pending, report);
         Epoch updated = context.namedEpoch();
         CompletionStage<Outcome> outcome = updated == null
-                ? writeQueue.bring(delivery, difference)
+                ? writeQueue.submit(delivery, difference)
                 : handlerContext
                         .submitter()
                         .submit(
@@ -365,7 +368,7 @@ public final class RegisterBrokerHandler {
         return outcome.thenAccept(word -> answer(context, broker, word));
     }
 
-    private final class Delivery implements BrokerWriteQueue.Errand {
+    private final class Delivery implements BrokerWriteQueue.Write {
         private final PendingRegistration pending;
         private TopicTableReader.Report report;
 
@@ -380,15 +383,15 @@ public final class RegisterBrokerHandler {
         }
 
         @Override
-        public RegistrationDifference against(RouteView view) {
+        public RegistrationDifference diff(RouteView view) {
             return pending.isLarge() ? BulkWork.call(() -> readAgainst(view)) : readAgainst(view);
         }
 
         private RegistrationDifference readAgainst(RouteView view) {
             try {
                 if (!report.isWhole()) {
-                    Optional<TopicTableReader.Report> changes = tables.changes(pending, view);
-                    report = changes.isPresent() ? changes.get() : tables.whole(pending);
+                    Optional<TopicTableReader.Report> changes = tables.readChanges(pending, view);
+                    report = changes.isPresent() ? changes.get() : tables.readWhole(pending);
                 }
                 return RegistrationDifference.between(view, report.registration());
             } catch (BodyException unreadable) {
@@ -399,7 +402,7 @@ public final class RegisterBrokerHandler {
         @Override
         public Registration whole() {
             try {
-                report = report.isWhole() ? report : tables.whole(pending);
+                report = report.isWhole() ? report : tables.readWhole(pending);
                 return report.registration();
             } catch (BodyException unreadable) {
                 throw new CompletionException(unreadable);
@@ -407,13 +410,13 @@ public final class RegisterBrokerHandler {
         }
 
         @Override
-        public long endNanos() {
-            return offers.endNanos(pending);
+        public long deadlineNanos() {
+            return offers.deadlineNanos(pending);
         }
 
         @Override
-        public RegistrationHash wording() {
-            return pending.wording();
+        public RegistrationHash hash() {
+            return pending.hash();
         }
 
         @Override
@@ -422,23 +425,23 @@ public final class RegisterBrokerHandler {
         }
 
         @Override
-        public boolean isAnswerable() {
+        public boolean canAnswerLocally() {
             return RegisterBrokerHandler.this.isAnswerable(
-                    pending, handlerContext.window().view());
+                    pending, handlerContext.views().view());
         }
 
         @Override
-        public void inForce(LogIndex revision) {
-            tables.inForce(revision, report);
+        public void markApplied(LogIndex revision) {
+            tables.markApplied(revision, report);
         }
     }
 
     private CompletionStage<Void> renewed(PendingRegistration pending, Registration registration) {
-        handlerContext.meters().registration(RegistrationResult.RENEWAL_PARSED);
+        handlerContext.metrics().registration(RegistrationResult.RENEWAL_PARSED);
         succeed(
-                pending.exchange(),
+                pending.context(),
                 registration.broker(),
-                pending.exchange().view().at().index());
+                pending.context().view().at().index());
         return CompletableFuture.completedStage(null);
     }
 
@@ -448,9 +451,9 @@ public final class RegisterBrokerHandler {
      */
     private CompletionStage<Void> drop(RequestContext context, Registration registration, Base base) {
         LogIndex index = context.view().at().index();
-        List<TopicName> lacking = FullTableDetector.lacking(context.view(), registration);
+        List<TopicName> lacking = FullTableDetector.missingTopics(context.view(), registration);
         List<TopicName> first = lacking.subList(0, TopicChunks.namesFitting(lacking, DROP_BYTES));
-        context.letGo();
+        context.releaseView();
         return handlerContext
                 .submitter()
                 .submit(
@@ -464,19 +467,19 @@ public final class RegisterBrokerHandler {
                             first.size(),
                             lacking.size(),
                             outcome);
-                    handlerContext.meters().registration(RegistrationResult.RENEWAL_PARSED);
-                    context.latest();
+                    handlerContext.metrics().registration(RegistrationResult.RENEWAL_PARSED);
+                    context.refreshView();
                     succeed(context, registration.broker(), index);
                 });
     }
 
     private void giveUp(PendingRegistration pending, BodyException unreadable) {
         if (unreadable.kind() == BodyException.Kind.NO_ROOM && !pending.permit().isTooLarge()) {
-            fail(pending.exchange(), OutcomeReply.overloaded());
+            fail(pending.context(), OutcomeReply.overloaded());
             return;
         }
-        handlerContext.meters().registration(RegistrationResult.REFUSED);
-        pending.exchange().reply(unreadable(unreadable));
+        handlerContext.metrics().registration(RegistrationResult.REFUSED);
+        pending.context().reply(unreadable(unreadable));
     }
 
     private static Response unreadable(BodyException unreadable) {
@@ -494,16 +497,16 @@ public final class RegisterBrokerHandler {
     }
 
     private void answer(RequestContext context, BrokerIdentity broker, Outcome outcome) {
-        context.latest();
+        context.refreshView();
         if (outcome instanceof Outcome.Applied applied) {
-            handlerContext.meters().registration(RegistrationResult.CHANGED);
+            handlerContext.metrics().registration(RegistrationResult.CHANGED);
             succeed(context, broker, applied.index());
         } else if (outcome instanceof Outcome.Unchanged unchanged) {
             // another node was first with it
-            handlerContext.meters().registration(RegistrationResult.RENEWAL_PARSED);
+            handlerContext.metrics().registration(RegistrationResult.RENEWAL_PARSED);
             succeed(context, broker, unchanged.index());
         } else if (outcome instanceof Outcome.Refused refused) {
-            handlerContext.meters().registration(RegistrationResult.REFUSED);
+            handlerContext.metrics().registration(RegistrationResult.REFUSED);
             context.reply(
                     refused.reason() == Refusal.STALE_EPOCH && context.namedEpoch() != null
                             ? NativeHeartbeats.unknownEpoch(context.namedEpoch())
@@ -518,7 +521,7 @@ public final class RegisterBrokerHandler {
     }
 
     private void fail(RequestContext context, Response response) {
-        handlerContext.meters().registration(RegistrationResult.FAILED);
+        handlerContext.metrics().registration(RegistrationResult.FAILED);
         context.reply(response);
     }
 
@@ -531,12 +534,12 @@ public final class RegisterBrokerHandler {
                 .filter(member -> member.identity().equals(broker))
                 .filter(member -> member.epoch().index() <= index.value());
         Optional<Epoch> epoch = registered.map(MemberRecord::epoch);
-        epoch.ifPresent(found -> handlerContext.liveness().heardAt(broker.key(), found, context.askedNanos()));
+        epoch.ifPresent(found -> handlerContext.liveness().heardAt(broker.key(), found, context.receivedNanos()));
         SortedMap<String, String> fields = master(context.view(), broker);
         if (context.header().marked()) {
             registered.ifPresent(member -> {
                 fields.put(Marker.EPOCH, member.epoch().toString());
-                NativeHeartbeats.suggest(context.view(), member.heartbeatTimeoutMillis(), fields);
+                NativeHeartbeats.suggestInterval(context.view(), member.heartbeatTimeoutMillis(), fields);
             });
         }
         Response response = Response.ok(fields, orderConfiguration(context.view()));

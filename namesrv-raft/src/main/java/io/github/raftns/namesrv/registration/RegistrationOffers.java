@@ -35,20 +35,20 @@ import java.util.concurrent.CompletionStage;
  */
 final class RegistrationOffers {
     /** Its broker sends it to all nodes at once, but the leader may have much to receive. */
-    private static final Duration HEARING = Duration.ofSeconds(1);
+    private static final Duration LEADER_RECEIVE_GRACE = Duration.ofSeconds(1);
 
-    private static final Duration AGAIN = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     /** When the leader has others before it. A follower hears of the end by itself; hundreds that ask cost more than they learn. */
-    private static final Duration AGAIN_QUEUED = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL_WHEN_QUEUED = Duration.ofSeconds(1);
 
     private static final Outcome QUEUED = new Outcome.Overloaded("registrations");
 
     /** Ordinal of V5_0_0 in stock's list of versions. */
-    private static final int PATIENT_VERSION = 413;
+    private static final int LONG_TIMEOUT_VERSION = 413;
 
     /** With less time left it would be read in vain. */
-    private static final Duration TO_BE_SENT = Duration.ofSeconds(1);
+    private static final Duration MIN_TIME_TO_SEND = Duration.ofSeconds(1);
 
     private final HandlerDependencies handlerContext;
     private final int bytesMin;
@@ -61,15 +61,15 @@ final class RegistrationOffers {
         this.busyNanos = handlerContext.clock().nanoTime();
     }
 
-    boolean isWorthwhile(PendingRegistration pending) {
-        return isWorthwhile(pending.exchange(), pending.broker(), pending.wording());
+    boolean shouldOffer(PendingRegistration pending) {
+        return shouldOffer(pending.context(), pending.broker(), pending.hash());
     }
 
     /** A native broker tells one node alone. */
-    boolean isWorthwhile(RequestContext context, BrokerKey broker, RegistrationHash hash) {
+    boolean shouldOffer(RequestContext context, BrokerKey broker, RegistrationHash hash) {
         return hash != null
                 && !context.header().marked()
-                && isNew(handlerContext.window().view().member(broker));
+                && isNew(handlerContext.views().view().member(broker));
     }
 
     /** Nothing that it said has been applied as a whole. */
@@ -78,106 +78,109 @@ final class RegistrationOffers {
     }
 
     /** By which it may be offered; null when it is too small for that. */
-    RegistrationHash wording(ByteBuffer body, RegistrationFingerprint fingerprint) {
+    RegistrationHash hash(ByteBuffer body, RegistrationFingerprint fingerprint) {
         return body.remaining() >= bytesMin ? new RegistrationHash(fingerprint.high(), fingerprint.low()) : null;
     }
 
     /** When it must have been answered. Only one that is offered may have to wait for others before it. */
-    long endNanos(PendingRegistration pending) {
+    long deadlineNanos(PendingRegistration pending) {
         SubmitLimits limits = handlerContext.submitter().limits();
-        boolean patient = pending.exchange().header().version() >= PATIENT_VERSION && isWorthwhile(pending);
-        return pending.exchange().askedNanos() + (patient ? limits.queueHold() : limits.registrationHold()).toNanos();
+        boolean patient = pending.context().header().version() >= LONG_TIMEOUT_VERSION && shouldOffer(pending);
+        return pending.context().receivedNanos() + (patient ? limits.queueHold() : limits.registrationHold()).toNanos();
     }
 
-    /** What became of it, unless it {@link #mustBeSent}. Completes by {@link #endNanos}. */
+    /** What became of it, unless it {@link #mustBeSent}. Completes by {@link #deadlineNanos}. */
     CompletionStage<Outcome> offer(PendingRegistration pending) {
-        return new Question(pending).ask();
+        return new OfferLoop(pending).send();
     }
 
     /** An offer, again and again. Used by one completion at a time, each handing it to the next. */
-    private final class Question {
+    private final class OfferLoop {
         private final PendingRegistration pending;
-        private final long endNanos;
-        private long wordNanos; // when a leader last said that it has others before; at first, when the broker asked
-        private long askedNanos;
-        private boolean unheard; // by a leader that could have heard it
-        private long unheardNanos; // since when
+        private final long deadlineNanos;
+        private long
+                lastReplyNanos; // when a leader last said that it has others before; at first, when the broker asked
+        private long sentNanos;
+        private boolean missingAtLeader; // by a leader that could have heard it
+        private long missingSinceNanos; // since when
 
-        Question(PendingRegistration pending) {
+        OfferLoop(PendingRegistration pending) {
             this.pending = pending;
-            this.wordNanos = pending.exchange().askedNanos();
-            this.endNanos = endNanos(pending);
+            this.lastReplyNanos = pending.context().receivedNanos();
+            this.deadlineNanos = deadlineNanos(pending);
         }
 
-        CompletionStage<Outcome> ask() {
-            askedNanos = handlerContext.clock().nanoTime();
+        CompletionStage<Outcome> send() {
+            sentNanos = handlerContext.clock().nanoTime();
             return handlerContext
                     .submitter()
                     .submit(
-                            new ControllerRequest.Offer(pending.broker(), pending.wording()),
-                            Duration.ofNanos(Math.max(1, left())),
+                            new ControllerRequest.Offer(pending.broker(), pending.hash()),
+                            Duration.ofNanos(Math.max(1, nanosLeft())),
                             pending::isWanted)
-                    .thenCompose(this::judge);
+                    .thenCompose(this::onOutcome);
         }
 
-        private CompletionStage<Outcome> judge(Outcome outcome) {
+        private CompletionStage<Outcome> onOutcome(Outcome outcome) {
             boolean unheardNow = mustBeSent(outcome);
             if (outcome instanceof Outcome.Overloaded) {
-                wordNanos = handlerContext.clock().nanoTime();
+                lastReplyNanos = handlerContext.clock().nanoTime();
             }
             if (outcome.equals(Controller.BUSY)) {
-                busyNanos = wordNanos;
+                busyNanos = lastReplyNanos;
             }
             // what is not known of an offer does no harm: it changes nothing
             boolean later = unheardNow || outcome instanceof Outcome.Overloaded || outcome instanceof Outcome.Unknown;
             if (!later) {
                 return CompletableFuture.completedStage(outcome);
             }
-            if (unheardNow && !unheard) {
-                unheardNanos = handlerContext.clock().nanoTime();
+            if (unheardNow && !missingAtLeader) {
+                missingSinceNanos = handlerContext.clock().nanoTime();
             }
-            unheard = unheardNow;
-            boolean wantedHere = unheard && pending.isHere() && isUnheardForLong() && left() > TO_BE_SENT.toNanos();
-            return wantedHere && pending.isWanted() ? CompletableFuture.completedStage(outcome) : later();
+            missingAtLeader = unheardNow;
+            boolean wantedHere =
+                    missingAtLeader && pending.hasBody() && isGraceOver() && nanosLeft() > MIN_TIME_TO_SEND.toNanos();
+            return wantedHere && pending.isWanted() ? CompletableFuture.completedStage(outcome) : retryLater();
         }
 
-        private CompletionStage<Outcome> later() {
-            if (!pending.isWanted() || left() <= AGAIN.toNanos()) {
+        private CompletionStage<Outcome> retryLater() {
+            if (!pending.isWanted() || nanosLeft() <= POLL_INTERVAL.toNanos()) {
                 return CompletableFuture.completedStage(QUEUED);
             }
-            return pause().thenCompose(over -> isDue() ? ask() : later());
+            return pause().thenCompose(over -> isDue() ? send() : retryLater());
         }
 
         private boolean isDue() {
-            return unheard
+            return missingAtLeader
                     || handlerContext.leadership().current().isLeader()
-                    || !isNew(handlerContext.window().view().member(pending.broker()))
-                    || handlerContext.clock().nanoTime() - orWhenBusySince(askedNanos) >= AGAIN_QUEUED.toNanos();
+                    || !isNew(handlerContext.views().view().member(pending.broker()))
+                    || handlerContext.clock().nanoTime() - laterOfBusyAnd(sentNanos)
+                            >= POLL_INTERVAL_WHEN_QUEUED.toNanos();
         }
 
         /** What the leader was told itself, nobody else need tell it. */
-        private boolean isUnheardForLong() {
+        private boolean isGraceOver() {
             return handlerContext.leadership().current().isLeader()
-                    || handlerContext.clock().nanoTime() - unheardNanos >= HEARING.toNanos();
+                    || handlerContext.clock().nanoTime() - missingSinceNanos >= LEADER_RECEIVE_GRACE.toNanos();
         }
 
-        private long left() {
-            long silent = orWhenBusySince(wordNanos)
+        private long nanosLeft() {
+            long silent = laterOfBusyAnd(lastReplyNanos)
                     + handlerContext.submitter().limits().registrationHold().toNanos();
-            return (silent - endNanos < 0 ? silent : endNanos)
+            return (silent - deadlineNanos < 0 ? silent : deadlineNanos)
                     - handlerContext.clock().nanoTime();
         }
     }
 
     /** The later of the two. */
-    private long orWhenBusySince(long nanos) {
+    private long laterOfBusyAnd(long nanos) {
         long busy = busyNanos;
         return busy - nanos > 0 ? busy : nanos;
     }
 
     private CompletionStage<Void> pause() {
         CompletableFuture<Void> over = new CompletableFuture<>();
-        handlerContext.timers().after(AGAIN, () -> over.complete(null));
+        handlerContext.timers().after(POLL_INTERVAL, () -> over.complete(null));
         return over;
     }
 

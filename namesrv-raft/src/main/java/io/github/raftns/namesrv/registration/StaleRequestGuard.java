@@ -20,10 +20,10 @@ import java.util.concurrent.CompletionStage;
  */
 final class StaleRequestGuard {
     /** Well below what a broker waits for an answer. */
-    private static final Duration QUESTION = Duration.ofSeconds(1);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     /** What came of the question. */
-    private enum Presence {
+    private enum ProbeResult {
         ANSWERED,
         /** But is connected: there are clients that hear no questions. */
         SILENT,
@@ -37,40 +37,40 @@ final class StaleRequestGuard {
     }
 
     /** On the event loop of the call's peer; one of the two runs there, in this call unless the node stood still. */
-    void judge(RequestContext context, Runnable meant, Runnable obsolete) {
-        if (!handlerContext.standstill().isRecent()) {
+    void check(RequestContext context, Runnable meant, Runnable obsolete) {
+        if (!handlerContext.pauseDetector().isRecent()) {
             meant.run();
             return;
         }
         BrokerConnection connection = context.connection();
         CompletionStage<Boolean> presence =
-                connection.presence(handlerContext.standstill().endedNanos());
+                connection.senderProbe(handlerContext.pauseDetector().endedNanos());
         if (presence == null) { // once for all that it said
-            presence = ask(context).thenApply(answer -> answer == Presence.ANSWERED);
-            connection.presenceAsked(presence, handlerContext.clock().nanoTime());
+            presence = probe(context).thenApply(answer -> answer == ProbeResult.ANSWERED);
+            connection.senderProbeStarted(presence, handlerContext.clock().nanoTime());
         }
-        presence.thenAccept(isThere -> context.peer().execute(isThere && !connection.hasEnded() ? meant : obsolete));
+        presence.thenAccept(isThere -> context.peer().execute(isThere && !connection.isClosed() ? meant : obsolete));
     }
 
     /** Asks now whether the sender is connected still; completes on the event loop of the call's peer. */
     CompletionStage<Boolean> isConnected(RequestContext context) {
-        return ask(context).thenApply(answer -> answer != Presence.GONE);
+        return probe(context).thenApply(answer -> answer != ProbeResult.GONE);
     }
 
     /** What a sender is told that has gone. Nobody will read it. */
-    static Response obsolete(RequestContext context) {
+    static Response staleReply(RequestContext context) {
         return context.failure(new Outcome.Unknown("its broker has gone"));
     }
 
-    private static CompletionStage<Presence> ask(RequestContext context) {
+    private static CompletionStage<ProbeResult> probe(RequestContext context) {
         Peer peer = context.peer();
-        CompletableFuture<Presence> word = new CompletableFuture<>();
-        peer.ask(OutgoingRequest.ofNobody(), QUESTION)
+        CompletableFuture<ProbeResult> word = new CompletableFuture<>();
+        peer.ask(OutgoingRequest.ofNobody(), PROBE_TIMEOUT)
                 // in a turn of its own: the end of a connection completes its questions first
                 .whenComplete((answer, fault) -> peer.execute(() -> word.complete(
-                        context.connection().hasEnded()
-                                ? Presence.GONE
-                                : answer == PeerAnswer.ANSWERED ? Presence.ANSWERED : Presence.SILENT)));
+                        context.connection().isClosed()
+                                ? ProbeResult.GONE
+                                : answer == PeerAnswer.ANSWERED ? ProbeResult.ANSWERED : ProbeResult.SILENT)));
         return word;
     }
 }

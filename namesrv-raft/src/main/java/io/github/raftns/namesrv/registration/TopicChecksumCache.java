@@ -19,7 +19,7 @@ final class TopicChecksumCache {
     static final int TOPICS_MAX = 1 << 20;
 
     /** @param revision at which the state had that table whole */
-    record Known(LogIndex revision, TopicChecksums imprint) {}
+    record Known(LogIndex revision, TopicChecksums checksums) {}
 
     private final int topicsMax;
     private final Map<BrokerKey, Known> tables =
@@ -45,10 +45,10 @@ final class TopicChecksumCache {
             return;
         }
         tables.put(broker, new Known(revision, checksums));
-        topics += checksums.size() - (before == null ? 0 : before.imprint().size());
+        topics += checksums.size() - (before == null ? 0 : before.checksums().size());
         Iterator<Known> eldest = tables.values().iterator();
         while (topics > topicsMax) {
-            topics -= eldest.next().imprint().size();
+            topics -= eldest.next().checksums().size();
             eldest.remove();
         }
     }

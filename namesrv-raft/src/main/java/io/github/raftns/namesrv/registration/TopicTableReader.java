@@ -27,30 +27,30 @@ final class TopicTableReader {
      * @param isWhole whether it has all its topics
      * @param checksums how its whole table is written
      */
-    record Report(Registration registration, boolean isWhole, TopicChecksums imprint) {
+    record Report(Registration registration, boolean isWhole, TopicChecksums checksums) {
         /** Of a registration that changes nothing in the view: whether its table has all topics that the view has of it. */
         boolean hasAllTopics(RouteView view) {
-            return imprint.size() >= view.group(registration.broker().name()).topicCount();
+            return checksums.size() >= view.group(registration.broker().name()).topicCount();
         }
     }
 
     private final RegistrationBodyDecoder decoder;
-    private final TopicChecksumCache known = new TopicChecksumCache(TopicChecksumCache.TOPICS_MAX);
+    private final TopicChecksumCache checksumCache = new TopicChecksumCache(TopicChecksumCache.TOPICS_MAX);
 
     TopicTableReader(RegistrationBodyDecoder decoder) {
         this.decoder = decoder;
     }
 
-    Report whole(PendingRegistration pending) throws BodyException {
+    Report readWhole(PendingRegistration pending) throws BodyException {
         RegisterBrokerRequest request = pending.request();
         RegistrationBody body = decoder.decode(
                 pending.body(),
                 request.compressed(),
-                pending.exchange().header().version(),
+                pending.context().header().version(),
                 request.bodyCrc32(),
                 pending.permit()::grow);
-        TopicTable table = ChunkMappings.placed(
-                pending.exchange().latest(), request.broker().name(), body);
+        TopicTable table = ChunkMappings.attach(
+                pending.context().refreshView(), request.broker().name(), body);
         return report(request, table, true, body.imprint());
     }
 
@@ -59,23 +59,23 @@ final class TopicTableReader {
      * are left may be in the view as well. What the view got since this node last knew it to have the whole table, most
      * likely the same news by way of another node, must be among them: else the text of a topic says nothing about it.
      */
-    Optional<Report> changes(PendingRegistration pending, RouteView view) throws BodyException {
+    Optional<Report> readChanges(PendingRegistration pending, RouteView view) throws BodyException {
         RegisterBrokerRequest request = pending.request();
         GroupView group = view.group(request.broker().name());
         // a topic that was deleted may come back by a new data version alone
         if (group == null || group.tombstoneCount() > 0 || request.compressed()) {
             return Optional.empty();
         }
-        Optional<TopicChecksumCache.Known> former = known.of(pending.broker());
+        Optional<TopicChecksumCache.Known> former = checksumCache.of(pending.broker());
         Optional<Set<TopicName>> since = former.flatMap(table -> group.topicsChangedSince(table.revision()));
         if (since.isEmpty()) {
             return Optional.empty();
         }
         return decoder.decodeChanges(
                         pending.body(),
-                        pending.exchange().header().version(),
+                        pending.context().header().version(),
                         request.bodyCrc32(),
-                        former.get().imprint(),
+                        former.get().checksums(),
                         pending.permit()::grow)
                 .filter(body -> names(body.table()).containsAll(since.get()))
                 .map(body -> report(request, body.table(), false, body.imprint()));
@@ -86,10 +86,10 @@ final class TopicTableReader {
     }
 
     /** The state has all of that table since this entry, the last one that changed its broker's group. */
-    void inForce(LogIndex revision, Report report) {
+    void markApplied(LogIndex revision, Report report) {
         // of another member's table the state may have nothing
         if (report.registration().broker().id().isMaster()) {
-            known.remember(revision, report.registration().broker().key(), report.imprint());
+            checksumCache.remember(revision, report.registration().broker().key(), report.checksums());
         }
     }
 

@@ -46,15 +46,15 @@ public final class UnregisterBrokerHandler {
     /** On the event loop of the call's peer. */
     public void handle(RequestContext context, UnregisterBrokerRequest request) {
         Optional<Permit> oneway =
-                context.header().oneway() ? handlerContext.gate().control(0) : Optional.empty();
+                context.header().oneway() ? handlerContext.admission().control(0) : Optional.empty();
         if (context.header().oneway() && oneway.isEmpty()) {
             return; // those that await an answer are counted by their connections, and these by nobody else
         }
         Runnable over = () -> oneway.ifPresent(Permit::close);
         BrokerConnection connection = context.connection();
-        context.letGo();
+        context.releaseView();
         BrokerSender broker = BrokerSender.of(request.broker());
-        connection.goodbyeSaid(request.broker());
+        connection.unregisterReceived(request.broker());
         // now: one that was delivered late has its end right behind it
         CompletionStage<Boolean> wasConnected = context.namedEpoch() != null
                         || connection.acknowledged(request.broker()).isPresent()
@@ -64,26 +64,26 @@ public final class UnregisterBrokerHandler {
             Optional<Epoch> acknowledged =
                     Optional.ofNullable(context.namedEpoch()).or(() -> connection.acknowledged(request.broker()));
             // not before: renewals wait for a goodbye, and a goodbye for the registrations before it
-            renewals.goodbyes().begins(broker);
+            renewals.unregisters().begins(broker);
             // within a stage, so that whatever throws ends it as well
             CompletableFuture.completedStage(request)
                     .thenCompose(asked -> acknowledged.isPresent()
-                            ? sayGoodbye(context, asked, acknowledged)
+                            ? submit(context, asked, acknowledged)
                             : afterCatchingUp(context, asked, wasConnected))
                     .exceptionally(fault -> context.failure(new Outcome.Unknown("fault: " + fault)))
                     .thenAccept(response -> {
                         over.run();
-                        renewals.goodbyes().ends(broker);
+                        renewals.unregisters().ends(broker);
                         context.reply(response);
                     });
         };
-        staleRequests.judge(
+        staleRequests.check(
                 context,
                 () -> connection.afterRegistrations(request.broker(), () -> renewals.abandoned()
                         .after(broker, () -> context.peer().execute(goodbye))),
                 () -> {
                     over.run();
-                    context.reply(StaleRequestGuard.obsolete(context));
+                    context.reply(StaleRequestGuard.staleReply(context));
                 });
     }
 
@@ -91,8 +91,8 @@ public final class UnregisterBrokerHandler {
      * Whether it may come true now. A sender that has given up may have a successor after a while, which must not be
      * removed in its place (L5): what is left of the sender goes by its silence then.
      */
-    private boolean isTimely(RequestContext context) {
-        return handlerContext.clock().nanoTime() - context.askedNanos()
+    private boolean isWithinTimeout(RequestContext context) {
+        return handlerContext.clock().nanoTime() - context.receivedNanos()
                 <= handlerContext.submitter().limits().controlHold().toNanos();
     }
 
@@ -102,7 +102,7 @@ public final class UnregisterBrokerHandler {
      */
     private CompletionStage<Response> afterCatchingUp(
             RequestContext context, UnregisterBrokerRequest request, CompletionStage<Boolean> wasConnected) {
-        Optional<Permit> permit = handlerContext.gate().control(0);
+        Optional<Permit> permit = handlerContext.admission().control(0);
         if (permit.isEmpty()) {
             return CompletableFuture.completedStage(OutcomeReply.overloaded());
         }
@@ -114,51 +114,51 @@ public final class UnregisterBrokerHandler {
                     return late == null;
                 })
                 .thenCompose(caughtUp -> {
-                    context.latest();
-                    if (meant(context, request.broker(), Optional.empty()).isPresent()) {
+                    context.refreshView();
+                    if (targetEpoch(context, request.broker(), Optional.empty()).isPresent()) {
                         // and since it hung up, what is shown may be its successor's
                         return wasConnected.thenCompose(
-                                connected -> connected && !context.connection().hasEnded()
-                                        ? sayGoodbye(context, request, Optional.empty())
-                                        : CompletableFuture.completedStage(StaleRequestGuard.obsolete(context)));
+                                connected -> connected && !context.connection().isClosed()
+                                        ? submit(context, request, Optional.empty())
+                                        : CompletableFuture.completedStage(StaleRequestGuard.staleReply(context)));
                     }
                     return CompletableFuture.completedStage(
-                            caughtUp ? gone(context) : context.failure(new Outcome.NotLeader("")));
+                            caughtUp ? nothingToRemove(context) : context.failure(new Outcome.NotLeader("")));
                 });
     }
 
-    private CompletionStage<Response> sayGoodbye(
+    private CompletionStage<Response> submit(
             RequestContext context, UnregisterBrokerRequest request, Optional<Epoch> acknowledged) {
-        context.latest();
-        Optional<Epoch> meant = meant(context, request.broker(), acknowledged);
+        context.refreshView();
+        Optional<Epoch> meant = targetEpoch(context, request.broker(), acknowledged);
         if (meant.isEmpty()) {
-            return CompletableFuture.completedStage(gone(context));
+            return CompletableFuture.completedStage(nothingToRemove(context));
         }
-        if (context.findsALeaderElsewhere()) {
+        if (context.shouldTryAnotherNode()) {
             return CompletableFuture.completedStage(context.failure(new Outcome.NotLeader("")));
         }
-        Optional<Permit> permit = handlerContext.gate().control(0);
+        Optional<Permit> permit = handlerContext.admission().control(0);
         if (permit.isEmpty()) {
             return CompletableFuture.completedStage(OutcomeReply.overloaded());
         }
-        context.letGo();
+        context.releaseView();
         return handlerContext
                 .submitter()
                 .submit(
                         new ControllerRequest.Direct(new UnregisterBroker(request.broker(), meant.get())),
                         handlerContext.submitter().limits().controlHold(),
-                        () -> isTimely(context))
+                        () -> isWithinTimeout(context))
                 .whenComplete((outcome, fault) -> permit.get().close())
                 .thenApply(outcome -> {
                     if (outcome.holds()) {
                         return Response.ok();
                     }
-                    return isGone(outcome) ? gone(context) : context.failure(outcome);
+                    return isGone(outcome) ? nothingToRemove(context) : context.failure(outcome);
                 });
     }
 
     /** There is nothing to remove that was meant: code 0 as in stock, unless the sender named what it meant. */
-    private static Response gone(RequestContext context) {
+    private static Response nothingToRemove(RequestContext context) {
         return context.namedEpoch() == null ? Response.ok() : NativeHeartbeats.unknownEpoch(context.namedEpoch());
     }
 
@@ -166,7 +166,8 @@ public final class UnregisterBrokerHandler {
      * Empty when this node shows no such registration: one that was acknowledged on this connection was shown here
      * before that, so it is gone or has been replaced.
      */
-    private static Optional<Epoch> meant(RequestContext context, BrokerIdentity broker, Optional<Epoch> acknowledged) {
+    private static Optional<Epoch> targetEpoch(
+            RequestContext context, BrokerIdentity broker, Optional<Epoch> acknowledged) {
         Optional<Epoch> shown = Optional.ofNullable(context.view().memberByAddress(broker.name(), broker.address()))
                 .map(MemberRecord::epoch);
         return acknowledged.isEmpty() ? shown : shown.filter(acknowledged.get()::equals);

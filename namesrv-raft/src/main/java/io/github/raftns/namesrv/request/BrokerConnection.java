@@ -20,14 +20,14 @@ import java.util.concurrent.ConcurrentHashMap;
  * so that a goodbye names the one it was meant for (design D6) and a first renewal is told from a later one (D8); which
  * are not answered yet, so that a goodbye sent after one is not overtaken by it (L5); in which order they came, so that
  * a whole table is told from chunks (D7); and how the last requests were answered, without which its end says nothing
- * (D11). Lives as the peer's attachment; event loop of that peer only, save for its {@link #answers}.
+ * (D11). Lives as the peer's attachment; event loop of that peer only, save for its {@link #replies}.
  */
 public final class BrokerConnection {
     /** Brokers on one connection; a container has a few dozen. */
     private static final int BROKERS_MAX = 1_024;
 
     /** Brokers whose registrations are kept in order. */
-    private static final int ORDERED_MAX = 64;
+    private static final int HISTORIES_MAX = 64;
 
     /** One registration of a broker. */
     public record Registered(BrokerKey broker, Epoch epoch) {}
@@ -41,33 +41,33 @@ public final class BrokerConnection {
         }
     };
 
-    private final Map<BrokerSender, RegistrationHistory> arrivals = new LinkedHashMap<>(4, 0.75f, true) {
+    private final Map<BrokerSender, RegistrationHistory> histories = new LinkedHashMap<>(4, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<BrokerSender, RegistrationHistory> eldest) {
-            return size() > ORDERED_MAX;
+            return size() > HISTORIES_MAX;
         }
     };
     private final Map<BrokerSender, CompletableFuture<Outcome>> confirmations = new HashMap<>();
     private final InFlightRequests registrations = new InFlightRequests();
-    private final Set<BrokerSender> leaving = ConcurrentHashMap.newKeySet(1); // read by any thread
-    private final ReplyHistory answers = new ReplyHistory();
+    private final Set<BrokerSender> unregistering = ConcurrentHashMap.newKeySet(1); // read by any thread
+    private final ReplyHistory replies = new ReplyHistory();
     private Registered sole; // null when there is none or more than one
-    private long soleHeardNanos;
+    private long lastHeartbeatNanos;
     private boolean isNative;
-    private volatile boolean ended; // written by the event loop
-    private boolean endCounts;
-    private CompletionStage<Boolean> presence; // null until it is asked
-    private long presenceNanos;
+    private volatile boolean closed; // written by the event loop
+    private boolean closeSuggestsFailure;
+    private CompletionStage<Boolean> senderProbe; // null until it is asked
+    private long senderProbeNanos;
 
     /** Null for a peer that never spoke as a broker: a client. */
-    public static BrokerConnection known(Peer peer) {
+    public static BrokerConnection find(Peer peer) {
         return peer.attachment() instanceof BrokerConnection known ? known : null;
     }
 
     public static BrokerConnection of(Peer peer) {
-        BrokerConnection known = known(peer);
+        BrokerConnection known = find(peer);
         if (known != null) {
             return known;
         }
@@ -81,7 +81,7 @@ public final class BrokerConnection {
         Registered registered = new Registered(broker.key(), epoch);
         boolean known = registered.equals(acknowledged.put(BrokerSender.of(broker), registered));
         sole = acknowledged.size() == 1 ? registered : null;
-        soleHeardNanos = nowNanos;
+        lastHeartbeatNanos = nowNanos;
         return !known;
     }
 
@@ -91,9 +91,9 @@ public final class BrokerConnection {
      * @param abandoned gets the registrations of it that are not answered yet, until they are
      * @param counts whether that may speak against its brokers
      */
-    public void end(InFlightRequests abandoned, boolean counts) {
-        ended = true;
-        endCounts = counts;
+    public void markClosed(InFlightRequests abandoned, boolean counts) {
+        closed = true;
+        closeSuggestsFailure = counts;
         for (BrokerSender broker : registrations.senders()) {
             abandoned.begins(broker);
             registrations.after(broker, () -> abandoned.ends(broker));
@@ -107,7 +107,7 @@ public final class BrokerConnection {
     }
 
     /** The client on it is ours. */
-    void becomesNative() {
+    void markNative() {
         isNative = true;
     }
 
@@ -120,31 +120,32 @@ public final class BrokerConnection {
     }
 
     /** Whether its end may speak against a broker whose registration was acknowledged only after it. */
-    public boolean endCounts() {
-        return endCounts;
+    public boolean closeSuggestsFailure() {
+        return closeSuggestsFailure;
     }
 
     /** Any thread. */
-    public boolean hasEnded() {
-        return ended;
+    public boolean isClosed() {
+        return closed;
     }
 
     /**
      * Whom a frame of any kind on this connection speaks for, once in every interval: the one broker that registered on
      * it, null where there are several or none.
      */
-    public Registered speaksFor(long nowNanos, long intervalNanos) {
-        if (sole == null || nowNanos - soleHeardNanos < intervalNanos) {
+    public Registered takeDueHeartbeat(long nowNanos, long intervalNanos) {
+        if (sole == null || nowNanos - lastHeartbeatNanos < intervalNanos) {
             return null;
         }
-        soleHeardNanos = nowNanos;
+        lastHeartbeatNanos = nowNanos;
         return sole;
     }
 
-    /** Notes a registration that arrived; see {@link RegistrationHistory#repeats}. */
-    public boolean repeats(BrokerIdentity broker, RegistrationFingerprint arrived) {
-        return arrivals.computeIfAbsent(BrokerSender.of(broker), who -> new RegistrationHistory())
-                .repeats(arrived);
+    /** Notes a registration that arrived; see {@link RegistrationHistory#recordAndCheckRepeat}. */
+    public boolean recordAndCheckRepeat(BrokerIdentity broker, RegistrationFingerprint arrived) {
+        return histories
+                .computeIfAbsent(BrokerSender.of(broker), who -> new RegistrationHistory())
+                .recordAndCheckRepeat(arrived);
     }
 
     public Optional<Epoch> acknowledged(BrokerIdentity broker) {
@@ -152,16 +153,16 @@ public final class BrokerConnection {
     }
 
     /**
-     * A registration came that is not answered in this turn. {@link #registrationEnds} follows, whatever becomes of it.
+     * A registration came that is not answered in this turn. {@link #registrationFinished} follows, whatever becomes of it.
      */
-    public void registrationBegins(BrokerIdentity broker) {
+    public void registrationStarted(BrokerIdentity broker) {
         registrations.begins(BrokerSender.of(broker));
     }
 
     /** Its registrations under way are not wanted any more, as far as they have not left this node. */
-    public void goodbyeSaid(BrokerIdentity broker) {
+    public void unregisterReceived(BrokerIdentity broker) {
         if (registrations.any(BrokerSender.of(broker))) {
-            leaving.add(BrokerSender.of(broker));
+            unregistering.add(BrokerSender.of(broker));
         }
     }
 
@@ -169,16 +170,16 @@ public final class BrokerConnection {
      * Whether the broker may be there still: it has neither hung up nor said goodbye behind a registration under way. Any
      * thread.
      */
-    public boolean wants(BrokerIdentity broker) {
-        return !ended && !leaving.contains(BrokerSender.of(broker));
+    public boolean wantsRegistration(BrokerIdentity broker) {
+        return !closed && !unregistering.contains(BrokerSender.of(broker));
     }
 
     /** It is decided, and acknowledged if it stands. */
-    public void registrationEnds(BrokerIdentity broker) {
+    public void registrationFinished(BrokerIdentity broker) {
         BrokerSender sender = BrokerSender.of(broker);
         registrations.ends(sender);
         if (!registrations.any(sender)) {
-            leaving.remove(sender);
+            unregistering.remove(sender);
         }
     }
 
@@ -190,30 +191,30 @@ public final class BrokerConnection {
     }
 
     /** The leader's word on a renewal that is awaited already, or null. */
-    public CompletableFuture<Outcome> confirmation(BrokerSender broker) {
+    public CompletableFuture<Outcome> pendingConfirmation(BrokerSender broker) {
         return confirmations.get(broker);
     }
 
-    public void confirmationBegins(BrokerSender broker, CompletableFuture<Outcome> word) {
+    public void confirmationStarted(BrokerSender broker, CompletableFuture<Outcome> word) {
         confirmations.put(broker, word);
     }
 
-    public void confirmationEnds(BrokerSender broker) {
+    public void confirmationFinished(BrokerSender broker) {
         confirmations.remove(broker);
     }
 
     /** Whether its peer is still there, as far as that was asked since then; null when it was not. */
-    public CompletionStage<Boolean> presence(long sinceNanos) {
-        return presenceNanos - sinceNanos >= 0 ? presence : null;
+    public CompletionStage<Boolean> senderProbe(long sinceNanos) {
+        return senderProbeNanos - sinceNanos >= 0 ? senderProbe : null;
     }
 
-    public void presenceAsked(CompletionStage<Boolean> word, long nowNanos) {
-        presence = word;
-        presenceNanos = nowNanos;
+    public void senderProbeStarted(CompletionStage<Boolean> word, long nowNanos) {
+        senderProbe = word;
+        senderProbeNanos = nowNanos;
     }
 
     /** How its requests were answered; any thread. */
-    public ReplyHistory answers() {
-        return answers;
+    public ReplyHistory replies() {
+        return replies;
     }
 }

@@ -12,7 +12,7 @@ import java.time.Duration;
  *     client waits
  * @param renewalFreshness on a node whose state is known to be no more than this behind a leader's, a registration that
  *     adds nothing is a renewal; on another one the leader says so (design D8)
- * @param knownRegistrations fingerprints kept of all brokers together
+ * @param cachedFingerprints fingerprints kept of all brokers together
  * @param offeredBytes the registration of an unknown broker with a body of this size or more is offered to the leader
  *     before it is read here and sent there: its broker tells every node
  * @param sessionIdle told to whoever opens a session: unused for so long, it may be evicted
@@ -21,7 +21,7 @@ public record HandlerLimits(
         Duration maxStaleness,
         Duration unknownTopicHold,
         Duration renewalFreshness,
-        int knownRegistrations,
+        int cachedFingerprints,
         int offeredBytes,
         Duration sessionIdle) {
     public static final HandlerLimits DEFAULT = new HandlerLimits(

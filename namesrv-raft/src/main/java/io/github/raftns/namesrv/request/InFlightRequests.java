@@ -42,13 +42,13 @@ public final class InFlightRequests {
 
     /** Runs the action once none is under way: in this call, when there is none. */
     public void after(BrokerSender broker, Runnable action) {
-        if (!waits(broker, action)) {
+        if (!deferIfAny(broker, action)) {
             action.run();
         }
     }
 
     /** Keeps the action until none is under way; false, and it is not kept, when there is none now. */
-    public synchronized boolean waits(BrokerSender broker, Runnable action) {
+    public synchronized boolean deferIfAny(BrokerSender broker, Runnable action) {
         Requests pending = requests.get(broker);
         if (pending == null) {
             return false;

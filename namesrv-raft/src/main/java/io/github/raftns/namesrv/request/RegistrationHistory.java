@@ -22,7 +22,7 @@ final class RegistrationHistory {
     private boolean inChunks;
 
     /** Whether it is the very same as the one before it, from a broker that does not send chunks. */
-    boolean repeats(RegistrationFingerprint arrived) {
+    boolean recordAndCheckRepeat(RegistrationFingerprint arrived) {
         if (arrived.equals(last)) {
             return !inChunks;
         }

@@ -21,34 +21,34 @@ public final class ReplyHistory {
     // guarded by this
     private int awaited;
     private long awaitedSinceNanos; // by some request or other, without a gap
-    private boolean anyBad;
-    private long badNanos;
+    private boolean anyFailure;
+    private long lastFailureNanos;
 
-    /** A request came that wants an answer; {@link #answered} or {@link #unanswered} follows. */
-    synchronized void asked(long nowNanos) {
+    /** A request came that wants an answer; {@link #replySent} or {@link #replyDropped} follows. */
+    synchronized void requestReceived(long nowNanos) {
         if (awaited == 0) {
             awaitedSinceNanos = nowNanos;
         }
         awaited++;
     }
 
-    synchronized void answered(Response response, long askedNanos, long nowNanos) {
+    synchronized void replySent(Response response, long askedNanos, long nowNanos) {
         awaited--;
         boolean failed = response.code() == ResponseCode.SYSTEM_ERROR || response.code() == ResponseCode.SYSTEM_BUSY;
         if (failed || nowNanos - askedNanos > LATE.toNanos()) {
-            badNanos = nowNanos;
-            anyBad = true;
+            lastFailureNanos = nowNanos;
+            anyFailure = true;
         }
     }
 
     /** It will have no answer. */
-    synchronized void unanswered() {
+    synchronized void replyDropped() {
         awaited--;
     }
 
     /** Also when an answer is awaited for too long: one that has only just been asked for says nothing. */
-    public synchronized boolean isBad(long nowNanos) {
-        return (anyBad && nowNanos - badNanos <= MEMORY.toNanos())
+    public synchronized boolean hasRecentFailure(long nowNanos) {
+        return (anyFailure && nowNanos - lastFailureNanos <= MEMORY.toNanos())
                 || (awaited > 0 && nowNanos - awaitedSinceNanos > LATE.toNanos());
     }
 }

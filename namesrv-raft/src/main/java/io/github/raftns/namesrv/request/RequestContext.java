@@ -25,11 +25,11 @@ public final class RequestContext {
     private final HandlerDependencies handlerContext;
     private RouteView view; // null while it waits
     private BrokerConnection connection; // null for clients: what they are answered is not kept
-    private long askedNanos;
-    private WriteNumber number; // null unless the request is a write in a session
+    private long receivedNanos;
+    private WriteNumber writeNumber; // null unless the request is a write in a session
 
     public RequestContext(Call call, HandlerDependencies handlerContext) {
-        this(call, handlerContext, handlerContext.window().view());
+        this(call, handlerContext, handlerContext.views().view());
     }
 
     /** @param view by which the call was judged already */
@@ -37,43 +37,43 @@ public final class RequestContext {
         this.call = call;
         this.handlerContext = handlerContext;
         this.view = view;
-        keepsAnswer(BrokerConnection.known(call.peer()));
+        trackReplyOn(BrokerConnection.find(call.peer()));
     }
 
     /** The sender speaks as a broker. Event loop of its peer. */
     public BrokerConnection connection() {
         if (connection == null) {
-            keepsAnswer(BrokerConnection.of(call.peer()));
+            trackReplyOn(BrokerConnection.of(call.peer()));
         }
         if (header().marked()) {
-            connection.becomesNative();
+            connection.markNative();
         }
         return connection;
     }
 
     /** When the request came; of senders that speak as brokers. */
-    public long askedNanos() {
-        return askedNanos;
+    public long receivedNanos() {
+        return receivedNanos;
     }
 
-    private void keepsAnswer(BrokerConnection of) {
+    private void trackReplyOn(BrokerConnection of) {
         connection = of;
         if (of != null) {
-            askedNanos = handlerContext.clock().nanoTime();
+            receivedNanos = handlerContext.clock().nanoTime();
             if (!call.header().oneway()) {
-                of.answers().asked(askedNanos);
+                of.replies().requestReceived(receivedNanos);
             }
         }
     }
 
     /** The request is this write of a session. */
-    public void joins(WriteNumber place) {
-        number = place;
+    public void setWriteNumber(WriteNumber place) {
+        writeNumber = place;
     }
 
     /** Which write of a session the request is; empty when it is none. */
-    public Optional<WriteNumber> number() {
-        return Optional.ofNullable(number);
+    public Optional<WriteNumber> writeNumber() {
+        return Optional.ofNullable(writeNumber);
     }
 
     public RouteView view() {
@@ -81,8 +81,8 @@ public final class RequestContext {
     }
 
     /** From here on the newest view: for what waited, or was written meanwhile. */
-    public RouteView latest() {
-        view = handlerContext.window().view();
+    public RouteView refreshView() {
+        view = handlerContext.views().view();
         return view;
     }
 
@@ -90,7 +90,7 @@ public final class RequestContext {
      * Before a wait, and at the end: a view kept is memory that its successors have given up. An exchange that waited has
      * grown old, and the collector may clear it away long after it is over.
      */
-    public void letGo() {
+    public void releaseView() {
         view = null;
     }
 
@@ -113,13 +113,13 @@ public final class RequestContext {
     }
 
     /** Whether the sender may speak for this registration: it names it, or none. */
-    public boolean speaksFor(MemberRecord member) {
+    public boolean matchesEpochOf(MemberRecord member) {
         Epoch named = namedEpoch();
         return named == null || named.equals(member.epoch());
     }
 
     /** Whether its sender had better ask another node: a native one is not held until this node hears a leader. */
-    public boolean findsALeaderElsewhere() {
+    public boolean shouldTryAnotherNode() {
         return header().marked() && !handlerContext.leadership().current().hasLeader();
     }
 
@@ -131,29 +131,29 @@ public final class RequestContext {
     public void reply(Response response) {
         if (connection != null && !header().oneway()) {
             connection
-                    .answers()
-                    .answered(response, askedNanos, handlerContext.clock().nanoTime());
+                    .replies()
+                    .replySent(response, receivedNanos, handlerContext.clock().nanoTime());
         }
         Response stamped = header().marked() ? response.stamped(stamp()) : response;
-        letGo();
+        releaseView();
         call.reply(stamped);
     }
 
     public void closeInstead() {
-        letGo();
+        releaseView();
         if (connection != null && !header().oneway()) {
-            connection.answers().unanswered();
+            connection.replies().replyDropped();
         }
         call.closeInstead();
     }
 
     private ReplicaStamp stamp() {
-        RouteView shown = view == null ? latest() : view;
+        RouteView shown = view == null ? refreshView() : view;
         Leadership belief = handlerContext.leadership().current();
         return new ReplicaStamp(
                 shown.at().index(),
                 belief.term(),
-                handlerContext.facts().self().id().value(),
+                handlerContext.nodeInfo().self().id().value(),
                 belief.leader()
                         .map(leader -> leader.id() + "@" + leader.remoting())
                         .orElse(""),

@@ -89,8 +89,8 @@ class RegistrationDeduplicatorTest {
 
     @Test
     void whatThisNodeStillHasToReadIsWaitedFor() {
-        Runnable decided = node.desk.expect(B, WORDING);
-        Runnable another = node.desk.expect(B, WORDING);
+        Runnable decided = node.controller.expect(B, WORDING);
+        Runnable another = node.controller.expect(B, WORDING);
         assertThat(said(offer(WORDING))).isInstanceOf(Outcome.Overloaded.class);
 
         decided.run();
@@ -103,7 +103,7 @@ class RegistrationDeduplicatorTest {
     @Test
     void whileManyAreReadNoOtherIsAskedFor() {
         List<Runnable> read = IntStream.range(0, 2)
-                .mapToObj(i -> node.desk.expect(broker("b" + i).identity().key(), WORDING))
+                .mapToObj(i -> node.controller.expect(broker("b" + i).identity().key(), WORDING))
                 .toList();
         assertThat(said(offer(WORDING))).isInstanceOf(Outcome.Overloaded.class);
 
@@ -144,12 +144,12 @@ class RegistrationDeduplicatorTest {
     }
 
     private void register(Brokers broker, RegistrationHash hash) {
-        assertThat(node.desk.handle(new ControllerRequest.Register(broker.registration(), null, hash)))
+        assertThat(node.controller.handle(new ControllerRequest.Register(broker.registration(), null, hash)))
                 .isNotNull();
     }
 
     private CompletableFuture<Outcome> offer(RegistrationHash hash) {
-        return node.desk.handle(new ControllerRequest.Offer(B, hash)).toCompletableFuture();
+        return node.controller.handle(new ControllerRequest.Offer(B, hash)).toCompletableFuture();
     }
 
     private Outcome said(CompletableFuture<Outcome> offer) {

@@ -30,7 +30,7 @@ class ClosedConnectionsTest {
         register();
         register();
 
-        assertThat(node.signs.opened).containsExactly(new RecordedActivity.Opened(B, new Epoch(1), 7));
+        assertThat(node.activity.opened).containsExactly(new RecordedActivity.Opened(B, new Epoch(1), 7));
     }
 
     @Test
@@ -39,7 +39,7 @@ class ClosedConnectionsTest {
         node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
         register();
 
-        assertThat(node.signs.opened).hasSize(2).last().isEqualTo(new RecordedActivity.Opened(B, new Epoch(3), 7));
+        assertThat(node.activity.opened).hasSize(2).last().isEqualTo(new RecordedActivity.Opened(B, new Epoch(3), 7));
     }
 
     @Test
@@ -119,7 +119,7 @@ class ClosedConnectionsTest {
     @Test
     void onANodeThatStoodStillItDoesNotWhetherTheBeatHasNoticedOrNot() {
         register();
-        node.time.every(PauseDetector.BEAT, node.standstill::beat);
+        node.time.every(PauseDetector.BEAT, node.pauseDetector::beat);
         node.time.advance(PauseDetector.BEAT);
         node.time.freeze(Duration.ofSeconds(30));
         assertThat(countsWhenEnded(BY_PEER)).as("the beat has noticed").isFalse();
@@ -134,16 +134,16 @@ class ClosedConnectionsTest {
     @Test
     void onAnEventLoopThatKeptItWaitingItDoesNot() {
         register();
-        node.loopDelays.look();
+        node.eventLoopLag.look();
         node.loop.hold();
-        node.loopDelays.look();
+        node.eventLoopLag.look();
         beats(ReplyHistory.LATE);
         assertThat(countsWhenEnded(BY_PEER)).isTrue();
         beats(Duration.ofMillis(1));
         assertThat(countsWhenEnded(BY_PEER)).as("while it is behind").isFalse();
 
         node.loop.release();
-        node.loopDelays.look();
+        node.eventLoopLag.look();
         beats(ReplyHistory.MEMORY.minusMillis(1));
         assertThat(countsWhenEnded(BY_PEER)).as("soon after").isFalse();
         beats(Duration.ofMillis(1));
@@ -153,7 +153,7 @@ class ClosedConnectionsTest {
     @Test
     void theBeatNeedNotHaveNoticedAStandstillYet() {
         register();
-        node.standstill.beat();
+        node.pauseDetector.beat();
         node.time.advance(Duration.ofMillis(2_501)); // and no beat
 
         assertThat(countsWhenEnded(BY_PEER)).isFalse();
@@ -168,8 +168,8 @@ class ClosedConnectionsTest {
         node.log.release();
 
         assertThat(node.log.entries()).hasSize(1);
-        assertThat(node.signs.opened).containsExactly(new RecordedActivity.Opened(B, new Epoch(1), 7));
-        assertThat(node.signs.closed)
+        assertThat(node.activity.opened).containsExactly(new RecordedActivity.Opened(B, new Epoch(1), 7));
+        assertThat(node.activity.closed)
                 .containsExactly(new RecordedActivity.Closed(7, true), new RecordedActivity.Closed(7, true));
     }
 
@@ -178,7 +178,7 @@ class ClosedConnectionsTest {
         node.ask(new ClusterInfoRequest(), peer);
         node.router.closed(peer, BY_PEER);
 
-        assertThat(node.signs.closed).isEmpty();
+        assertThat(node.activity.closed).isEmpty();
     }
 
     @Test
@@ -187,16 +187,16 @@ class ClosedConnectionsTest {
         node.ask(TestNode.request(broker("b"), 0), peer);
 
         node.router.closed(peer, BY_PEER);
-        assertThat(node.signs.opened).isEmpty();
+        assertThat(node.activity.opened).isEmpty();
     }
 
     /** Time passes on a node that runs. */
     private void beats(Duration time) {
         for (Duration left = time; left.compareTo(Duration.ZERO) > 0; left = left.minus(PauseDetector.BEAT)) {
             node.time.advance(left.compareTo(PauseDetector.BEAT) < 0 ? left : PauseDetector.BEAT);
-            node.standstill.beat();
+            node.pauseDetector.beat();
         }
-        node.standstill.beat();
+        node.pauseDetector.beat();
     }
 
     private void register() {
@@ -206,7 +206,7 @@ class ClosedConnectionsTest {
 
     private boolean countsWhenEnded(Ending ending) {
         node.router.closed(peer, ending);
-        RecordedActivity.Closed told = node.signs.closed.get(node.signs.closed.size() - 1);
+        RecordedActivity.Closed told = node.activity.closed.get(node.activity.closed.size() - 1);
         assertThat(told.connection()).isEqualTo(7);
         return told.counts();
     }

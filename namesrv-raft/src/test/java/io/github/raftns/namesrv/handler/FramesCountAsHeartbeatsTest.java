@@ -21,7 +21,7 @@ class FramesCountAsHeartbeatsTest {
     void aBrokerRegistersAndIsSilent() {
         node.register(broker("b"));
         node.time.advance(Duration.ofSeconds(5));
-        node.signs.heard.clear();
+        node.activity.heard.clear();
     }
 
     @Test
@@ -30,7 +30,7 @@ class FramesCountAsHeartbeatsTest {
         node.time.advance(Duration.ofSeconds(1));
         node.ask(new UnsupportedRequest(9999));
 
-        assertThat(node.signs.heard)
+        assertThat(node.activity.heard)
                 .containsExactly(
                         broker("b").identity().key(), broker("b").identity().key());
     }
@@ -42,37 +42,37 @@ class FramesCountAsHeartbeatsTest {
             node.time.advance(Duration.ofMillis(10));
         }
 
-        assertThat(node.signs.heard).hasSize(2);
+        assertThat(node.activity.heard).hasSize(2);
     }
 
     @Test
     void onAnotherConnectionItIsNone() {
         node.ask(new ClusterInfoRequest(), new TestPeer(2));
 
-        assertThat(node.signs.heard).isEmpty();
+        assertThat(node.activity.heard).isEmpty();
     }
 
     @Test
     void ofTwoBrokersOnOneConnectionNobodyKnowsWhichSpoke() {
         node.register(broker("c"));
         node.time.advance(Duration.ofSeconds(5));
-        node.signs.heard.clear();
+        node.activity.heard.clear();
 
         node.ask(new ClusterInfoRequest());
 
-        assertThat(node.signs.heard).isEmpty();
+        assertThat(node.activity.heard).isEmpty();
     }
 
     @Test
     void ofARegistrationThatHasGoneItIsNone() {
         node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
         node.ask(new ClusterInfoRequest());
-        assertThat(node.signs.heard).isEmpty();
+        assertThat(node.activity.heard).isEmpty();
 
         node.ask(TestNode.request(broker("b"), 0), new TestPeer(2)); // comes back, on another connection
         node.time.advance(Duration.ofSeconds(5));
-        node.signs.heard.clear();
+        node.activity.heard.clear();
         node.ask(new ClusterInfoRequest());
-        assertThat(node.signs.heard).isEmpty();
+        assertThat(node.activity.heard).isEmpty();
     }
 }

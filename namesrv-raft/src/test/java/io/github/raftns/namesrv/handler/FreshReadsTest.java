@@ -113,7 +113,7 @@ class FreshReadsTest {
         node.barrier.hold();
         node.ask(LOOKUP, asking(Freshness.linearizable(Duration.ofMillis(Long.MAX_VALUE))));
 
-        assertThat(node.barrier.patience()).isEqualTo(FreshReads.PATIENCE_MAX);
+        assertThat(node.barrier.patience()).isEqualTo(FreshReads.MAX_WAIT);
     }
 
     @Test

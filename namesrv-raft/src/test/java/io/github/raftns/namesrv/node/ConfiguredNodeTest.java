@@ -23,7 +23,7 @@ class ConfiguredNodeTest {
     void theClustersSwitchesAreShownAsTheyStandWhateverTheFileSays() throws Exception {
         ConfiguredNode node = node("orderMessageEnable=true\nserverSocketBacklog=77\n");
 
-        assertThat(node.shown(ClusterSettings.DEFAULT.with(ClusterSetting.SUPPORT_ACTING_MASTER, true)))
+        assertThat(node.values(ClusterSettings.DEFAULT.with(ClusterSetting.SUPPORT_ACTING_MASTER, true)))
                 .containsEntry("orderMessageEnable", "false")
                 .containsEntry("supportActingMaster", "true")
                 .containsEntry("serverSocketBacklog", "77")
@@ -34,13 +34,13 @@ class ConfiguredNodeTest {
     void aKeyThatTheOperatorLocksIsLockedBeforeAnythingElseIsJudged() throws Exception {
         ConfiguredNode node = node("configBlackList=supportActingMaster; orderMessageEnable\n");
 
-        assertThatThrownBy(() -> node.judge(new TreeMap<>(Map.of("orderMessageEnable", "true", "aaa", "1"))))
+        assertThatThrownBy(() -> node.validate(new TreeMap<>(Map.of("orderMessageEnable", "true", "aaa", "1"))))
                 .isInstanceOf(ConfigRefused.class)
                 .hasMessage("orderMessageEnable is locked");
-        assertThatThrownBy(() -> node.judge(new TreeMap<>(Map.of("enableTopicList", "true", "aaa", "1"))))
+        assertThatThrownBy(() -> node.validate(new TreeMap<>(Map.of("enableTopicList", "true", "aaa", "1"))))
                 .isInstanceOf(ConfigRefused.class)
                 .hasMessage("unknown key aaa");
-        assertThat(node.judge(new TreeMap<>(Map.of("enableTopicList", "false"))))
+        assertThat(node.validate(new TreeMap<>(Map.of("enableTopicList", "false"))))
                 .isEqualTo(Map.of(ClusterSetting.ENABLE_TOPIC_LIST, false));
     }
 

@@ -22,16 +22,16 @@ class FingerprintCacheTest {
     void whatWasRememberedIsKnownForThatBrokerAtThatRevision() {
         known.remember(A, R1, print(1), false);
 
-        assertThat(known.addsNothing(A, R1, print(1))).isTrue();
-        assertThat(known.addsNothing(A, R1, print(2))).isFalse();
-        assertThat(known.addsNothing(B, R1, print(1))).isFalse();
+        assertThat(known.isUnchanged(A, R1, print(1))).isTrue();
+        assertThat(known.isUnchanged(A, R1, print(2))).isFalse();
+        assertThat(known.isUnchanged(B, R1, print(1))).isFalse();
     }
 
     @Test
     void aRevisionThatMovedDropsWhatWasKnown() {
         known.remember(A, R1, print(1), false);
 
-        assertThat(known.addsNothing(A, R2, print(1))).isFalse();
+        assertThat(known.isUnchanged(A, R2, print(1))).isFalse();
         assertThat(known.size()).isZero();
     }
 
@@ -39,8 +39,8 @@ class FingerprintCacheTest {
     void aReaderOfAnOlderViewFindsNothingAndDropsNothing() {
         known.remember(A, R2, print(1), false);
 
-        assertThat(known.addsNothing(A, R1, print(1))).isFalse();
-        assertThat(known.addsNothing(A, R2, print(1))).isTrue();
+        assertThat(known.isUnchanged(A, R1, print(1))).isFalse();
+        assertThat(known.isUnchanged(A, R2, print(1))).isTrue();
     }
 
     @Test
@@ -48,9 +48,9 @@ class FingerprintCacheTest {
         known.remember(A, R2, print(1), false);
         known.remember(A, R1, print(2), false);
 
-        assertThat(known.addsNothing(A, R1, print(2))).isFalse();
-        assertThat(known.addsNothing(A, R2, print(2))).isFalse();
-        assertThat(known.addsNothing(A, R2, print(1))).isTrue();
+        assertThat(known.isUnchanged(A, R1, print(2))).isFalse();
+        assertThat(known.isUnchanged(A, R2, print(2))).isFalse();
+        assertThat(known.isUnchanged(A, R2, print(1))).isTrue();
     }
 
     @Test
@@ -60,7 +60,7 @@ class FingerprintCacheTest {
         known.remember(A, R2, print(3), false);
 
         assertThat(known.size()).isEqualTo(1);
-        assertThat(known.addsNothing(A, R2, print(3))).isTrue();
+        assertThat(known.isUnchanged(A, R2, print(3))).isTrue();
     }
 
     @Test
@@ -68,14 +68,14 @@ class FingerprintCacheTest {
         for (int i = 0; i < FingerprintCache.PER_BROKER_MAX; i++) {
             known.remember(A, R1, print(i), false);
         }
-        assertThat(known.addsNothing(A, R1, print(0))).isTrue(); // used again
+        assertThat(known.isUnchanged(A, R1, print(0))).isTrue(); // used again
 
         known.remember(A, R1, print(1_000), false);
 
         assertThat(known.size()).isEqualTo(FingerprintCache.PER_BROKER_MAX);
-        assertThat(known.addsNothing(A, R1, print(0))).isTrue();
-        assertThat(known.addsNothing(A, R1, print(1))).isFalse();
-        assertThat(known.addsNothing(A, R1, print(1_000))).isTrue();
+        assertThat(known.isUnchanged(A, R1, print(0))).isTrue();
+        assertThat(known.isUnchanged(A, R1, print(1))).isFalse();
+        assertThat(known.isUnchanged(A, R1, print(1_000))).isTrue();
     }
 
     @Test
@@ -84,13 +84,13 @@ class FingerprintCacheTest {
             known.remember(A, R1, print(i), false);
             known.remember(B, R1, print(i), false);
         }
-        assertThat(known.addsNothing(A, R1, print(0))).isTrue();
+        assertThat(known.isUnchanged(A, R1, print(0))).isTrue();
 
         known.remember(key("c"), R1, print(1), false);
 
         assertThat(known.size()).isEqualTo(129);
-        assertThat(known.addsNothing(A, R1, print(5))).isTrue();
-        assertThat(known.addsNothing(B, R1, print(5))).isFalse();
+        assertThat(known.isUnchanged(A, R1, print(5))).isTrue();
+        assertThat(known.isUnchanged(B, R1, print(5))).isFalse();
     }
 
     @Test

@@ -75,7 +75,7 @@ class NativeRegistrationsTest {
     })
     void theMoreBrokersTheLongerTheyAreAskedToWaitButNeverMoreThanAThirdOfTheirTimeout(
             int brokers, long timeoutMillis, long beatMillis) {
-        assertThat(NativeHeartbeats.millis(brokers, timeoutMillis)).isEqualTo(beatMillis);
+        assertThat(NativeHeartbeats.intervalMillis(brokers, timeoutMillis)).isEqualTo(beatMillis);
     }
 
     @Test
@@ -85,14 +85,14 @@ class NativeRegistrationsTest {
         assertThat(speak(BEAT, 1)).satisfies(NativeRegistrationsTest::isHeard);
         assertThat(speak(VERSION, 1)).satisfies(NativeRegistrationsTest::isHeard);
         assertThat(speak(VERSION, 1).extFields()).containsEntry("changed", "false");
-        node.signs.heard.clear();
+        node.activity.heard.clear();
         node.log.append(new UnregisterBroker(BROKER.identity(), new Epoch(1)));
         node.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
 
         for (Request request : ALL) {
             assertThat(speak(request, 1).code()).isEqualTo(ResponseCode.UNKNOWN_EPOCH);
         }
-        assertThat(node.signs.heard).isEmpty();
+        assertThat(node.activity.heard).isEmpty();
         assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
 
         node.log.append(new UnregisterBroker(BROKER.identity(), new Epoch(3)));
@@ -160,13 +160,15 @@ class NativeRegistrationsTest {
         register(BROKER);
         node.leadership.publish(Nodes.noLeader(2));
         node.leaderAgeMillis = 1_001;
-        node.signs.heard.clear();
+        node.activity.heard.clear();
 
         for (Request request : ALL) {
             assertThat(speak(request, 1).code()).isEqualTo(ResponseCode.NOT_LEADER);
         }
         assertThat(register(BROKER).code()).isEqualTo(ResponseCode.NOT_LEADER);
-        assertThat(node.signs.heard).isNotEmpty().containsOnly(BROKER.identity().key());
+        assertThat(node.activity.heard)
+                .isNotEmpty()
+                .containsOnly(BROKER.identity().key());
     }
 
     @Test
@@ -230,7 +232,7 @@ class NativeRegistrationsTest {
         node.ask(TestNode.request(broker("s"), 0), stock);
         node.router.closed(stock, new Ending(true));
 
-        assertThat(node.signs.closed)
+        assertThat(node.activity.closed)
                 .containsExactly(new RecordedActivity.Closed(1, false), new RecordedActivity.Closed(2, true));
     }
 

@@ -59,7 +59,7 @@ class RegistrationOffersTest {
 
         assertThat(call.answer().code()).isZero();
         assertThat(node.forwarder.forwarded()).hasSize(1);
-        assertThat(node.signs.opened).hasSize(1);
+        assertThat(node.activity.opened).hasSize(1);
     }
 
     @Test

@@ -88,7 +88,7 @@ class SuspectRenewalsTest {
         heartbeat(true);
         assertThat(intents()).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1)));
         word(0).complete(STANDS);
-        assertThat(node.signs.opened).containsExactly(new RecordedActivity.Opened(B, new Epoch(1), 1));
+        assertThat(node.activity.opened).containsExactly(new RecordedActivity.Opened(B, new Epoch(1), 1));
 
         heartbeat(true);
         version();
@@ -99,7 +99,7 @@ class SuspectRenewalsTest {
     @Test
     void whatLivenessDoubtsGoesToTheLeader() {
         acknowledged();
-        node.signs.doubtful.add(B);
+        node.activity.doubtful.add(B);
 
         assertThat(register().isAnswered()).isFalse();
         assertThat(version().isAnswered()).isFalse();
@@ -171,7 +171,7 @@ class SuspectRenewalsTest {
         word(0).complete(new Outcome.Applied(new LogIndex(3), 0));
 
         assertThat(call.answer().code()).isZero();
-        assertThat(node.signs.opened).containsExactly(new RecordedActivity.Opened(B, new Epoch(3), 1));
+        assertThat(node.activity.opened).containsExactly(new RecordedActivity.Opened(B, new Epoch(3), 1));
     }
 
     @Test
@@ -249,7 +249,7 @@ class SuspectRenewalsTest {
         word(0).complete(STANDS);
 
         assertThat(calls).allSatisfy(call -> assertThat(call.answer().code()).isZero());
-        node.signs.doubtful.add(B);
+        node.activity.doubtful.add(B);
         heartbeat(false);
         assertThat(node.forwarder.forwarded())
                 .as("the next question is a new one")
@@ -325,7 +325,7 @@ class SuspectRenewalsTest {
         nobodyLeads();
         register();
 
-        assertThat(node.signs.heard).containsExactly(B);
+        assertThat(node.activity.heard).containsExactly(B);
     }
 
     private void acknowledged() {

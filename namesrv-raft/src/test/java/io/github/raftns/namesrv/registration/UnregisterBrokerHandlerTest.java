@@ -262,7 +262,7 @@ class UnregisterBrokerHandlerTest {
         assertThat(goodbye(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
 
         assertThat(node.log.window().view().brokerCount()).isZero();
-        assertThat(node.peer.questions()).as("asked once for all that it said").isEqualTo(1);
+        assertThat(node.peer.probes()).as("asked once for all that it said").isEqualTo(1);
     }
 
     @Test
@@ -313,7 +313,7 @@ class UnregisterBrokerHandlerTest {
     }
 
     private void standStill() {
-        node.standstill.beat();
+        node.pauseDetector.beat();
         node.time.freeze(Duration.ofSeconds(30));
     }
 

@@ -20,7 +20,7 @@ class RequestContextTest {
         return Stream.of(
                 context -> context.reply(FrameworkReplies.busy()),
                 context -> {
-                    context.letGo();
+                    context.releaseView();
                     context.reply(FrameworkReplies.busy());
                 },
                 RequestContext::closeInstead);

@@ -168,7 +168,7 @@ enum Plant {
                     real.maxStaleness(),
                     real.unknownTopicHold(),
                     Duration.ofDays(1),
-                    real.knownRegistrations(),
+                    real.cachedFingerprints(),
                     real.offeredBytes(),
                     real.sessionIdle());
         }

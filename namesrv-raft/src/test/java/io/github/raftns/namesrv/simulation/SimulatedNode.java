@@ -169,7 +169,7 @@ final class SimulatedNode {
                 real.maxStaleness(),
                 real.unknownTopicHold(),
                 real.renewalFreshness(),
-                real.knownRegistrations(),
+                real.cachedFingerprints(),
                 number == 3 ? 0 : real.offeredBytes(),
                 real.sessionIdle());
     }
@@ -548,12 +548,12 @@ final class SimulatedNode {
 
     private static final class NoConfiguration implements NodeConfiguration {
         @Override
-        public SortedMap<String, String> shown(ClusterSettings settings) {
+        public SortedMap<String, String> values(ClusterSettings settings) {
             return new TreeMap<>();
         }
 
         @Override
-        public SortedMap<ClusterSetting, Boolean> judge(SortedMap<String, String> properties) {
+        public SortedMap<ClusterSetting, Boolean> validate(SortedMap<String, String> properties) {
             return new TreeMap<>();
         }
     }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /** A configuration that shows two keys and lets switches be changed; {@code kvConfigPath} is locked, anything else is wrong. */
 final class ScriptedConfiguration implements NodeConfiguration {
     @Override
-    public SortedMap<String, String> shown(ClusterSettings settings) {
+    public SortedMap<String, String> values(ClusterSettings settings) {
         SortedMap<String, String> shown = new TreeMap<>();
         shown.put("orderMessageEnable", Boolean.toString(settings.isOn(ClusterSetting.ORDER_MESSAGE_ENABLE)));
         shown.put("listenPort", "9876");
@@ -18,7 +18,7 @@ final class ScriptedConfiguration implements NodeConfiguration {
     }
 
     @Override
-    public SortedMap<ClusterSetting, Boolean> judge(SortedMap<String, String> properties) throws ConfigRefused {
+    public SortedMap<ClusterSetting, Boolean> validate(SortedMap<String, String> properties) throws ConfigRefused {
         if (properties.containsKey("kvConfigPath")) {
             throw ConfigRefused.locked("kvConfigPath");
         }
@@ -26,7 +26,7 @@ final class ScriptedConfiguration implements NodeConfiguration {
         for (var property : properties.entrySet()) {
             ClusterSetting setting = ClusterSetting.ofKey(property.getKey())
                     .orElseThrow(
-                            () -> ConfigRefused.wrong(new IllegalArgumentException(property.getKey() + " is wrong")));
+                            () -> ConfigRefused.invalid(new IllegalArgumentException(property.getKey() + " is wrong")));
             switches.put(setting, Boolean.valueOf(property.getValue()));
         }
         return switches;

@@ -50,13 +50,13 @@ public final class TestNode {
     public final ScriptedBarrier barrier = new ScriptedBarrier();
     public final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     public final TestPeer peer = new TestPeer();
-    public final Controller desk;
+    public final Controller controller;
     public final LivenessService liveness;
-    public final RecordedActivity signs;
+    public final RecordedActivity activity;
     public final IsolationMonitor isolation;
-    public final PauseDetector standstill;
+    public final PauseDetector pauseDetector;
     public final ManualWorkers loop = new ManualWorkers();
-    public final EventLoopLagMonitor loopDelays = new EventLoopLagMonitor(List.of(loop), time);
+    public final EventLoopLagMonitor eventLoopLag = new EventLoopLagMonitor(List.of(loop), time);
     final Audit audit = new Audit();
     final ScriptedConfiguration configuration = new ScriptedConfiguration();
     public long leaderAgeMillis;
@@ -90,20 +90,20 @@ public final class TestNode {
                         time,
                         metrics),
                 LivenessLimits.DEFAULT);
-        signs = new RecordedActivity(liveness);
+        activity = new RecordedActivity(liveness);
         isolation = new IsolationMonitor(this::leaderAge, HandlerLimits.DEFAULT.maxStaleness(), metrics);
-        standstill = new PauseDetector(time);
+        pauseDetector = new PauseDetector(time);
         WatchManager watches = new WatchManager(
                 log.window().view(),
                 new WatchManager.Ports(time, time, isolation::isIsolated, () -> {}, metrics),
                 WatchLimits.DEFAULT);
         log.follow(watches::applied);
-        desk = new Controller(
+        controller = new Controller(
                 new Controller.Ports(log.window(), leadership, log, barrier, liveness, time, time, workers, metrics),
                 ControllerLimits.DEFAULT);
         WriteSubmitter submitter = new WriteSubmitter(
                 new WriteSubmitter.Ports(
-                        Nodes.N1.id(), leadership, desk, forwarder, barrier, time, time, workers, metrics),
+                        Nodes.N1.id(), leadership, controller, forwarder, barrier, time, time, workers, metrics),
                 SubmitLimits.DEFAULT);
         door = new HandlerDependencies(
                 new NodeInfo("test", Nodes.N1, 42, "1.0", List.of(Nodes.N1, Nodes.N2, Nodes.N3)),
@@ -114,10 +114,10 @@ public final class TestNode {
                 () -> condition,
                 submitter,
                 barrier,
-                signs,
+                activity,
                 isolation,
-                standstill,
-                loopDelays,
+                pauseDetector,
+                eventLoopLag,
                 audit,
                 watches,
                 new RegistrationBodyDecoder(BodyLimits.defaults()),

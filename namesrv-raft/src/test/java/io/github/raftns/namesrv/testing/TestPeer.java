@@ -12,7 +12,7 @@ public final class TestPeer implements Peer {
     private final long id;
     private Object attachment;
     private int closings;
-    private int questions;
+    private int probes;
     private PeerAnswer answer = PeerAnswer.ANSWERED;
 
     public TestPeer() {
@@ -57,7 +57,7 @@ public final class TestPeer implements Peer {
 
     @Override
     public CompletionStage<PeerAnswer> ask(OutgoingRequest request, Duration timeout) {
-        questions++;
+        probes++;
         whenAsked.run();
         return CompletableFuture.completedStage(answer);
     }
@@ -72,8 +72,8 @@ public final class TestPeer implements Peer {
         whenAsked = event;
     }
 
-    public int questions() {
-        return questions;
+    public int probes() {
+        return probes;
     }
 
     @Override
