@@ -137,12 +137,12 @@ public class ForwardBenchmark {
         }
 
         @Override
-        public HeartbeatReportResult heard(HeartbeatReport report) {
+        public HeartbeatReportResult handleReport(HeartbeatReport report) {
             throw new UnsupportedOperationException("nobody reports here");
         }
 
         @Override
-        public CompletionStage<LivenessReply> testify(LivenessQuery query) {
+        public CompletionStage<LivenessReply> handleQuery(LivenessQuery query) {
             throw new UnsupportedOperationException("nobody is asked here");
         }
 

@@ -43,24 +43,25 @@ public final class AddressList {
     private final Supplier<List<Member>> members;
     private final MemberProbe probe;
     private final MonotonicClock clock;
-    private final Map<NodeId, Heard> heard = new ConcurrentHashMap<>();
+    private final Map<NodeId, Sample> samples = new ConcurrentHashMap<>();
     private String announced; // of the timer thread
 
     /** @param askedNanos before the question was sent: what was said is at least as new */
-    private record Heard(MemberStatus word, long askedNanos) {
+    private record Sample(MemberStatus status, long askedNanos) {
         boolean isReady(long now) {
-            return word.ready() && now - askedNanos <= FRESH.toNanos();
+            return status.ready() && now - askedNanos <= FRESH.toNanos();
         }
 
         boolean followsLeader(long now) {
-            return word.leaderAgeMillis() >= 0
+            return status.leaderAgeMillis() >= 0
                     && now
                                     - askedNanos
-                                    + Duration.ofMillis(word.leaderAgeMillis()).toNanos()
+                                    + Duration.ofMillis(status.leaderAgeMillis())
+                                            .toNanos()
                             <= FRESH.toNanos();
         }
 
-        Heard orNewer(Heard other) {
+        Sample orNewer(Sample other) {
             return other.askedNanos - askedNanos > 0 ? other : this;
         }
     }
@@ -74,7 +75,7 @@ public final class AddressList {
 
     /** Begins to ask; the handle ends it. */
     public Timers.Timer start(Timers timers) {
-        return timers.every(INTERVAL, this::look);
+        return timers.every(INTERVAL, this::poll);
     }
 
     /** In the form that stock clients read: {@code host:port;host:port}, in the order of the configuration; never empty. */
@@ -87,12 +88,12 @@ public final class AddressList {
         return listed().size();
     }
 
-    private void look() {
+    private void poll() {
         for (Member member : members.get()) {
             long asked = clock.nanoTime();
             probe.ask(member, TIMEOUT)
-                    .thenAccept(answer ->
-                            answer.ifPresent(word -> heard.merge(member.id(), new Heard(word, asked), Heard::orNewer)));
+                    .thenAccept(answer -> answer.ifPresent(
+                            word -> samples.merge(member.id(), new Sample(word, asked), Sample::orNewer)));
         }
         announce();
     }
@@ -111,7 +112,7 @@ public final class AddressList {
     private List<Member> listed() {
         long now = clock.nanoTime();
         List<Member> all = members.get();
-        Map<NodeId, Heard> words = new HashMap<>(heard); // one state for both questions
+        Map<NodeId, Sample> words = new HashMap<>(samples); // one state for both questions
         List<Member> ready = only(all, words, word -> word.isReady(now));
         List<Member> following = only(ready, words, word -> word.followsLeader(now));
         if (isMajority(following, all)) {
@@ -120,7 +121,7 @@ public final class AddressList {
         return isMajority(ready, all) ? ready : all;
     }
 
-    private static List<Member> only(List<Member> from, Map<NodeId, Heard> words, Predicate<Heard> test) {
+    private static List<Member> only(List<Member> from, Map<NodeId, Sample> words, Predicate<Sample> test) {
         return from.stream()
                 .filter(member -> words.containsKey(member.id()) && test.test(words.get(member.id())))
                 .toList();

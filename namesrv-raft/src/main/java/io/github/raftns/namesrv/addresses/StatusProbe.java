@@ -27,9 +27,9 @@ public final class StatusProbe implements MemberProbe {
 
     private final RpcClient client;
     private final MonotonicClock clock;
-    private final Map<Member, Line> idle = new ConcurrentHashMap<>(); // a question takes its line out
+    private final Map<Member, Pooled> idle = new ConcurrentHashMap<>(); // a question takes its line out
 
-    private record Line(RpcConnection connection, long dialledNanos) {}
+    private record Pooled(RpcConnection connection, long dialledNanos) {}
 
     /** @param client borrowed; whoever closes it ends the connections */
     public StatusProbe(RpcClient client, MonotonicClock clock) {
@@ -40,28 +40,28 @@ public final class StatusProbe implements MemberProbe {
     @Override
     public CompletionStage<Optional<MemberStatus>> ask(Member member, Duration timeout) {
         long deadline = clock.nanoTime() + timeout.toNanos();
-        return lineTo(member, timeout)
+        return connectionTo(member, timeout)
                 .thenCompose(line -> askOver(line, member, Duration.ofNanos(deadline - clock.nanoTime())))
                 .exceptionally(notConnected -> Optional.empty());
     }
 
-    private CompletableFuture<Line> lineTo(Member member, Duration timeout) {
+    private CompletableFuture<Pooled> connectionTo(Member member, Duration timeout) {
         long now = clock.nanoTime();
-        Line line = idle.remove(member);
+        Pooled line = idle.remove(member);
         if (line != null) {
             if (line.connection().isOpen() && now - line.dialledNanos() < REDIAL.toNanos()) {
                 return CompletableFuture.completedFuture(line);
             }
             line.connection().close();
         }
-        return client.connect(member.remoting(), timeout).thenApply(connection -> new Line(connection, now));
+        return client.connect(member.remoting(), timeout).thenApply(connection -> new Pooled(connection, now));
     }
 
-    private CompletableFuture<Optional<MemberStatus>> askOver(Line line, Member member, Duration timeout) {
+    private CompletableFuture<Optional<MemberStatus>> askOver(Pooled line, Member member, Duration timeout) {
         return line.connection()
                 .send(OutgoingRequest.of(RequestCode.NODE_STATUS, Collections.emptySortedMap()), timeout)
                 .handle((answer, fault) -> {
-                    Optional<MemberStatus> word = fault == null ? word(member, answer) : Optional.empty();
+                    Optional<MemberStatus> word = fault == null ? parse(member, answer) : Optional.empty();
                     if (word.isEmpty() || idle.putIfAbsent(member, line) != null) {
                         line.connection().close();
                     }
@@ -70,7 +70,7 @@ public final class StatusProbe implements MemberProbe {
     }
 
     /** Empty also when another node answers there, or none of ours. */
-    private static Optional<MemberStatus> word(Member member, IncomingResponse answer) {
+    private static Optional<MemberStatus> parse(Member member, IncomingResponse answer) {
         if (!answer.isSuccess()) {
             return Optional.empty();
         }

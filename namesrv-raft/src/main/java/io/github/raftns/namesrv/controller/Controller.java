@@ -258,8 +258,8 @@ public final class Controller implements ControllerApi {
     }
 
     @Override
-    public HeartbeatReportResult heard(HeartbeatReport report) {
-        return ports.liveness().heard(report);
+    public HeartbeatReportResult handleReport(HeartbeatReport report) {
+        return ports.liveness().handleReport(report);
     }
 
     /** Registrations on the desk now. */

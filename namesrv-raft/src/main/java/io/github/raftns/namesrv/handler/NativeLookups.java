@@ -162,7 +162,7 @@ final class NativeLookups {
     private boolean isUpToDate(RequestContext context) {
         return (context.header().marked()
                         && context.header().marks().freshness().linearizable())
-                || !handlerContext.isolation().isUnheard();
+                || !handlerContext.isolation().isLeaderSilent();
     }
 
     /** Says so, too: the time it would take to answer is better spent on those who still wait. */

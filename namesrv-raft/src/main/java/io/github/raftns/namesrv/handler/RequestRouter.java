@@ -125,7 +125,7 @@ public final class RequestRouter implements RequestHandler {
         if (heard != null) {
             MemberRecord member = handlerContext.views().view().member(heard.broker());
             if (member != null && member.epoch().equals(heard.epoch())) {
-                handlerContext.liveness().heard(heard.broker(), heard.epoch());
+                handlerContext.liveness().recordHeartbeat(heard.broker(), heard.epoch());
             }
         }
     }
@@ -158,8 +158,8 @@ public final class RequestRouter implements RequestHandler {
                 && !connection.isNative()
                 && !connection.replies().hasRecentFailure(handlerContext.clock().nanoTime())
                 && !handlerContext.pauseDetector().isRecent()
-                && !handlerContext.eventLoopLag().wasLateLately()
-                && !handlerContext.isolation().isUnheard();
+                && !handlerContext.eventLoopLag().wasLateRecently()
+                && !handlerContext.isolation().isLeaderSilent();
     }
 
     /** Stock's own text. */

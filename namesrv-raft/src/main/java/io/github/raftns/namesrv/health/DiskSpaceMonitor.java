@@ -22,10 +22,10 @@ public final class DiskSpaceMonitor {
     public static final int LOW_FACTOR = 4;
 
     /** Between the first two attempts of this node to give its leadership up; then twice as long each time. */
-    static final Duration GIVE_UP_AGAIN = Duration.ofSeconds(30);
+    static final Duration TRANSFER_BACKOFF = Duration.ofSeconds(30);
 
     /** The longest time between two. */
-    private static final Duration GIVE_UP_MAX = Duration.ofHours(1);
+    private static final Duration TRANSFER_BACKOFF_MAX = Duration.ofHours(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
 
@@ -39,15 +39,19 @@ public final class DiskSpaceMonitor {
         long usableBytes() throws IOException;
     }
 
-    /** @param giveUp hands the leadership to another node if one takes it; returns at once */
+    /** @param transferLeadership hands the leadership to another node if one takes it; returns at once */
     public record Ports(
-            Disk disk, BooleanSupplier leading, Runnable giveUp, MonotonicClock clock, NodeMetrics meters) {}
+            Disk disk,
+            BooleanSupplier leading,
+            Runnable transferLeadership,
+            MonotonicClock clock,
+            NodeMetrics metrics) {}
 
     private final Ports ports;
     private final long leastBytes;
-    private long patienceNanos; // timer thread, as are the next two; 0 = it has not given up since it had enough
-    private long gaveUpAtNanos;
-    private boolean silent;
+    private long backoffNanos; // timer thread, as are the next two; 0 = it has not given up since it had enough
+    private long transferredAtNanos;
+    private boolean failureLogged;
     private volatile SpaceLevel level = SpaceLevel.ENOUGH;
     private volatile long freeBytes = -1;
 
@@ -58,29 +62,29 @@ public final class DiskSpaceMonitor {
     }
 
     /** Measures, says what changed, and gives the leadership up where it must. */
-    public void look() {
+    public void check() {
         long free;
         try {
             free = ports.disk().usableBytes();
         } catch (IOException unknown) {
-            if (!silent) {
+            if (!failureLogged) {
                 LOG.warn("the free space of the data directory is unknown: {}", unknown.getMessage());
-                silent = true;
+                failureLogged = true;
             }
             return;
         }
-        silent = false;
+        failureLogged = false;
         freeBytes = free;
-        SpaceLevel now = judge(free);
+        SpaceLevel now = levelOf(free);
         if (now != level) {
             level = now;
-            ports.meters().space(now);
+            ports.metrics().space(now);
             LOG.warn("event=free-space level={} bytes={} least={}", now, free, leastBytes);
         }
         if (now != SpaceLevel.SHORT) {
-            patienceNanos = 0;
+            backoffNanos = 0;
         } else if (ports.leading().getAsBoolean()) {
-            giveUpNowAndThen();
+            transferWithBackoff();
         }
     }
 
@@ -101,7 +105,7 @@ public final class DiskSpaceMonitor {
                 : Optional.empty();
     }
 
-    private SpaceLevel judge(long free) {
+    private SpaceLevel levelOf(long free) {
         if (free < bound(leastBytes, level == SpaceLevel.SHORT)) {
             return SpaceLevel.SHORT;
         }
@@ -112,14 +116,15 @@ public final class DiskSpaceMonitor {
         return leaving ? bytes + bytes / MARGIN_SHARE : bytes;
     }
 
-    private void giveUpNowAndThen() {
+    private void transferWithBackoff() {
         long now = ports.clock().nanoTime();
-        if (patienceNanos > 0 && now - gaveUpAtNanos < patienceNanos) {
+        if (backoffNanos > 0 && now - transferredAtNanos < backoffNanos) {
             return;
         }
-        patienceNanos =
-                patienceNanos == 0 ? GIVE_UP_AGAIN.toNanos() : Math.min(2 * patienceNanos, GIVE_UP_MAX.toNanos());
-        gaveUpAtNanos = now;
-        ports.giveUp().run();
+        backoffNanos = backoffNanos == 0
+                ? TRANSFER_BACKOFF.toNanos()
+                : Math.min(2 * backoffNanos, TRANSFER_BACKOFF_MAX.toNanos());
+        transferredAtNanos = now;
+        ports.transferLeadership().run();
     }
 }

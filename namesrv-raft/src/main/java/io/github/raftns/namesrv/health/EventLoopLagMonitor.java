@@ -13,11 +13,11 @@ import java.util.concurrent.RejectedExecutionException;
 /**
  * How long what an event loop reads now has been waiting for it. Nobody writes down when a request reaches the socket's
  * buffer, but it waits there as long as a task that is given to the loop at the same time: so each loop is given one
- * again and again. {@link #look} runs on one thread, what is asked of "this thread" on the event loops, the rest on any.
+ * again and again. {@link #sample} runs on one thread, what is asked of "this thread" on the event loops, the rest on any.
  */
 public final class EventLoopLagMonitor implements EventLoopLag {
-    /** How often {@link #look} is to be called; each time wakes every loop. */
-    public static final Duration LOOK = Duration.ofMillis(250);
+    /** How often {@link #sample} is to be called; each time wakes every loop. */
+    public static final Duration INTERVAL = Duration.ofMillis(250);
 
     /** A client that can ask another node has done so by then. */
     public static final Duration LONG = Duration.ofMillis(500);
@@ -35,8 +35,8 @@ public final class EventLoopLagMonitor implements EventLoopLag {
         this.loops = loops.stream().map(Loop::new).toList();
     }
 
-    public void look() {
-        loops.forEach(Loop::ask);
+    public void sample() {
+        loops.forEach(Loop::submit);
     }
 
     /** Whether a request that this thread has just read is likely to be older than {@link #LONG}. */
@@ -46,9 +46,9 @@ public final class EventLoopLagMonitor implements EventLoopLag {
     }
 
     /** Whether this thread has kept requests waiting for so long that their senders may be giving up. */
-    public boolean wasLateLately() {
+    public boolean wasLateRecently() {
         Loop loop = byThread.get(Thread.currentThread());
-        return loop != null && loop.wasLateLately();
+        return loop != null && loop.wasLateRecently();
     }
 
     @Override
@@ -70,7 +70,7 @@ public final class EventLoopLagMonitor implements EventLoopLag {
     private final class Loop {
         private final Executor executor;
         private volatile boolean waiting; // for the loop to take the task
-        private volatile long askedNanos;
+        private volatile long submittedNanos;
         private volatile long delayNanos; // of the last task
         private volatile long readUntilNanos = clock.nanoTime(); // when that one was given
         private volatile long caughtUpNanos = readUntilNanos; // after it was last behind
@@ -80,11 +80,11 @@ public final class EventLoopLagMonitor implements EventLoopLag {
             this.executor = executor;
         }
 
-        void ask() {
+        void submit() {
             if (waiting) {
                 return;
             }
-            askedNanos = clock.nanoTime();
+            submittedNanos = clock.nanoTime();
             waiting = true;
             try {
                 executor.execute(this::taken);
@@ -95,30 +95,30 @@ public final class EventLoopLagMonitor implements EventLoopLag {
 
         private void taken() {
             long now = clock.nanoTime();
-            delayNanos = now - askedNanos;
+            delayNanos = now - submittedNanos;
             if (delayNanos > ReplyHistory.LATE.toNanos()) {
                 lateUntilNanos = now + ReplyHistory.MEMORY.toNanos();
             }
             if (behindNanos(now) > BEHIND.toNanos()) {
                 caughtUpNanos = now;
             }
-            readUntilNanos = askedNanos;
+            readUntilNanos = submittedNanos;
             waiting = false;
             byThread.putIfAbsent(Thread.currentThread(), this);
         }
 
         /** A look that comes late counts as well: then the whole process stood still. */
         long behindNanos(long now) {
-            return now - readUntilNanos - LOOK.toNanos();
+            return now - readUntilNanos - INTERVAL.toNanos();
         }
 
-        boolean wasLateLately() {
+        boolean wasLateRecently() {
             return delayNanos() > ReplyHistory.LATE.toNanos() || lateUntilNanos - clock.nanoTime() > 0;
         }
 
         /** One that is still waiting has waited so long already. */
         long delayNanos() {
-            return waiting ? Math.max(delayNanos, clock.nanoTime() - askedNanos) : delayNanos;
+            return waiting ? Math.max(delayNanos, clock.nanoTime() - submittedNanos) : delayNanos;
         }
     }
 }

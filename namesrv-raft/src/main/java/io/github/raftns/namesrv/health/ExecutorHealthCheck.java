@@ -14,7 +14,7 @@ final class ExecutorHealthCheck implements HealthCheck {
     }
 
     @Override
-    public boolean standsStill() {
+    public boolean isStalled() {
         if (waiting.get()) {
             return true;
         }

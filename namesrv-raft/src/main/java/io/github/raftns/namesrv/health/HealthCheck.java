@@ -11,7 +11,7 @@ public interface HealthCheck {
      *
      * @return true when it had something to do at the last look, has still, and has got nowhere meanwhile
      */
-    boolean standsStill();
+    boolean isStalled();
 
     /** Work that must end. Nothing to do is no standstill. */
     static HealthCheck of(WatchedSection section) {

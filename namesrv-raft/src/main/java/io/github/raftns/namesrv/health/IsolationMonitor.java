@@ -27,11 +27,11 @@ import org.slf4j.LoggerFactory;
  * connection for that. The second look keeps a node that was only stopped for a while from sending its clients away
  * before its leader could be heard again.
  *
- * <p>Threads: {@link #look} on one; the rest on any.
+ * <p>Threads: {@link #check} on one; the rest on any.
  */
 public final class IsolationMonitor {
-    /** How often {@link #look} is to be called. */
-    public static final Duration LOOK = Duration.ofMillis(500);
+    /** How often {@link #check} is to be called. */
+    public static final Duration INTERVAL = Duration.ofMillis(500);
 
     private static final Logger LOG = LoggerFactory.getLogger(IsolationMonitor.class);
 
@@ -39,7 +39,7 @@ public final class IsolationMonitor {
     private final long maxStalenessMillis;
     private final NodeMetrics metrics;
     private final Set<Peer> open = ConcurrentHashMap.newKeySet();
-    private boolean unheardAtLastLook; // of the looking thread
+    private boolean silentAtLastCheck; // of the looking thread
     private volatile Episode episode; // null while connected; written by the looking thread
 
     public IsolationMonitor(LeaderAge leaderAge, Duration maxStaleness, NodeMetrics metrics) {
@@ -57,7 +57,7 @@ public final class IsolationMonitor {
     }
 
     /** Whether no leader was heard for too long, as of now. */
-    public boolean isUnheard() {
+    public boolean isLeaderSilent() {
         long age = leaderAge.millis();
         return age < 0 || age > maxStalenessMillis;
     }
@@ -67,14 +67,14 @@ public final class IsolationMonitor {
     }
 
     /** Only while connections are accepted. */
-    public void look() {
-        boolean unheard = isUnheard();
-        if (unheard && unheardAtLastLook && episode == null) {
+    public void check() {
+        boolean unheard = isLeaderSilent();
+        if (unheard && silentAtLastCheck && episode == null) {
             begin();
         } else if (!unheard && episode != null) {
             end();
         }
-        unheardAtLastLook = unheard;
+        silentAtLastCheck = unheard;
     }
 
     private void begin() {
@@ -86,12 +86,12 @@ public final class IsolationMonitor {
                 leaderAge.millis(),
                 open.size());
         for (Peer peer : open) {
-            peer.execute(() -> sendAway(peer, begun));
+            peer.execute(() -> closeUnlessBroker(peer, begun));
         }
     }
 
     /** On the peer's event loop. */
-    private void sendAway(Peer peer, Episode begun) {
+    private void closeUnlessBroker(Peer peer, Episode begun) {
         if (BrokerConnection.find(peer) != null) {
             begun.spared.incrementAndGet();
         } else {

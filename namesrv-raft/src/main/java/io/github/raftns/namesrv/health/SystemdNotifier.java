@@ -13,16 +13,16 @@ import java.util.function.Supplier;
  * how it fares, and, while it is alive, that it is. Signs of life go out at a look of the watchdog, so a watchdog that
  * does not look any more is as silent as a dead node.
  *
- * <p>{@link #ready} and {@link #stopping} on any thread, {@link #looked} on the watchdog's.
+ * <p>{@link #ready} and {@link #stopping} on any thread, {@link #onCheck} on the watchdog's.
  */
 public final class SystemdNotifier {
     private final Consumer<String> send;
     private final Supplier<String> status;
     private final MonotonicClock clock;
     private final Optional<Duration> interval;
-    private boolean beaten; // watchdog's thread, as are the next two
-    private long beatenAtNanos;
-    private String told = "";
+    private boolean pinged; // watchdog's thread, as are the next two
+    private long pingedAtNanos;
+    private String lastStatus = "";
     private volatile boolean stopping;
 
     /**
@@ -67,22 +67,22 @@ public final class SystemdNotifier {
     }
 
     /** After each look of the watchdog. */
-    public void looked(Health health) {
+    public void onCheck(Health health) {
         if (health.live()) {
-            interval.ifPresent(this::beat);
+            interval.ifPresent(this::ping);
         }
         String now = status.get();
-        if (!stopping && !now.equals(told)) {
-            told = now;
+        if (!stopping && !now.equals(lastStatus)) {
+            lastStatus = now;
             send.accept("STATUS=" + now.replace('\n', ' '));
         }
     }
 
-    private void beat(Duration every) {
+    private void ping(Duration every) {
         long now = clock.nanoTime();
-        if (!beaten || now - beatenAtNanos >= every.toNanos()) {
-            beaten = true;
-            beatenAtNanos = now;
+        if (!pinged || now - pingedAtNanos >= every.toNanos()) {
+            pinged = true;
+            pingedAtNanos = now;
             send.accept("WATCHDOG=1");
         }
     }

@@ -27,23 +27,23 @@ import org.slf4j.LoggerFactory;
  */
 public final class Watchdog {
     private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
-    private static final int LOOKS = 10; // within the patience
+    private static final int CHECKS = 10; // within the patience
 
     private final MonotonicClock clock;
     private final NodeMetrics metrics;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final Duration tick;
     private final List<Watched> parts = new CopyOnWriteArrayList<>();
     private final List<Consumer<Health>> listeners = new CopyOnWriteArrayList<>();
-    private long lastLookNanos; // timer thread
+    private long lastCheckNanos; // timer thread
     private volatile Health health = Health.LIVE;
 
     /** @param patience how long a part may stand still */
     public Watchdog(MonotonicClock clock, NodeMetrics metrics, Duration patience) {
         this.clock = clock;
         this.metrics = metrics;
-        this.patienceNanos = patience.toNanos();
-        this.tick = patience.dividedBy(LOOKS);
+        this.timeoutNanos = patience.toNanos();
+        this.tick = patience.dividedBy(CHECKS);
     }
 
     /** From now on this part is looked at. */
@@ -52,14 +52,14 @@ public final class Watchdog {
     }
 
     /** Told after each look, on the timer thread; must not block. Looks that end are a sign, too. */
-    public void onLook(Consumer<Health> listener) {
+    public void onCheck(Consumer<Health> listener) {
         listeners.add(listener);
     }
 
     /** Starts looking; the handle ends it. Once. */
     public Timers.Timer start(Timers timers) {
-        lastLookNanos = clock.nanoTime();
-        return timers.every(tick, this::look);
+        lastCheckNanos = clock.nanoTime();
+        return timers.every(tick, this::check);
     }
 
     /** What the last look found. */
@@ -67,61 +67,61 @@ public final class Watchdog {
         return health;
     }
 
-    private void look() {
+    private void check() {
         long now = clock.nanoTime();
-        long passed = Math.min(now - lastLookNanos, 2 * tick.toNanos());
-        lastLookNanos = now;
+        long passed = Math.min(now - lastCheckNanos, 2 * tick.toNanos());
+        lastCheckNanos = now;
         List<Health.Stuck> stuck = new ArrayList<>();
-        List<Turn> turns = new ArrayList<>();
+        List<Change> turns = new ArrayList<>();
         for (Watched part : parts) {
-            part.look(passed, patienceNanos).ifPresent(turns::add);
+            part.check(passed, timeoutNanos).ifPresent(turns::add);
             if (part.stuck) {
-                stuck.add(new Health.Stuck(part.name, TimeUnit.NANOSECONDS.toMillis(part.stillNanos)));
+                stuck.add(new Health.Stuck(part.name, TimeUnit.NANOSECONDS.toMillis(part.stalledNanos)));
             }
         }
         health = new Health(stuck);
         for (Consumer<Health> listener : listeners) {
             listener.accept(health);
         }
-        turns.forEach(this::tell); // last: where nobody reads the log any more, writing it may be what is stuck
+        turns.forEach(this::report); // last: where nobody reads the log any more, writing it may be what is stuck
     }
 
-    private void tell(Turn turn) {
+    private void report(Change turn) {
         metrics.progress(turn.to);
         LOG.warn(
                 "event={} part=\"{}\" millis={}",
                 turn.to == Progress.STUCK ? "stuck" : "moving",
                 turn.part,
-                TimeUnit.NANOSECONDS.toMillis(turn.stillNanos));
+                TimeUnit.NANOSECONDS.toMillis(turn.stalledNanos));
     }
 
     /** A part got stuck, or goes on after that long. */
-    private record Turn(String part, Progress to, long stillNanos) {}
+    private record Change(String part, Progress to, long stalledNanos) {}
 
     /** One part and how long it has stood still. Timer thread. */
     private static final class Watched {
         private final String name;
-        private final HealthCheck vital;
-        private long stillNanos;
+        private final HealthCheck healthCheck;
+        private long stalledNanos;
         private boolean stuck;
 
         Watched(String name, HealthCheck vital) {
             this.name = name;
-            this.vital = vital;
+            this.healthCheck = vital;
         }
 
-        Optional<Turn> look(long passedNanos, long patienceNanos) {
+        Optional<Change> check(long passedNanos, long patienceNanos) {
             boolean wasStuck = stuck;
-            boolean still = vital.standsStill();
+            boolean still = healthCheck.isStalled();
             if (still) {
-                stillNanos += passedNanos;
+                stalledNanos += passedNanos;
             }
-            stuck = still && stillNanos >= patienceNanos;
-            Optional<Turn> turn = stuck == wasStuck
+            stuck = still && stalledNanos >= patienceNanos;
+            Optional<Change> turn = stuck == wasStuck
                     ? Optional.empty()
-                    : Optional.of(new Turn(name, stuck ? Progress.STUCK : Progress.MOVING, stillNanos));
+                    : Optional.of(new Change(name, stuck ? Progress.STUCK : Progress.MOVING, stalledNanos));
             if (!still) {
-                stillNanos = 0;
+                stalledNanos = 0;
             }
             return turn;
         }

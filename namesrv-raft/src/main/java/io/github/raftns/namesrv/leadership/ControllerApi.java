@@ -22,5 +22,5 @@ public interface ControllerApi {
     }
 
     /** Notes the signs of life that a follower has seen. */
-    HeartbeatReportResult heard(HeartbeatReport report);
+    HeartbeatReportResult handleReport(HeartbeatReport report);
 }

@@ -7,5 +7,5 @@ public interface LivenessQueryHandler {
     /**
      * Answers at once, or, when a broker is to be dialled, when the dial has ended. Never completes exceptionally.
      */
-    CompletionStage<LivenessReply> testify(LivenessQuery query);
+    CompletionStage<LivenessReply> handleQuery(LivenessQuery query);
 }

@@ -6,14 +6,14 @@ import io.github.raftns.rpc.model.Epoch;
 /** Port: what the handlers of this node tell of brokers, and ask. Any thread; never blocks. */
 public interface BrokerActivity {
     /** A broker was heard on this node, under this registration. */
-    void heard(BrokerKey broker, Epoch epoch);
+    void recordHeartbeat(BrokerKey broker, Epoch epoch);
 
     /**
      * The same for a request that is answered later than it came: a broker may have died since.
      *
      * @param atNanos when it came, on this process's monotonic clock
      */
-    void heardAt(BrokerKey broker, Epoch epoch, long atNanos);
+    void recordHeartbeatAt(BrokerKey broker, Epoch epoch, long atNanos);
 
     /**
      * A registration was acknowledged on this connection of this node. {@link #closed} follows.
@@ -34,7 +34,7 @@ public interface BrokerActivity {
      *
      * @param timeoutMillis how long it asks its silence to be tolerated; 0 when it did not say
      */
-    boolean isDoubtful(BrokerKey broker, Epoch epoch, long timeoutMillis);
+    boolean isSuspect(BrokerKey broker, Epoch epoch, long timeoutMillis);
 
     /** What is known of one registration. */
     BrokerLiveness describe(BrokerKey broker, Epoch epoch);

@@ -21,7 +21,7 @@ final class BrokerChannels {
     private final Map<Long, Map<BrokerKey, Epoch>> byConnection = new HashMap<>(); // guarded by this
     private final Map<BrokerKey, Map<Long, Open>> byBroker = new HashMap<>(); // guarded by this
 
-    private record Open(Epoch epoch, ChannelProbe line) {}
+    private record Open(Epoch epoch, ChannelProbe probe) {}
 
     /** A registration was acknowledged on the connection. */
     synchronized void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe line) {
@@ -73,29 +73,29 @@ final class BrokerChannels {
 
     /** Connections on which this registration was acknowledged. */
     int open(BrokerKey broker, Epoch epoch) {
-        return lines(broker, epoch).size();
+        return probes(broker, epoch).size();
     }
 
     /**
      * Asks the broker on all of them at once: it has answered when it answers on one, and is silent when it is on one
      * and answers on none. Never completes exceptionally.
      */
-    CompletionStage<ChannelProbe.Word> ask(BrokerKey broker, Epoch epoch, Duration timeout) {
-        CompletionStage<ChannelProbe.Word> word = CompletableFuture.completedStage(ChannelProbe.Word.UNKNOWN);
-        for (ChannelProbe line : lines(broker, epoch)) {
+    CompletionStage<ChannelProbe.Result> ask(BrokerKey broker, Epoch epoch, Duration timeout) {
+        CompletionStage<ChannelProbe.Result> word = CompletableFuture.completedStage(ChannelProbe.Result.UNKNOWN);
+        for (ChannelProbe line : probes(broker, epoch)) {
             word = word.thenCombine(line.ask(timeout), BrokerChannels::better);
         }
         return word;
     }
 
-    private static ChannelProbe.Word better(ChannelProbe.Word one, ChannelProbe.Word other) {
+    private static ChannelProbe.Result better(ChannelProbe.Result one, ChannelProbe.Result other) {
         return one.compareTo(other) < 0 ? one : other;
     }
 
-    private synchronized List<ChannelProbe> lines(BrokerKey broker, Epoch epoch) {
+    private synchronized List<ChannelProbe> probes(BrokerKey broker, Epoch epoch) {
         return byBroker.getOrDefault(broker, Map.of()).values().stream()
                 .filter(open -> open.epoch.equals(epoch))
-                .map(Open::line)
+                .map(Open::probe)
                 .toList();
     }
 }

@@ -12,11 +12,11 @@ import java.util.Optional;
 
 /** Port: the registered brokers as this node's view shows them. Any thread; never blocks. */
 public interface BrokerDirectory {
-    Cut take();
+    Snapshot take();
 
     /** The roll at one index: one consistent cut. */
-    record Cut(LogIndex at, List<Registered> brokers) {
-        public Cut {
+    record Snapshot(LogIndex at, List<Registered> brokers) {
+        public Snapshot {
             Objects.requireNonNull(at, "at");
             brokers = List.copyOf(brokers);
         }

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Owner of the leases only.
  */
-final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
+final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerHeartbeatManager.class);
 
     /** Within this time of its end a registration counts as endangered, for the guard (design D13). */
@@ -105,27 +105,27 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
         this.originNanos = nowNanos;
         this.leases = new LeaseTable(nowNanos, limits.timeout());
         this.probes = new ProbeScheduler(questions, channels, paths, limits, owner, this::examined);
-        this.guard = new SelfPreservation(ports.meters());
+        this.guard = new SelfPreservation(ports.metrics());
         this.confirmations = new LeadershipConfirmations(ports.barrier(), owner);
         this.evictions =
-                new EvictionCoordinator(term, ports, queryHandler, limits.hearing(), owner, confirmations, this);
+                new EvictionCoordinator(term, ports, queryHandler, limits.queryTimeout(), owner, confirmations, this);
     }
 
     Term term() {
         return term;
     }
 
-    boolean guardIsOn() {
+    boolean selfPreservationOn() {
         return guard.isOn();
     }
 
-    void tick(Optional<BrokerDirectory.Cut> changedRoll) {
+    void tick(Optional<BrokerDirectory.Snapshot> changedRoll) {
         // one taken before a hang-up, or the beginning of this office, made it follow a later one is old
         changedRoll.filter(cut -> cut.at().value() > followed.value()).ifPresent(this::follow);
         takeIn();
         List<Disconnect> due = List.copyOf(early);
         early.clear();
-        due.forEach(this::hungUp);
+        due.forEach(this::onDisconnect);
         long now = now();
         probes.tick(vitals.values(), now);
         vitals.values().forEach(this::liftIfAlive);
@@ -144,10 +144,10 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
      * that dies right after it registered may be one that the last tick had not seen, and that another node applied
      * before this one.
      */
-    void hungUp(Disconnect disconnect) {
+    void onDisconnect(Disconnect disconnect) {
         long epoch = disconnect.epoch().index();
         if (epoch > followed.value()) {
-            follow(ports.roll().take());
+            follow(ports.directory().take());
         }
         if (epoch > followed.value()) {
             early.add(disconnect);
@@ -157,10 +157,10 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
         if (known != null && known.registered().epoch().equals(disconnect.epoch())) {
             takeIn();
             long at = disconnect.atNanos() - originNanos;
-            known.hangsUp(at, now(), at >= -limits.hearing().toNanos());
-            if (known.hungUp()) {
+            known.onDisconnect(at, now(), at >= -limits.queryTimeout().toNanos());
+            if (known.disconnected()) {
                 doubt(known.registered());
-                probes.askNow(known, now());
+                probes.probeNow(known, now());
             }
         }
     }
@@ -186,7 +186,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
     }
 
     /** For people: what is known of each registration. */
-    Map<BrokerKey, LivenessSnapshot> shown() {
+    Map<BrokerKey, LivenessSnapshot> snapshots() {
         Map<BrokerKey, LivenessSnapshot> shown = new HashMap<>();
         vitals.forEach((key, each) -> {
             Optional<Lease> lease = leases.find(key);
@@ -197,10 +197,10 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
                             lease.map(Lease::deadlineNanos).orElse(0L) + originNanos,
                             paths.path(each.registered()),
                             evictions.cause(key),
-                            each.hungUp(),
-                            each.unanswered(),
+                            each.disconnected(),
+                            each.unansweredProbes(),
                             each.refusing(),
-                            each.heard(),
+                            each.contacted(),
                             lease.map(Lease::spared).orElse(false)));
         });
         return shown;
@@ -212,11 +212,11 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
 
     /** A lease ends by this time: what renews it may be waiting in a socket. */
     private long readUntil(long now) {
-        return now - ports.backlog().behindNanos();
+        return now - ports.lag().behindNanos();
     }
 
     /** The registrations as they are now; the first time, whoever is there gets a full lease. */
-    void follow(BrokerDirectory.Cut cut) {
+    void follow(BrokerDirectory.Snapshot cut) {
         long nowNanos = ports.clock().nanoTime();
         leases.follow(cut.brokers(), nowNanos);
         registered = cut.brokers();
@@ -231,7 +231,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
                 }
                 vitals.put(each.broker(), new BrokerHeartbeatState(each, nowNanos - originNanos));
                 if (rollKnown) {
-                    ports.meters().transition(Transition.UP);
+                    ports.metrics().transition(Transition.UP);
                     LOG.info(
                             "event=up broker={} address={} epoch={} reason={}",
                             each.broker(),
@@ -256,7 +256,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
     /** The same registration as the view shows it now. A fence goes by our verdict, or by a registration. */
     private void shows(BrokerHeartbeatState known, BrokerDirectory.Registered shown) {
         if (known.registered().fenced() && !shown.fenced()) {
-            ports.meters().transition(Transition.UNFENCED);
+            ports.metrics().transition(Transition.UNFENCED);
             LOG.info(
                     "event=unfence broker={} address={} epoch={} term={} silentMillis={} reason={}",
                     shown.broker(),
@@ -267,7 +267,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
                     lifting.containsKey(shown.broker()) ? "alive" : "registered");
         }
         if (!known.registered().fenced() && shown.fenced() && unknownFences.remove(shown.epoch())) {
-            ports.meters().transition(Transition.FENCED);
+            ports.metrics().transition(Transition.FENCED);
             LOG.info(
                     "event=fence broker={} address={} epoch={} term={} cause={} result={} outcome=seen-in-the-state",
                     shown.broker(),
@@ -277,7 +277,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
                     EvictionCause.SILENT,
                     Transition.FENCED);
         }
-        known.shows(shown);
+        known.update(shown);
     }
 
     /** By its own word, unless a verdict of ours is the reason, which may have come true though nobody told us so. */
@@ -287,7 +287,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
         inDoubt.remove(registered.epoch());
         EvictionCause undecided = unknown.remove(registered.epoch());
         if (undecided != null) {
-            ports.meters().transition(undecided.transition());
+            ports.metrics().transition(undecided.transition());
             LOG.info(
                     "event=expiry broker={} address={} epoch={} term={} cause={} result={} outcome=seen-in-the-state",
                     registered.broker(),
@@ -296,8 +296,8 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
                     term,
                     undecided,
                     undecided.transition());
-        } else if (evictions.logged(registered.broker()).isEmpty() && !removed.remove(registered.epoch())) {
-            ports.meters().transition(Transition.LEFT);
+        } else if (evictions.proposed(registered.broker()).isEmpty() && !removed.remove(registered.epoch())) {
+            ports.metrics().transition(Transition.LEFT);
             LOG.info(
                     "event=left broker={} address={} epoch={} reason={}",
                     registered.broker(),
@@ -314,8 +314,8 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
             leases.renew(contact);
             BrokerHeartbeatState known = vitals.get(contact.broker());
             if (known != null && known.registered().epoch().equals(contact.epoch())) {
-                paths.heard(contact, known.unanswered() >= UNANSWERED_MIN, now);
-                known.sign(contact.atNanos() - originNanos, contact.earliestNanos() - originNanos);
+                paths.onContact(contact, known.unansweredProbes() >= UNANSWERED_MIN, now);
+                known.onContact(contact.atNanos() - originNanos, contact.earliestNanos() - originNanos);
                 unknown.remove(contact.epoch());
                 liftIfAlive(known);
             }
@@ -323,24 +323,24 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
     }
 
     @Override
-    public void takeIn(Member from, LivenessReply reply, long askedNanos) {
+    public void onReply(Member from, LivenessReply reply, long askedNanos) {
         long nowNanos = ports.clock().nanoTime();
-        for (LivenessReply.Statement each : reply.statements()) {
-            if (each.heardAgeMillis() >= 0) {
-                buffer.note(new LastContact(
+        for (LivenessReply.Observation each : reply.observations()) {
+            if (each.contactAgeMillis() >= 0) {
+                buffer.add(new LastContact(
                         each.broker(),
                         each.epoch(),
-                        nowNanos - TimeUnit.MILLISECONDS.toNanos(each.heardAgeMillis()),
-                        askedNanos - TimeUnit.MILLISECONDS.toNanos(each.heardOldestMillis()),
+                        nowNanos - TimeUnit.MILLISECONDS.toNanos(each.contactAgeMillis()),
+                        askedNanos - TimeUnit.MILLISECONDS.toNanos(each.contactAgeMaxMillis()),
                         from.id()));
             }
             BrokerHeartbeatState known = vitals.get(each.broker());
             if (known != null && known.registered().epoch().equals(each.epoch())) {
                 if (each.answers()) {
-                    known.answered(askedNanos - originNanos, now());
+                    known.onAnswer(askedNanos - originNanos, now());
                 }
                 if (each.channels() > 0) {
-                    known.sawChannel(askedNanos - originNanos);
+                    known.onChannelReported(askedNanos - originNanos);
                 }
             }
         }
@@ -351,19 +351,19 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
         if (!open || vitals.get(asked.registered().broker()) != asked) {
             return;
         }
-        asked.result(result, now());
+        asked.onProbeResult(result, now());
         if (result == ProbeResult.ANSWERED) {
             if (path == ProbePath.ADDRESS) {
                 paths.prove(asked.registered(), ports.clock().nanoTime());
             }
             liftIfAlive(asked);
         } else {
-            probes.look(asked, now()); // no gap: whoever goes on answers the question that is pending
+            probes.probeIfDue(asked, now()); // no gap: whoever goes on answers the question that is pending
         }
     }
 
     private void judge(long now) {
-        guard.look(registered, endangered(now), ports.clock().nanoTime());
+        guard.update(registered, endangered(now), ports.clock().nanoTime());
         List<PendingEviction> due = new ArrayList<>();
         for (Lease lease : leases.expiredAt(readUntil(now) + originNanos)) {
             BrokerKey broker = lease.broker();
@@ -372,16 +372,16 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
             }
         }
         for (BrokerHeartbeatState each : vitals.values()) {
-            if (each.suspect() && !evictions.has(each.registered().broker())) {
+            if (each.isFailing() && !evictions.has(each.registered().broker())) {
                 evidence(each, now).ifPresent(cause -> due.add(new PendingEviction(each.registered(), cause)));
             }
         }
         due.forEach(each -> doubt(each.registered()));
         // some cannot be decided while a member is away, and come again at once: the others must have their turn
-        due.sort(Comparator.comparingLong(each -> vitals.get(each.broker()).judgedNanos()));
-        List<PendingEviction> first = due.subList(0, Math.min(due.size(), evictions.room()));
-        first.forEach(each -> vitals.get(each.broker()).judged(now));
-        evictions.open(first);
+        due.sort(Comparator.comparingLong(each -> vitals.get(each.broker()).evictionStartedNanos()));
+        List<PendingEviction> first = due.subList(0, Math.min(due.size(), evictions.capacity()));
+        first.forEach(each -> vitals.get(each.broker()).onEvictionStarted(now));
+        evictions.start(first);
     }
 
     private Set<BrokerKey> endangered(long now) {
@@ -402,7 +402,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
     }
 
     private void doubt(BrokerDirectory.Registered registered) {
-        suspects.note(registered.broker(), registered.epoch(), ports.clock().nanoTime() + DOUBT.toNanos());
+        suspects.add(registered.broker(), registered.epoch(), ports.clock().nanoTime() + DOUBT.toNanos());
     }
 
     /**
@@ -426,18 +426,18 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
                     .map(lease -> lease.deadlineNanos() <= readUntil(now))
                     .orElse(false);
                 // the node by which it has just come back may not know yet of the channel that it has there
-            case HUNG_UP -> each.hungUp()
-                    && each.sinceHungUp(now) >= limits.disconnectGrace().toNanos()
-                    && each.silence(now) >= limits.hearing().toNanos()
+            case HUNG_UP -> each.disconnected()
+                    && each.sinceDisconnected(now) >= limits.disconnectGrace().toNanos()
+                    && each.silence(now) >= limits.queryTimeout().toNanos()
                     && speaksAgainst(each);
-            case REFUSED -> !each.heard()
+            case REFUSED -> !each.contacted()
                     && each.sinceRefusing(now) >= limits.refusalGrace().toNanos()
                     && paths.isProven(registered);
             case SILENT -> limits.fences()
                     && !registered.fenced()
-                    && each.unanswered() >= UNANSWERED_MIN
+                    && each.unansweredProbes() >= UNANSWERED_MIN
                     && each.silence(now)
-                            >= limits.fenceAfter().minus(limits.hearing()).toNanos()
+                            >= limits.fenceAfter().minus(limits.queryTimeout()).toNanos()
                     && paths.path(registered) != ProbePath.NONE;
         };
     }
@@ -447,14 +447,14 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
      * part of that end, only a host that refuses is.
      */
     private boolean speaksAgainst(BrokerHeartbeatState hungUp) {
-        if (!hungUp.hungUpLately()) {
+        if (!hungUp.disconnectedRecently()) {
             return paths.isProven(hungUp.registered()) && hungUp.refusing();
         }
-        return !paths.isProven(hungUp.registered()) || hungUp.unansweredSinceHangUp() > 0;
+        return !paths.isProven(hungUp.registered()) || hungUp.unansweredSinceDisconnect() > 0;
     }
 
     @Override
-    public boolean holds(PendingEviction pending) {
+    public boolean isStillDue(PendingEviction pending) {
         takeIn(); // a report may have come in since the last tick
         BrokerDirectory.Registered judged = pending.registered();
         BrokerHeartbeatState known = vitals.get(judged.broker());
@@ -469,17 +469,17 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
             case HUNG_UP, REFUSED -> !pending.isConnected()
                     && !pending.answers()
                     && channels.open(judged.broker(), judged.epoch()) == 0
-                    && (!pending.hasUnheardMember() || known.refusing())
+                    && (!pending.isReplyMissing() || known.refusing())
                     && !isHeldBack(judged.broker(), pending.cause());
                 // it may have gone on since the questions that it did not answer
             case SILENT -> !pending.answers()
-                    && !guard.holds(judged.broker())
-                    && !ports.backlog().wasBehindSince(known.judgedNanos() + originNanos);
+                    && !guard.protects(judged.broker())
+                    && !ports.lag().wasBehindSince(known.evictionStartedNanos() + originNanos);
         };
     }
 
     @Override
-    public Duration notBefore(PendingEviction pending) {
+    public Duration remainingDelay(PendingEviction pending) {
         BrokerHeartbeatState known = vitals.get(pending.broker());
         return pending.cause() != EvictionCause.SILENT || known == null
                 ? Duration.ZERO
@@ -487,12 +487,12 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
     }
 
     @Override
-    public FenceCause silentPath(PendingEviction pending) {
+    public FenceCause fenceCause(PendingEviction pending) {
         return paths.isProven(pending.registered()) ? FenceCause.ADDRESS_SILENT : FenceCause.CHANNEL_SILENT;
     }
 
     @Override
-    public void removed(PendingEviction decided) {
+    public void onRemoved(PendingEviction decided) {
         BrokerHeartbeatState shown = vitals.get(decided.broker());
         if (shown != null
                 && shown.registered().epoch().equals(decided.registered().epoch())) {
@@ -502,7 +502,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
     }
 
     @Override
-    public void undecided(PendingEviction pending) {
+    public void onOutcomeUnknown(PendingEviction pending) {
         BrokerHeartbeatState shown = vitals.get(pending.broker());
         if (shown != null
                 && shown.registered().epoch().equals(pending.registered().epoch())) {
@@ -522,16 +522,16 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
                 && lease.get().deadlineNanos() - now
                         <= Math.min(ENDANGERED.toNanos(), lease.get().timeoutNanos() / ENDANGERED_PART);
         boolean silent = limits.fences()
-                && each.unanswered() >= UNANSWERED_MIN
+                && each.unansweredProbes() >= UNANSWERED_MIN
                 && !each.registered().fenced()
                 && paths.path(each.registered()) != ProbePath.NONE;
         boolean spared =
                 lease.isPresent() && lease.get().spared(); // else the guard would drop those that end a little later
-        return leaseEnds || spared || ((silent || each.hungUpLately()) && !each.refusing());
+        return leaseEnds || spared || ((silent || each.disconnectedRecently()) && !each.refusing());
     }
 
     private boolean isHeldBack(BrokerKey broker, EvictionCause cause) {
-        if (!guard.holds(broker)) {
+        if (!guard.protects(broker)) {
             return false;
         }
         return switch (cause) {
@@ -545,13 +545,13 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
     /** A fenced broker that was heard, or answered, since it fell silent. */
     private void liftIfAlive(BrokerHeartbeatState each) {
         BrokerDirectory.Registered registered = each.registered();
-        if (!registered.fenced() || !each.heard()) {
+        if (!registered.fenced() || !each.contacted()) {
             return;
         }
-        Duration silenceMin = limits.fences() ? limits.fenceAfter().minus(limits.hearing()) : limits.probeAfter();
+        Duration silenceMin = limits.fences() ? limits.fenceAfter().minus(limits.queryTimeout()) : limits.probeAfter();
         if (each.silence(now()) < silenceMin.toNanos()) {
             // since the view was followed last the fence may have been lifted
-            ports.roll()
+            ports.directory()
                     .find(registered.broker())
                     .filter(now -> now.epoch().equals(registered.epoch()))
                     .ifPresent(now -> {
@@ -583,7 +583,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
         if (outcome.holds()) {
             inDoubt.remove(registered.epoch()); // the verdict would have come first
             if (known != null && known.registered().epoch().equals(registered.epoch())) {
-                ports.roll()
+                ports.directory()
                         .find(registered.broker())
                         .filter(now -> now.epoch().equals(registered.epoch()))
                         .ifPresent(now -> shows(known, now));
@@ -603,22 +603,24 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Bench {
      * committed yet it cannot see: where a verdict may still come, something is written behind it, and says whether it has.
      */
     private void answer(BrokerKey broker, Epoch epoch, CompletableFuture<Outcome> word) {
-        Optional<PendingEviction> logged = evictions.logged(broker);
+        Optional<PendingEviction> logged = evictions.proposed(broker);
         if (logged.isPresent() && logged.get().registered().epoch().equals(epoch)) {
-            logged.get().whenOver(() -> confirm(broker, epoch, word));
+            logged.get().whenFinished(() -> confirm(broker, epoch, word));
             return;
         }
         Optional<BrokerDirectory.Registered> found =
-                ports.roll().find(broker).filter(each -> each.epoch().equals(epoch));
+                ports.directory().find(broker).filter(each -> each.epoch().equals(epoch));
         if (found.isEmpty()) {
             word.complete(new Outcome.Refused(Refusal.UNKNOWN_BROKER, broker + " is not registered at epoch " + epoch));
         } else if (found.get().fenced() || inDoubt.contains(epoch)) {
             lift(
                     found.get(),
                     outcome -> word.complete(
-                            outcome.holds() ? new Outcome.Unchanged(ports.roll().at()) : outcome));
+                            outcome.holds()
+                                    ? new Outcome.Unchanged(ports.directory().at())
+                                    : outcome));
         } else {
-            word.complete(new Outcome.Unchanged(ports.roll().at()));
+            word.complete(new Outcome.Unchanged(ports.directory().at()));
         }
     }
 }

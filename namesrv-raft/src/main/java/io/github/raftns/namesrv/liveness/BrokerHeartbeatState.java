@@ -8,32 +8,32 @@ import io.github.raftns.namesrv.probe.ProbeResult;
  */
 final class BrokerHeartbeatState {
     private BrokerDirectory.Registered registered;
-    private long signNanos;
-    private boolean heard;
+    private long contactNanos;
+    private boolean contacted;
     private long answerNanos;
-    private int unanswered;
+    private int unansweredProbes;
     private long firstUnansweredNanos;
-    private long askedNanos;
-    private boolean asking;
+    private long probedNanos;
+    private boolean probeInFlight;
     private boolean refusing;
     private long refusingNanos;
-    private boolean hungUp;
-    private boolean hungUpLately;
-    private long hungUpKnownNanos; // since when this leader knows of the first one
-    private long judgedNanos = Long.MIN_VALUE;
+    private boolean disconnected;
+    private boolean disconnectedRecently;
+    private long disconnectKnownNanos; // since when this leader knows of the first one
+    private long evictionStartedNanos = Long.MIN_VALUE;
 
     // what came before what: never postponed
-    private long questionNanos;
-    private long lastHungUpNanos = Long.MIN_VALUE;
-    private long livedNanos = Long.MIN_VALUE;
-    private int unansweredSinceHangUp;
+    private long probeSentNanos;
+    private long lastDisconnectNanos = Long.MIN_VALUE;
+    private long aliveNanos = Long.MIN_VALUE;
+    private int unansweredSinceDisconnect;
 
     /** Known from now on; nothing is held against it. */
     BrokerHeartbeatState(BrokerDirectory.Registered registered, long nowNanos) {
         this.registered = registered;
-        this.signNanos = nowNanos;
+        this.contactNanos = nowNanos;
         this.answerNanos = nowNanos;
-        this.askedNanos = nowNanos;
+        this.probedNanos = nowNanos;
     }
 
     BrokerDirectory.Registered registered() {
@@ -41,7 +41,7 @@ final class BrokerHeartbeatState {
     }
 
     /** The same registration as the state shows it now. */
-    void shows(BrokerDirectory.Registered now) {
+    void update(BrokerDirectory.Registered now) {
         registered = now;
     }
 
@@ -51,62 +51,62 @@ final class BrokerHeartbeatState {
      * @param atNanos the latest time it can have been
      * @param earliestNanos the earliest: a sign from before its channels closed is none of a life after that
      */
-    void sign(long atNanos, long earliestNanos) {
-        heard = true;
-        if (atNanos > signNanos) {
-            signNanos = atNanos;
+    void onContact(long atNanos, long earliestNanos) {
+        contacted = true;
+        if (atNanos > contactNanos) {
+            contactNanos = atNanos;
             if (atNanos >= firstUnansweredNanos) {
-                silenceEnds(); // ages are told roughly: an older sign may look a little younger each time it is told
+                endSilence(); // ages are told roughly: an older sign may look a little younger each time it is told
             }
         }
-        lives(earliestNanos);
+        aliveAfter(earliestNanos);
     }
 
     /** It lived at some time after that one, which speaks for it only if no channel has closed since. */
-    private void lives(long afterNanos) {
-        livedNanos = Math.max(livedNanos, afterNanos);
-        if (afterNanos > lastHungUpNanos) {
-            hungUp = false;
-            hungUpLately = false;
+    private void aliveAfter(long afterNanos) {
+        aliveNanos = Math.max(aliveNanos, afterNanos);
+        if (afterNanos > lastDisconnectNanos) {
+            disconnected = false;
+            disconnectedRecently = false;
         }
     }
 
-    void asked(long atNanos) {
-        asking = true;
-        askedNanos = atNanos;
-        questionNanos = atNanos;
+    void onProbeSent(long atNanos) {
+        probeInFlight = true;
+        probedNanos = atNanos;
+        probeSentNanos = atNanos;
     }
 
     /** A case is brought against it. */
-    void judged(long atNanos) {
-        judgedNanos = atNanos;
+    void onEvictionStarted(long atNanos) {
+        evictionStartedNanos = atNanos;
     }
 
     /** When the last one was; the least there is before the first. */
-    long judgedNanos() {
-        return judgedNanos;
+    long evictionStartedNanos() {
+        return evictionStartedNanos;
     }
 
     /** The question could not be put, or its answer not be heard. */
-    void notAsked() {
-        asking = false;
+    void onProbeInconclusive() {
+        probeInFlight = false;
     }
 
     /** A question has come to its end. */
-    void result(ProbeResult result, long atNanos) {
-        asking = false;
+    void onProbeResult(ProbeResult result, long atNanos) {
+        probeInFlight = false;
         if (result == ProbeResult.ANSWERED) {
-            answered(questionNanos, atNanos);
+            onAnswer(probeSentNanos, atNanos);
             return;
         }
-        unansweredSinceHangUp++;
+        unansweredSinceDisconnect++;
         // one put before the last sign of life is no part of the silence after it: did it count, then that sign, told
         // again a little younger, would end the silence once more
-        if (askedNanos > signNanos) {
-            if (unanswered == 0) {
-                firstUnansweredNanos = askedNanos;
+        if (probedNanos > contactNanos) {
+            if (unansweredProbes == 0) {
+                firstUnansweredNanos = probedNanos;
             }
-            unanswered++;
+            unansweredProbes++;
             if (result != ProbeResult.REFUSED) {
                 refusing = false;
             } else if (!refusing) {
@@ -122,11 +122,11 @@ final class BrokerHeartbeatState {
      *
      * @param toNanos when the question was put
      */
-    void answered(long toNanos, long atNanos) {
+    void onAnswer(long toNanos, long atNanos) {
         answerNanos = Math.max(answerNanos, atNanos);
-        lives(toNanos);
-        heard = true;
-        silenceEnds();
+        aliveAfter(toNanos);
+        contacted = true;
+        endSilence();
     }
 
     /**
@@ -135,16 +135,16 @@ final class BrokerHeartbeatState {
      * @param atNanos the latest time it can have been
      * @param lately whether that is so new that the grace alone may decide
      */
-    void hangsUp(long atNanos, long nowNanos, boolean lately) {
-        if (livedNanos > atNanos) {
+    void onDisconnect(long atNanos, long nowNanos, boolean lately) {
+        if (aliveNanos > atNanos) {
             return;
         }
-        lastHungUpNanos = Math.max(lastHungUpNanos, atNanos);
-        hungUpLately |= lately;
-        if (!hungUp) {
-            hungUp = true;
-            hungUpKnownNanos = nowNanos;
-            unansweredSinceHangUp = 0;
+        lastDisconnectNanos = Math.max(lastDisconnectNanos, atNanos);
+        disconnectedRecently |= lately;
+        if (!disconnected) {
+            disconnected = true;
+            disconnectKnownNanos = nowNanos;
+            unansweredSinceDisconnect = 0;
         }
     }
 
@@ -153,63 +153,63 @@ final class BrokerHeartbeatState {
      *
      * @param toNanos when the member was asked
      */
-    void sawChannel(long toNanos) {
-        lives(toNanos);
+    void onChannelReported(long toNanos) {
+        aliveAfter(toNanos);
     }
 
     /** This node did not run for so long: what it did not see proves nothing. */
     void postpone(long nanos, long nowNanos) {
-        signNanos = Math.min(signNanos + nanos, nowNanos); // one of a moment ago is as new as it can be
+        contactNanos = Math.min(contactNanos + nanos, nowNanos); // one of a moment ago is as new as it can be
         answerNanos += nanos;
-        askedNanos += nanos;
+        probedNanos += nanos;
         firstUnansweredNanos += nanos;
         refusingNanos += nanos;
-        hungUpKnownNanos += nanos;
-        unanswered = 0;
-        unansweredSinceHangUp = 0;
+        disconnectKnownNanos += nanos;
+        unansweredProbes = 0;
+        unansweredSinceDisconnect = 0;
     }
 
     /** Whether a sign of life or an answer came in this term. */
-    boolean heard() {
-        return heard;
+    boolean contacted() {
+        return contacted;
     }
 
     /** Whether anything speaks against it, its lease aside. Of nearly all, nearly always, nothing does. */
-    boolean suspect() {
-        return hungUp || refusing || unanswered > 0;
+    boolean isFailing() {
+        return disconnected || refusing || unansweredProbes > 0;
     }
 
-    boolean asking() {
-        return asking;
+    boolean probeInFlight() {
+        return probeInFlight;
     }
 
-    boolean hungUp() {
-        return hungUp;
+    boolean disconnected() {
+        return disconnected;
     }
 
     /** Whether one end of it is that new; else another leader may have found that it lives. */
-    boolean hungUpLately() {
-        return hungUpLately;
+    boolean disconnectedRecently() {
+        return disconnectedRecently;
     }
 
     boolean refusing() {
         return refusing;
     }
 
-    int unanswered() {
-        return unanswered;
+    int unansweredProbes() {
+        return unansweredProbes;
     }
 
-    int unansweredSinceHangUp() {
-        return unansweredSinceHangUp;
+    int unansweredSinceDisconnect() {
+        return unansweredSinceDisconnect;
     }
 
-    long sinceAsked(long nowNanos) {
-        return nowNanos - askedNanos;
+    long sinceProbed(long nowNanos) {
+        return nowNanos - probedNanos;
     }
 
-    long sinceHungUp(long nowNanos) {
-        return nowNanos - hungUpKnownNanos;
+    long sinceDisconnected(long nowNanos) {
+        return nowNanos - disconnectKnownNanos;
     }
 
     long sinceRefusing(long nowNanos) {
@@ -218,11 +218,11 @@ final class BrokerHeartbeatState {
 
     /** Since the last sign or answer, or since it is known. */
     long silence(long nowNanos) {
-        return nowNanos - Math.max(signNanos, answerNanos);
+        return nowNanos - Math.max(contactNanos, answerNanos);
     }
 
-    private void silenceEnds() {
-        unanswered = 0;
+    private void endSilence() {
+        unansweredProbes = 0;
         refusing = false;
     }
 }

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 @FunctionalInterface
 public interface ChannelProbe {
     /** What came of a question. */
-    enum Word {
+    enum Result {
         /** It answered, whatever it said. */
         ANSWERED,
         /** It was asked and said nothing in time. */
@@ -17,5 +17,5 @@ public interface ChannelProbe {
     }
 
     /** Asks once; never completes exceptionally. A broker of stock logs a line for each question. */
-    CompletionStage<Word> ask(Duration timeout);
+    CompletionStage<Result> ask(Duration timeout);
 }

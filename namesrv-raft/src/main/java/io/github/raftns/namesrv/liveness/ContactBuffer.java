@@ -17,7 +17,7 @@ final class ContactBuffer {
     private final ConcurrentMap<BrokerKey, LastContact> pending = new ConcurrentHashMap<>();
     private final ConcurrentMap<BrokerKey, LastContact> latest = new ConcurrentHashMap<>();
 
-    void note(LastContact contact) {
+    void add(LastContact contact) {
         latest.merge(contact.broker(), contact, LastContact::laterOf);
         pending.merge(contact.broker(), contact, LastContact::laterOf);
     }
@@ -34,7 +34,7 @@ final class ContactBuffer {
     }
 
     /** Puts back what was drained but not delivered. */
-    void giveBack(List<LastContact> undelivered) {
+    void requeue(List<LastContact> undelivered) {
         for (LastContact contact : undelivered) {
             pending.merge(contact.broker(), contact, LastContact::laterOf);
         }

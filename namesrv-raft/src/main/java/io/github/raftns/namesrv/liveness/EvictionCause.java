@@ -24,7 +24,7 @@ enum EvictionCause {
     }
 
     /** Whether members are to dial the broker themselves before they testify. */
-    boolean dials() {
+    boolean needsProbe() {
         return this != EXPIRED;
     }
 }

@@ -42,41 +42,41 @@ final class EvictionCoordinator {
     private static final Logger LOG = LoggerFactory.getLogger(EvictionCoordinator.class);
 
     /** Members dial each broker in question: after the loss of a site they must not dial thousands at once. */
-    private static final int CASES_MAX = 256;
+    private static final int IN_FLIGHT_MAX = 256;
 
     /** What the docket asks of the office that it serves. */
-    interface Bench {
+    interface Listener {
         /**
          * Takes in what was heard since, a testimony's included.
          *
          * @param askedNanos when the member was asked: its answer is no older
          */
-        void takeIn(Member from, LivenessReply reply, long askedNanos);
+        void onReply(Member from, LivenessReply reply, long askedNanos);
 
         /** Whether the case would be brought again now, with all that is known by now. */
-        boolean holds(PendingEviction pending);
+        boolean isStillDue(PendingEviction pending);
 
         /** The verdict stands: its broker has been removed. */
-        void removed(PendingEviction decided);
+        void onRemoved(PendingEviction decided);
 
         /** Nobody can say whether the verdict has come true; the state will show it. */
-        void undecided(PendingEviction pending);
+        void onOutcomeUnknown(PendingEviction pending);
 
         /** Which path of a silent broker's it is that does not answer. */
-        FenceCause silentPath(PendingEviction pending);
+        FenceCause fenceCause(PendingEviction pending);
 
         /** How long the case must wait before it may be decided; zero or less: not at all. */
-        Duration notBefore(PendingEviction pending);
+        Duration remainingDelay(PendingEviction pending);
     }
 
     private final Term term;
     private final LivenessService.Ports ports;
     private final LivenessQueryHandler queryHandler;
-    private final Duration hearing;
+    private final Duration queryTimeout;
     private final Executor owner;
     private final LeadershipConfirmations confirmations;
-    private final Bench bench;
-    private final Map<BrokerKey, PendingEviction> cases = new HashMap<>();
+    private final Listener listener;
+    private final Map<BrokerKey, PendingEviction> inFlight = new HashMap<>();
     private boolean closed;
 
     EvictionCoordinator(
@@ -86,93 +86,96 @@ final class EvictionCoordinator {
             Duration hearing,
             Executor owner,
             LeadershipConfirmations confirmations,
-            Bench bench) {
+            Listener bench) {
         this.term = term;
         this.ports = ports;
         this.queryHandler = queryHandler;
-        this.hearing = hearing;
+        this.queryTimeout = hearing;
         this.owner = owner;
         this.confirmations = confirmations;
-        this.bench = bench;
+        this.listener = bench;
     }
 
     boolean has(BrokerKey broker) {
-        return cases.containsKey(broker);
+        return inFlight.containsKey(broker);
     }
 
     /** The broker's verdict, if one may be in the log. */
-    Optional<PendingEviction> logged(BrokerKey broker) {
-        return Optional.ofNullable(cases.get(broker)).filter(PendingEviction::mayBeLogged);
+    Optional<PendingEviction> proposed(BrokerKey broker) {
+        return Optional.ofNullable(inFlight.get(broker)).filter(PendingEviction::isProposed);
     }
 
     Optional<EvictionCause> cause(BrokerKey broker) {
-        return Optional.ofNullable(cases.get(broker)).map(PendingEviction::cause);
+        return Optional.ofNullable(inFlight.get(broker)).map(PendingEviction::cause);
     }
 
     /** How many more may be brought now. */
-    int room() {
-        return CASES_MAX - cases.size();
+    int capacity() {
+        return IN_FLIGHT_MAX - inFlight.size();
     }
 
     /** Brings cases, no more than there is room for; none of these brokers has one. */
-    void open(List<PendingEviction> due) {
+    void start(List<PendingEviction> due) {
         if (due.isEmpty()) {
             return;
         }
-        due.forEach(each -> cases.put(each.broker(), each));
+        due.forEach(each -> inFlight.put(each.broker(), each));
         List<LivenessQuery.Suspect> suspects = due.stream()
                 .map(each -> new LivenessQuery.Suspect(
-                        each.broker(), each.registered().epoch(), each.cause().dials()))
+                        each.broker(), each.registered().epoch(), each.cause().needsProbe()))
                 .toList();
         LivenessQuery query = new LivenessQuery(ports.self(), term, suspects);
         List<Member> members = ports.members().get();
-        Hearing held = new Hearing(due, members.size());
+        QueryRound held = new QueryRound(due, members.size());
         for (Member member : members) {
             GuardedCall.make(
                     () -> ask(member, query),
                     Optional.<LivenessReply>empty(),
                     owner,
-                    testimony -> held.testifies(member, testimony));
+                    testimony -> held.onReply(member, testimony));
         }
     }
 
     /** This node is a witness like the others: it may have channels that nobody has asked on yet. */
     private CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query) {
         return member.id().equals(ports.self())
-                ? queryHandler.testify(query).thenApply(Optional::of)
-                : ports.forwarder().ask(member, query, hearing);
+                ? queryHandler.handleQuery(query).thenApply(Optional::of)
+                : ports.forwarder().ask(member, query, queryTimeout);
     }
 
     /** The office ends: nothing is proposed any more, and whoever waits for a verdict's fate goes on. */
     void close() {
         closed = true;
-        List<PendingEviction> left = List.copyOf(cases.values());
-        cases.clear();
+        List<PendingEviction> left = List.copyOf(inFlight.values());
+        inFlight.clear();
         left.forEach(each -> each.waiting().forEach(Runnable::run));
     }
 
-    private void over(Collection<PendingEviction> dropped) {
+    private void finish(Collection<PendingEviction> dropped) {
         for (PendingEviction each : dropped) {
-            cases.remove(each.broker(), each);
+            inFlight.remove(each.broker(), each);
             each.waiting().forEach(Runnable::run);
         }
     }
 
     /** Those that hold; the others are dropped. */
-    private List<PendingEviction> holding(List<PendingEviction> pending) {
-        Map<Boolean, List<PendingEviction>> parts = pending.stream().collect(Collectors.partitioningBy(bench::holds));
-        over(parts.get(false));
+    private List<PendingEviction> stillDue(List<PendingEviction> pending) {
+        Map<Boolean, List<PendingEviction>> parts =
+                pending.stream().collect(Collectors.partitioningBy(listener::isStillDue));
+        finish(parts.get(false));
         return parts.get(true);
     }
 
     /** When the last of them may be decided. */
-    private void afterHearing(List<PendingEviction> heard) {
+    private void afterQuery(List<PendingEviction> heard) {
         if (closed) {
             return;
         }
-        List<PendingEviction> pending = holding(heard);
-        Duration wait =
-                pending.stream().map(bench::notBefore).max(Duration::compareTo).orElse(Duration.ZERO);
+        List<PendingEviction> pending = stillDue(heard);
+        Duration wait = pending.stream()
+                .map(listener::remainingDelay)
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
         if (wait.isZero() || wait.isNegative()) {
             confirmLeadership(pending);
         } else {
@@ -192,15 +195,15 @@ final class EvictionCoordinator {
             return;
         }
         if (leads) {
-            holding(pending).forEach(this::propose);
+            stillDue(pending).forEach(this::propose);
         } else {
-            over(pending); // a node that may have been replaced judges nobody; the next tick tries again
+            finish(pending); // a node that may have been replaced judges nobody; the next tick tries again
         }
     }
 
     private void propose(PendingEviction pending) {
         pending.markProposed();
-        Command verdict = verdict(pending);
+        Command verdict = command(pending);
         GuardedCall.make(
                 () -> ports.proposer().propose(verdict, term),
                 new Outcome.Unknown("a fault while proposing"),
@@ -208,14 +211,14 @@ final class EvictionCoordinator {
                 outcome -> decided(pending, outcome));
     }
 
-    private Command verdict(PendingEviction pending) {
+    private Command command(PendingEviction pending) {
         BrokerDirectory.Registered judged = pending.registered();
         return pending.cause() == EvictionCause.SILENT
                 ? new FenceBroker(
                         judged.broker(),
                         judged.epoch(),
                         term,
-                        bench.silentPath(pending),
+                        listener.fenceCause(pending),
                         ports.wallClock().millis(),
                         judged.version())
                 : new ExpireBroker(judged.broker(), judged.epoch(), term, judged.version());
@@ -230,11 +233,11 @@ final class EvictionCoordinator {
         } else {
             transition = Transition.VERDICT_UNDECIDED;
         }
-        ports.meters().transition(transition);
+        ports.metrics().transition(transition);
         if (transition == Transition.VERDICT_UNDECIDED) {
-            bench.undecided(pending);
+            listener.onOutcomeUnknown(pending);
         } else if (outcome.holds() && pending.cause() != EvictionCause.SILENT) {
-            bench.removed(pending);
+            listener.onRemoved(pending);
         }
         LOG.info(
                 "event={} broker={} address={} epoch={} term={} cause={} result={} outcome={}",
@@ -246,39 +249,39 @@ final class EvictionCoordinator {
                 pending.cause(),
                 transition,
                 outcome);
-        over(List.of(pending));
+        finish(List.of(pending));
     }
 
     /** One round of questions to every member. */
-    private final class Hearing {
+    private final class QueryRound {
         private final List<PendingEviction> pending;
         private final long askedNanos = ports.clock().nanoTime();
         private int awaited;
 
-        Hearing(List<PendingEviction> pending, int members) {
+        QueryRound(List<PendingEviction> pending, int members) {
             this.pending = pending;
             this.awaited = members;
         }
 
-        void testifies(Member member, Optional<LivenessReply> testimony) {
+        void onReply(Member member, Optional<LivenessReply> testimony) {
             if (closed) {
                 return;
             }
-            testimony.ifPresent(given -> bench.takeIn(member, given, askedNanos));
-            Map<BrokerKey, LivenessReply.Statement> statements = new HashMap<>();
-            testimony.ifPresent(given -> given.statements().forEach(each -> statements.put(each.broker(), each)));
+            testimony.ifPresent(given -> listener.onReply(member, given, askedNanos));
+            Map<BrokerKey, LivenessReply.Observation> statements = new HashMap<>();
+            testimony.ifPresent(given -> given.observations().forEach(each -> statements.put(each.broker(), each)));
             for (PendingEviction each : pending) {
-                LivenessReply.Statement statement = statements.get(each.broker());
+                LivenessReply.Observation statement = statements.get(each.broker());
                 if (statement != null
                         && statement.epoch().equals(each.registered().epoch())) {
-                    each.says(statement);
+                    each.add(statement);
                 } else {
-                    each.memberUnheard();
+                    each.markReplyMissing();
                 }
             }
             awaited--;
             if (awaited == 0) {
-                afterHearing(pending);
+                afterQuery(pending);
             }
         }
     }

@@ -42,8 +42,8 @@ final class LagAwareProber implements Prober {
         return timeout -> {
             long askedNanos = clock.nanoTime();
             return line.ask(timeout)
-                    .thenApply(word -> word == ChannelProbe.Word.SILENT && lag.wasBehindSince(askedNanos)
-                            ? ChannelProbe.Word.UNKNOWN
+                    .thenApply(word -> word == ChannelProbe.Result.SILENT && lag.wasBehindSince(askedNanos)
+                            ? ChannelProbe.Result.UNKNOWN
                             : word);
         };
     }

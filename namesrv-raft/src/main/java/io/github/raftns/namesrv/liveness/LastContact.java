@@ -25,7 +25,7 @@ record LastContact(BrokerKey broker, Epoch epoch, long atNanos, long earliestNan
     }
 
     /** The same at most. */
-    long oldestMillis(long nowNanos) {
+    long maxAgeMillis(long nowNanos) {
         return TimeUnit.NANOSECONDS.toMillis(Math.max(0, nowNanos - earliestNanos));
     }
 

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 /** The leader's side of liveness, for what comes from members. Any thread; never blocks. */
 public interface LeaderLiveness {
     /** Takes a member's report in; accepted only while this node leads. */
-    HeartbeatReportResult heard(HeartbeatReport report);
+    HeartbeatReportResult handleReport(HeartbeatReport report);
 
     /**
      * A sign of life: a registration of the broker reached this leader and was written, whatever becomes of the report

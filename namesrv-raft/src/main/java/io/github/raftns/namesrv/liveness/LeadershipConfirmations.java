@@ -13,12 +13,12 @@ import java.util.function.Consumer;
  * index for all that came meanwhile. Owner of the leases only.
  */
 final class LeadershipConfirmations {
-    private static final Duration READ_INDEX = Duration.ofSeconds(1);
+    private static final Duration READ_INDEX_TIMEOUT = Duration.ofSeconds(1);
 
     private final ReadBarrier barrier;
     private final Executor owner;
-    private List<Consumer<Boolean>> gathered = new ArrayList<>();
-    private boolean asking;
+    private List<Consumer<Boolean>> waiting = new ArrayList<>();
+    private boolean inFlight;
 
     LeadershipConfirmations(ReadBarrier barrier, Executor owner) {
         this.barrier = barrier;
@@ -27,27 +27,28 @@ final class LeadershipConfirmations {
 
     /** @param next hears whether the read index was had; called later, always */
     void await(Consumer<Boolean> next) {
-        gathered.add(next);
-        if (!asking) {
-            ask();
+        waiting.add(next);
+        if (!inFlight) {
+            requestReadIndex();
         }
     }
 
-    private void ask() {
-        asking = true;
-        List<Consumer<Boolean>> askedFor = gathered;
-        gathered = new ArrayList<>();
+    private void requestReadIndex() {
+        inFlight = true;
+        List<Consumer<Boolean>> askedFor = waiting;
+        waiting = new ArrayList<>();
         GuardedCall.make(
-                () -> barrier.await(ReadPolicy.LINEARIZABLE, READ_INDEX).handle((passed, failed) -> failed == null),
+                () -> barrier.await(ReadPolicy.LINEARIZABLE, READ_INDEX_TIMEOUT)
+                        .handle((passed, failed) -> failed == null),
                 false,
                 owner,
                 leads -> answered(askedFor, leads));
     }
 
     private void answered(List<Consumer<Boolean>> askedFor, boolean leads) {
-        asking = false;
-        if (!gathered.isEmpty()) {
-            ask(); // who came meanwhile may wait for what was committed after the question
+        inFlight = false;
+        if (!waiting.isEmpty()) {
+            requestReadIndex(); // who came meanwhile may wait for what was committed after the question
         }
         askedFor.forEach(next -> next.accept(leads));
     }

@@ -29,16 +29,16 @@ final class LeaseTable {
     private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
 
     private final long originNanos;
-    private final Duration ownTimeout;
+    private final Duration defaultTimeout;
     private final Map<BrokerKey, Lease> leases = new HashMap<>();
 
     /**
      * @param originNanos any reading of the clock that all times given here come from, so that they compare as numbers
-     * @param ownTimeout for brokers that announce none
+     * @param defaultTimeout for brokers that announce none
      */
     LeaseTable(long originNanos, Duration ownTimeout) {
         this.originNanos = originNanos;
-        this.ownTimeout = ownTimeout;
+        this.defaultTimeout = ownTimeout;
     }
 
     /** Grants leases to new registrations, drops those of gone ones, leaves the others running. */
@@ -97,7 +97,7 @@ final class LeaseTable {
 
     private long timeoutNanos(long announcedMillis) {
         if (announcedMillis <= 0) {
-            return ownTimeout.toNanos();
+            return defaultTimeout.toNanos();
         }
         return TimeUnit.MILLISECONDS.toNanos(Math.min(announcedMillis, TIMEOUT_MAX.toMillis()));
     }

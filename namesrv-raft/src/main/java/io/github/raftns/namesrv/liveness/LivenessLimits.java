@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param timeout how long a broker that announces no timeout may be silent
  * @param tick how often leases are judged and reports sent
- * @param hearing how long members' answers are awaited before a verdict (design D13); two ticks, so that every
+ * @param queryTimeout how long members' answers are awaited before a verdict (design D13); two ticks, so that every
  *     reachable member has reported in between
  * @param pauseMin a tick later than this counts as a pause of this node (design A7)
  * @param reportTimeout how long the leader's answer to a report is awaited
@@ -19,7 +19,7 @@ import java.time.Duration;
 public record LivenessLimits(
         Duration timeout,
         Duration tick,
-        Duration hearing,
+        Duration queryTimeout,
         Duration pauseMin,
         Duration reportTimeout,
         Duration probeAfter,
@@ -40,15 +40,15 @@ public record LivenessLimits(
     public LivenessLimits {
         positive(timeout, "timeout");
         positive(tick, "tick");
-        positive(hearing, "hearing");
+        positive(queryTimeout, "hearing");
         positive(pauseMin, "pauseMin");
         positive(reportTimeout, "reportTimeout");
         positive(probeAfter, "probeAfter");
         positive(disconnectGrace, "disconnectGrace");
         positive(refusalGrace, "refusalGrace");
-        if (!fenceAfter.isZero() && fenceAfter.compareTo(probeAfter.plus(hearing)) <= 0) {
+        if (!fenceAfter.isZero() && fenceAfter.compareTo(probeAfter.plus(queryTimeout)) <= 0) {
             throw new IllegalArgumentException("fenceAfter " + fenceAfter + " leaves no time for asking after "
-                    + probeAfter + " and a hearing of " + hearing);
+                    + probeAfter + " and a hearing of " + queryTimeout);
         }
     }
 
@@ -68,12 +68,13 @@ public record LivenessLimits(
 
     /** The same with other times for probes and closed channels. */
     public LivenessLimits probing(Duration after, Duration fence, Duration grace) {
-        return new LivenessLimits(timeout, tick, hearing, pauseMin, reportTimeout, after, fence, grace, refusalGrace);
+        return new LivenessLimits(
+                timeout, tick, queryTimeout, pauseMin, reportTimeout, after, fence, grace, refusalGrace);
     }
 
     /** What a member gives a broker to answer: its word must be back within the hearing. */
-    Duration dial() {
-        return hearing.multipliedBy(4).dividedBy(5);
+    Duration memberProbeTimeout() {
+        return queryTimeout.multipliedBy(4).dividedBy(5);
     }
 
     boolean fences() {

@@ -67,40 +67,40 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     public record Ports(
             NodeId self,
             Supplier<List<Member>> members,
-            BrokerDirectory roll,
+            BrokerDirectory directory,
             LeadershipWatch leadership,
             Forwarder forwarder,
             Proposer proposer,
             ReadBarrier barrier,
             Prober prober,
-            EventLoopLag backlog,
-            ReachabilityStore paths,
+            EventLoopLag lag,
+            ReachabilityStore reachabilityStore,
             MonotonicClock clock,
             WallClock wallClock,
             Timers timers,
-            NodeMetrics meters) {}
+            NodeMetrics metrics) {}
 
     /** A member was told that it will not have to say so again in that term. */
-    private record Told(Term in, Disconnect hangUp) {}
+    private record ReportedDisconnect(Term term, Disconnect disconnect) {}
 
     /** Longer than a node holds a registration, or a question about one, until a leader takes it. */
-    private static final Duration CARRIED = Duration.ofSeconds(10);
+    private static final Duration FORWARDING_DELAY_MAX = Duration.ofSeconds(10);
 
     private final Ports ports;
     private final LivenessLimits limits;
     private final Executor owner;
-    private final LagAwareProber questions;
+    private final LagAwareProber prober;
     private final BrokerChannels channels = new BrokerChannels();
     private final ContactBuffer buffer = new ContactBuffer();
     private final SuspectSet suspects = new SuspectSet();
     private final RecentDisconnects disconnects = new RecentDisconnects(channels, buffer);
-    private final Queue<Told> reportedHangUps = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean passingOn = new AtomicBoolean();
+    private final Queue<ReportedDisconnect> reportedDisconnects = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean flushScheduled = new AtomicBoolean();
     private final AtomicBoolean reporting = new AtomicBoolean();
-    private final AtomicInteger testimonyDials = new AtomicInteger();
+    private final AtomicInteger queryProbes = new AtomicInteger();
 
     // owner only
-    private final ReachabilityTracker paths;
+    private final ReachabilityTracker reachability;
     private BrokerHeartbeatManager
             heartbeatManager; // null while this node does not lead, nor may lead again in the same term
     private boolean suspended;
@@ -112,17 +112,21 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     private volatile long awakeNanos;
 
     // written by the owner, read by any: what describe() shows
-    private volatile Map<BrokerKey, LivenessSnapshot> shown = Map.of();
-    private volatile boolean guardIsOn;
+    private volatile Map<BrokerKey, LivenessSnapshot> snapshots = Map.of();
+    private volatile boolean selfPreservationOn;
 
     /** Reads what paths were kept. */
     public LivenessService(Ports ports, LivenessLimits limits) {
         this.ports = ports;
         this.limits = limits;
         this.owner = task -> ports.timers().after(Duration.ZERO, () -> run(task));
-        this.questions = new LagAwareProber(ports.prober(), ports.backlog(), ports.clock());
-        this.paths = new ReachabilityTracker(
-                questions, channels, ports.paths(), owner, ports.clock().nanoTime());
+        this.prober = new LagAwareProber(ports.prober(), ports.lag(), ports.clock());
+        this.reachability = new ReachabilityTracker(
+                prober,
+                channels,
+                ports.reachabilityStore(),
+                owner,
+                ports.clock().nanoTime());
         this.lastRunNanos = ports.clock().nanoTime();
         this.awakeNanos = lastRunNanos - limits.tick().toNanos();
     }
@@ -133,28 +137,28 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     }
 
     @Override
-    public void heard(BrokerKey broker, Epoch epoch) {
-        heardAt(broker, epoch, ports.clock().nanoTime());
+    public void recordHeartbeat(BrokerKey broker, Epoch epoch) {
+        recordHeartbeatAt(broker, epoch, ports.clock().nanoTime());
     }
 
     @Override
-    public void heardAt(BrokerKey broker, Epoch epoch, long atNanos) {
-        buffer.note(new LastContact(broker, epoch, atNanos, ports.self()));
+    public void recordHeartbeatAt(BrokerKey broker, Epoch epoch, long atNanos) {
+        buffer.add(new LastContact(broker, epoch, atNanos, ports.self()));
     }
 
     @Override
     public void registered(BrokerKey broker, Epoch epoch, long atNanos) {
-        told(broker, epoch, atNanos, CARRIED.toNanos(), ports.self());
+        recordDelayedContact(broker, epoch, atNanos, FORWARDING_DELAY_MAX.toNanos(), ports.self());
     }
 
     /** What the broker said up to that long before it came here: none of a life after a channel closed meanwhile. */
-    private void told(BrokerKey broker, Epoch epoch, long atNanos, long agoNanos, NodeId by) {
-        buffer.note(new LastContact(broker, epoch, atNanos, atNanos - agoNanos, by));
+    private void recordDelayedContact(BrokerKey broker, Epoch epoch, long atNanos, long agoNanos, NodeId by) {
+        buffer.add(new LastContact(broker, epoch, atNanos, atNanos - agoNanos, by));
     }
 
     @Override
     public void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe line) {
-        channels.opened(broker, epoch, connection, questions.on(line));
+        channels.opened(broker, epoch, connection, prober.on(line));
     }
 
     @Override
@@ -165,27 +169,27 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         }
         long now = ports.clock().nanoTime();
         orphans.forEach((broker, epoch) -> {
-            suspects.note(broker, epoch, now + BrokerHeartbeatManager.DOUBT.toNanos());
-            disconnects.note(broker, epoch, now);
+            suspects.add(broker, epoch, now + BrokerHeartbeatManager.DOUBT.toNanos());
+            disconnects.add(broker, epoch, now);
         });
-        soonPassOnHangUps();
+        scheduleDisconnectFlush();
     }
 
     /** Once for all that close together. */
-    private void soonPassOnHangUps() {
-        if (passingOn.compareAndSet(false, true)) {
+    private void scheduleDisconnectFlush() {
+        if (flushScheduled.compareAndSet(false, true)) {
             owner.execute(() -> {
-                passingOn.set(false);
-                passOnHangUps();
+                flushScheduled.set(false);
+                flushDisconnects();
             });
         }
     }
 
     /** Doubtful: a close or a verdict is known, or it was not heard for more than half its timeout. */
     @Override
-    public boolean isDoubtful(BrokerKey broker, Epoch epoch, long timeoutMillis) {
+    public boolean isSuspect(BrokerKey broker, Epoch epoch, long timeoutMillis) {
         long now = ports.clock().nanoTime();
-        if (suspects.hold(broker, epoch, now)) {
+        if (suspects.contains(broker, epoch, now)) {
             return true;
         }
         long patience = timeoutMillis > 0 ? timeoutMillis : limits.timeout().toMillis();
@@ -200,12 +204,12 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         if (!ports.leadership().current().isLeader()) {
             return CompletableFuture.completedStage(notLeader());
         }
-        told(broker, epoch, ports.clock().nanoTime(), CARRIED.toNanos(), ports.self());
+        recordDelayedContact(broker, epoch, ports.clock().nanoTime(), FORWARDING_DELAY_MAX.toNanos(), ports.self());
         CompletableFuture<Outcome> word = new CompletableFuture<>();
         owner.execute(() -> {
             Leadership leadership = ports.leadership().current();
             if (leadership.isLeader()) {
-                enterOffice(leadership.term());
+                startLeading(leadership.term());
                 heartbeatManager.confirm(broker, epoch, word);
             } else {
                 word.complete(notLeader());
@@ -215,19 +219,20 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     }
 
     @Override
-    public CompletionStage<LivenessReply> testify(LivenessQuery query) {
+    public CompletionStage<LivenessReply> handleQuery(LivenessQuery query) {
         long now = ports.clock().nanoTime();
         Map<LivenessQuery.Suspect, CompletableFuture<ProbeResult>> answers = new LinkedHashMap<>();
         for (LivenessQuery.Suspect suspect : query.suspects()) {
-            suspects.note(suspect.broker(), suspect.epoch(), now + BrokerHeartbeatManager.DOUBT.toNanos());
-            Optional<BrokerDirectory.Registered> known = ports.roll()
+            suspects.add(suspect.broker(), suspect.epoch(), now + BrokerHeartbeatManager.DOUBT.toNanos());
+            Optional<BrokerDirectory.Registered> known = ports.directory()
                     .find(suspect.broker())
                     .filter(found -> found.epoch().equals(suspect.epoch()));
             if (suspect.dial() && known.isEmpty()) {
                 continue; // not applied here yet, or no more: this node can say nothing of it
             }
-            CompletionStage<ProbeResult> answer =
-                    suspect.dial() ? askOnAllPaths(known.get()) : CompletableFuture.completedStage(ProbeResult.SILENT);
+            CompletionStage<ProbeResult> answer = suspect.dial()
+                    ? probeOnAllPaths(known.get())
+                    : CompletableFuture.completedStage(ProbeResult.SILENT);
             answers.put(suspect, answer.toCompletableFuture());
         }
         // all are made when the last broker has answered or not: an age told before that would have grown meanwhile
@@ -235,33 +240,34 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
                 .thenApply(all -> new LivenessReply(
                         ports.self(),
                         answers.entrySet().stream()
-                                .flatMap(each ->
-                                        statement(each.getKey(), each.getValue().join()).stream())
+                                .flatMap(each -> observation(
+                                        each.getKey(), each.getValue().join())
+                                        .stream())
                                 .toList()));
     }
 
     /** What came of a dial, unless the broker answers on a channel of its own. */
-    private CompletionStage<ProbeResult> askOnAllPaths(BrokerDirectory.Registered broker) {
-        Duration within = limits.dial();
+    private CompletionStage<ProbeResult> probeOnAllPaths(BrokerDirectory.Registered broker) {
+        Duration within = limits.memberProbeTimeout();
         return dial(broker.address(), within)
                 .thenCombine(
                         channels.ask(broker.broker(), broker.epoch(), within),
-                        (dialled, asked) -> asked == ChannelProbe.Word.ANSWERED ? ProbeResult.ANSWERED : dialled);
+                        (dialled, asked) -> asked == ChannelProbe.Result.ANSWERED ? ProbeResult.ANSWERED : dialled);
     }
 
     /** For a testimony; no line is hung up on meanwhile, or a broker that lives would be said not to answer. */
     private CompletionStage<ProbeResult> dial(BrokerAddress address, Duration within) {
-        testimonyDials.incrementAndGet();
+        queryProbes.incrementAndGet();
         return CompletableFuture.completedStage(address)
-                .thenCompose(dialled -> questions.ask(dialled, within))
-                .whenComplete((result, fault) -> testimonyDials.decrementAndGet());
+                .thenCompose(dialled -> prober.ask(dialled, within))
+                .whenComplete((result, fault) -> queryProbes.decrementAndGet());
     }
 
     /**
      * As it is when the testimony is given, not when it was asked for. None where it would say that the broker has
      * neither a channel nor an answer, and this node may have missed the answer.
      */
-    private Optional<LivenessReply.Statement> statement(LivenessQuery.Suspect suspect, ProbeResult asked) {
+    private Optional<LivenessReply.Observation> observation(LivenessQuery.Suspect suspect, ProbeResult asked) {
         int open = channels.open(suspect.broker(), suspect.epoch());
         if (asked == ProbeResult.INCONCLUSIVE && open == 0) {
             return Optional.empty();
@@ -269,17 +275,17 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         long now = ports.clock().nanoTime();
         Optional<LastContact> heard = buffer.latest(suspect.broker())
                 .filter(contact -> contact.epoch().equals(suspect.epoch()));
-        return Optional.of(new LivenessReply.Statement(
+        return Optional.of(new LivenessReply.Observation(
                 suspect.broker(),
                 suspect.epoch(),
                 heard.map(contact -> contact.ageMillis(now)).orElse(-1L),
-                heard.map(contact -> contact.oldestMillis(now)).orElse(-1L),
+                heard.map(contact -> contact.maxAgeMillis(now)).orElse(-1L),
                 open,
                 asked == ProbeResult.ANSWERED));
     }
 
     @Override
-    public HeartbeatReportResult heard(HeartbeatReport report) {
+    public HeartbeatReportResult handleReport(HeartbeatReport report) {
         Leadership leadership = ports.leadership().current();
         if (!leadership.isLeader()) {
             return HeartbeatReportResult.NOT_ACCEPTED;
@@ -290,22 +296,23 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             // tells it again
             return HeartbeatReportResult.NOT_ACCEPTED;
         }
-        for (HeartbeatReport.Heard heard : report.heard()) {
-            told(
+        for (HeartbeatReport.Contact heard : report.contacts()) {
+            recordDelayedContact(
                     heard.broker(),
                     heard.epoch(),
                     before(now, heard.ageMillis()),
                     limits.reportTimeout().toNanos(),
                     report.from());
         }
-        if (!report.hungUp().isEmpty()) {
-            report.hungUp()
-                    .forEach(each -> reportedHangUps.add(new Told(
+        if (!report.disconnects().isEmpty()) {
+            report.disconnects()
+                    .forEach(each -> reportedDisconnects.add(new ReportedDisconnect(
                             leadership.term(),
                             new Disconnect(each.broker(), each.epoch(), before(now, each.ageMillis())))));
-            soonPassOnHangUps();
+            scheduleDisconnectFlush();
         }
-        return new HeartbeatReportResult(true, leadership.term(), ports.roll().at());
+        return new HeartbeatReportResult(
+                true, leadership.term(), ports.directory().at());
     }
 
     private static long before(long nowNanos, long ageMillis) {
@@ -315,7 +322,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     @Override
     public BrokerLiveness describe(BrokerKey broker, Epoch epoch) {
         long now = ports.clock().nanoTime();
-        Optional<LivenessSnapshot> known = Optional.ofNullable(shown.get(broker))
+        Optional<LivenessSnapshot> known = Optional.ofNullable(snapshots.get(broker))
                 .filter(each -> each.epoch().equals(epoch));
         Optional<LastContact> seen =
                 buffer.latest(broker).filter(contact -> contact.epoch().equals(epoch));
@@ -329,8 +336,8 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     }
 
     /** Whether this node leads and holds verdicts back, since too many brokers would go at once (design D13). Any thread. */
-    public boolean guardIsOn() {
-        return guardIsOn;
+    public boolean selfPreservationOn() {
+        return selfPreservationOn;
     }
 
     /** The one door of the owner's thread: looks first how long it did not run. */
@@ -343,7 +350,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             if (heartbeatManager != null) {
                 suspendedNanos += gap;
                 heartbeatManager.postpone(gap);
-                ports.meters().leasesPostponed();
+                ports.metrics().leasesPostponed();
                 LOG.warn("event=pause millis={} leases=postponed", TimeUnit.NANOSECONDS.toMillis(gap));
             }
         }
@@ -357,52 +364,52 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     }
 
     private void tick() {
-        Optional<BrokerDirectory.Cut> changed = roll();
+        Optional<BrokerDirectory.Snapshot> changed = refreshBrokers();
         Leadership leadership = ports.leadership().current();
         if (leadership.isLeader()) {
             lead(leadership.term(), changed);
         } else {
             follow(leadership);
         }
-        paths.tick(ports.clock().nanoTime());
+        reachability.tick(ports.clock().nanoTime());
     }
 
-    private void lead(Term term, Optional<BrokerDirectory.Cut> changed) {
-        enterOffice(term);
-        passOnHangUps();
+    private void lead(Term term, Optional<BrokerDirectory.Snapshot> changed) {
+        startLeading(term);
+        flushDisconnects();
         heartbeatManager.tick(changed);
-        shown = heartbeatManager.shown();
-        guardIsOn = heartbeatManager.guardIsOn();
+        snapshots = heartbeatManager.snapshots();
+        selfPreservationOn = heartbeatManager.selfPreservationOn();
     }
 
     /** Unless it is in office in that term already. */
-    private void enterOffice(Term term) {
+    private void startLeading(Term term) {
         if (heartbeatManager != null && heartbeatManager.term().equals(term)) {
-            goOn();
+            resume();
             return;
         }
-        leaveOffice();
+        stopLeading();
         heartbeatManager = new BrokerHeartbeatManager(
                 term,
                 ports,
                 limits,
-                questions,
+                prober,
                 buffer,
                 channels,
-                paths,
+                reachability,
                 suspects,
                 this,
                 owner,
                 ports.clock().nanoTime());
-        heartbeatManager.follow(ports.roll().take());
+        heartbeatManager.follow(ports.directory().take());
     }
 
     /** After a hand-over that nobody took: nobody was heard meanwhile, and nobody judged. */
-    private void goOn() {
+    private void resume() {
         if (suspended) {
             suspended = false;
             heartbeatManager.postpone(ports.clock().nanoTime() - suspendedNanos);
-            heartbeatManager.follow(ports.roll().take());
+            heartbeatManager.follow(ports.directory().take());
         }
     }
 
@@ -412,11 +419,12 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
                 && leadership.leader().isEmpty()) {
             suspend(); // members have told what they know in this term, and would not tell it again
         } else {
-            leaveOffice();
-            reportedHangUps.removeIf(each -> each.in().compareTo(leadership.term()) <= 0); // members tell the next one
+            stopLeading();
+            reportedDisconnects.removeIf(
+                    each -> each.term().compareTo(leadership.term()) <= 0); // members tell the next one
         }
-        if (!paths.isDialling() && testimonyDials.get() == 0) {
-            questions.keepOnly(Set.of());
+        if (!reachability.isDialling() && queryProbes.get() == 0) {
+            prober.keepOnly(Set.of());
         }
         // without a leader the buffer keeps: whoever leads next hears of it, and grants full leases anyway
         // (elected but not yet in office, this node is its own leader: then it waits for the office)
@@ -427,18 +435,18 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         if (!suspended) {
             suspended = true;
             suspendedNanos = ports.clock().nanoTime();
-            shown = Map.of();
-            guardIsOn = false;
+            snapshots = Map.of();
+            selfPreservationOn = false;
         }
     }
 
-    private void leaveOffice() {
+    private void stopLeading() {
         if (heartbeatManager != null) {
             heartbeatManager.close();
             heartbeatManager = null;
             suspended = false;
-            shown = Map.of();
-            guardIsOn = false;
+            snapshots = Map.of();
+            selfPreservationOn = false;
         }
     }
 
@@ -447,11 +455,11 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     }
 
     /** The roll, when it is another than at the last tick. */
-    private Optional<BrokerDirectory.Cut> roll() {
-        if (ports.roll().at().equals(followed)) {
+    private Optional<BrokerDirectory.Snapshot> refreshBrokers() {
+        if (ports.directory().at().equals(followed)) {
             return Optional.empty();
         }
-        BrokerDirectory.Cut cut = ports.roll().take();
+        BrokerDirectory.Snapshot cut = ports.directory().take();
         followed = cut.at();
         Map<BrokerKey, BrokerDirectory.Registered> registered = new HashMap<>();
         cut.brokers().forEach(each -> registered.put(each.broker(), each));
@@ -459,20 +467,22 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         suspects.keepOnly(registered.keySet());
         disconnects.keepOnly(registered, cut.at());
         channels.keepOnly(registered, cut.at());
-        paths.follow(registered, ports.clock().nanoTime());
+        reachability.follow(registered, ports.clock().nanoTime());
         return Optional.of(cut);
     }
 
     /** Brokers that lost their last channel: to the office, or in a report at once. */
-    private void passOnHangUps() {
+    private void flushDisconnects() {
         Leadership leadership = ports.leadership().current();
-        List<Disconnect> own = disconnects.untold(leadership.term());
+        List<Disconnect> own = disconnects.unreported(leadership.term());
         if (leadership.isLeader()) {
-            enterOffice(leadership.term()); // of a former one nothing would come
-            own.forEach(heartbeatManager::hungUp);
-            disconnects.told(own, leadership.term(), ports.clock().nanoTime());
-            for (Told each = reportedHangUps.poll(); each != null; each = reportedHangUps.poll()) {
-                heartbeatManager.hungUp(each.hangUp());
+            startLeading(leadership.term()); // of a former one nothing would come
+            own.forEach(heartbeatManager::onDisconnect);
+            disconnects.markReported(own, leadership.term(), ports.clock().nanoTime());
+            for (ReportedDisconnect each = reportedDisconnects.poll();
+                    each != null;
+                    each = reportedDisconnects.poll()) {
+                heartbeatManager.onDisconnect(each.disconnect());
             }
         } else if (!own.isEmpty()) {
             leader(leadership).ifPresent(to -> report(to, leadership.term()));
@@ -484,15 +494,15 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             return;
         }
         long now = ports.clock().nanoTime();
-        List<Disconnect> gone = disconnects.untold(term);
-        List<HeartbeatReport.HungUp> hungUp = gone.stream()
-                .map(each -> new HeartbeatReport.HungUp(
+        List<Disconnect> gone = disconnects.unreported(term);
+        List<HeartbeatReport.Disconnected> hungUp = gone.stream()
+                .map(each -> new HeartbeatReport.Disconnected(
                         each.broker(), each.epoch(), TimeUnit.NANOSECONDS.toMillis(now - each.atNanos())))
                 .toList();
         List<LastContact> drained = buffer.drain();
-        drained.forEach(contact -> paths.heard(contact, false, now));
-        List<HeartbeatReport.Heard> heard = drained.stream()
-                .map(contact -> new HeartbeatReport.Heard(contact.broker(), contact.epoch(), contact.ageMillis(now)))
+        drained.forEach(contact -> reachability.onContact(contact, false, now));
+        List<HeartbeatReport.Contact> heard = drained.stream()
+                .map(contact -> new HeartbeatReport.Contact(contact.broker(), contact.epoch(), contact.ageMillis(now)))
                 .toList();
         boolean handedOver = false;
         try {
@@ -519,14 +529,14 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     /** @param term that this node follows; a leader that has not heard of its own end may answer for an older one */
     private void reported(List<LastContact> drained, List<Disconnect> gone, Term term, HeartbeatReportResult reply) {
         if (reply.accepted()) {
-            disconnects.told(gone, reply.term(), ports.clock().nanoTime());
+            disconnects.markReported(gone, reply.term(), ports.clock().nanoTime());
         } else {
-            buffer.giveBack(drained);
-            ports.meters().reportFailed();
+            buffer.requeue(drained);
+            ports.metrics().reportFailed();
         }
         reporting.set(false);
         if (reply.accepted() && reply.term().compareTo(term) >= 0) {
-            soonPassOnHangUps(); // there may be some from while this report was under way
+            scheduleDisconnectFlush(); // there may be some from while this report was under way
         }
     }
 

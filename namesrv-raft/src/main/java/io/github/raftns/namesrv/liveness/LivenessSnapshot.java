@@ -11,30 +11,30 @@ import java.util.Optional;
  * told in words only when somebody asks. Immutable; any thread.
  *
  * @param deadlineNanos when its lease runs out, on the clock of this node
- * @param verdict the cause of one that is on its way
+ * @param eviction the cause of one that is on its way
  * @param unanswered questions in a row without an answer
  */
 record LivenessSnapshot(
         Epoch epoch,
         long deadlineNanos,
         ProbePath path,
-        Optional<EvictionCause> verdict,
-        boolean hungUp,
+        Optional<EvictionCause> eviction,
+        boolean disconnected,
         int unanswered,
         boolean refusing,
-        boolean heard,
+        boolean contacted,
         boolean spared) {
     /** What is held against it; empty when nothing is. */
     String notes() {
         List<String> notes = new ArrayList<>();
-        verdict.ifPresent(cause -> notes.add("verdict " + cause.name().toLowerCase(Locale.ROOT)));
-        if (hungUp) {
+        eviction.ifPresent(cause -> notes.add("verdict " + cause.name().toLowerCase(Locale.ROOT)));
+        if (disconnected) {
             notes.add("channel closed");
         }
         if (unanswered > 0) {
             notes.add((refusing ? "refuses, " : "silent, ") + unanswered + " questions");
         }
-        if (!heard) {
+        if (!contacted) {
             notes.add("unconfirmed");
         }
         if (spared) {

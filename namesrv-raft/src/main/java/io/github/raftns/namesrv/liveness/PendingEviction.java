@@ -12,7 +12,7 @@ final class PendingEviction {
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean connected;
     private boolean answers;
-    private boolean unheardMember;
+    private boolean replyMissing;
     private boolean proposed;
 
     PendingEviction(BrokerDirectory.Registered registered, EvictionCause cause) {
@@ -32,14 +32,14 @@ final class PendingEviction {
         return cause;
     }
 
-    void says(LivenessReply.Statement statement) {
+    void add(LivenessReply.Observation statement) {
         connected |= statement.channels() > 0;
         answers |= statement.answers();
     }
 
     /** Some member could not be asked, or said nothing of this broker. */
-    void memberUnheard() {
-        unheardMember = true;
+    void markReplyMissing() {
+        replyMissing = true;
     }
 
     /** Some member has a channel on which the registration was acknowledged. */
@@ -52,8 +52,8 @@ final class PendingEviction {
         return answers;
     }
 
-    boolean hasUnheardMember() {
-        return unheardMember;
+    boolean isReplyMissing() {
+        return replyMissing;
     }
 
     void markProposed() {
@@ -61,12 +61,12 @@ final class PendingEviction {
     }
 
     /** Whether it may be in the log: from now on a sign of life comes too late. */
-    boolean mayBeLogged() {
+    boolean isProposed() {
         return proposed;
     }
 
     /** Runs once the verdict's fate is known or given up. */
-    void whenOver(Runnable task) {
+    void whenFinished(Runnable task) {
         waiting.add(task);
     }
 

@@ -25,27 +25,27 @@ import java.util.stream.Collectors;
  * <p>Owner of the leases only; results come back to it.
  */
 final class ProbeScheduler {
-    private static final Duration QUESTION = Duration.ofSeconds(1);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     /** A little less, so that the next one is due when a question ends without an answer. */
-    private static final Duration AGAIN = Duration.ofMillis(900);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(900);
 
     /** Connections to brokers that are heard all the time are not kept: they would idle until the broker closes them, and log it. */
-    private static final Duration KEPT = Duration.ofSeconds(60);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(60);
 
     /** Hears what came of each question, after the broker's vitals know it. */
     interface Results {
-        void examined(BrokerHeartbeatState asked, ProbePath path, ProbeResult result);
+        void onResult(BrokerHeartbeatState asked, ProbePath path, ProbeResult result);
     }
 
     private final Prober prober;
     private final BrokerChannels channels;
-    private final ReachabilityTracker paths;
+    private final ReachabilityTracker reachability;
     private final LivenessLimits limits;
     private final Executor owner;
     private final Results results;
     private final Map<BrokerHeartbeatState, Long> lastDialled = new HashMap<>();
-    private int sinceTidied;
+    private int ticksSinceCleanup;
 
     ProbeScheduler(
             Prober prober,
@@ -56,46 +56,46 @@ final class ProbeScheduler {
             Results results) {
         this.prober = prober;
         this.channels = channels;
-        this.paths = paths;
+        this.reachability = paths;
         this.limits = limits;
         this.owner = owner;
         this.results = results;
     }
 
     void tick(Collection<BrokerHeartbeatState> all, long nowNanos) {
-        all.forEach(state -> look(state, nowNanos));
-        sinceTidied++;
-        if (sinceTidied * limits.tick().toNanos() > KEPT.toNanos()) {
-            tidy(all, nowNanos);
+        all.forEach(state -> probeIfDue(state, nowNanos));
+        ticksSinceCleanup++;
+        if (ticksSinceCleanup * limits.tick().toNanos() > IDLE_TIMEOUT.toNanos()) {
+            closeIdleConnections(all, nowNanos);
         }
     }
 
     /** Asks if it is due. */
-    void look(BrokerHeartbeatState state, long nowNanos) {
-        if (!state.asking() && isDue(state, nowNanos)) {
-            ask(state, nowNanos);
+    void probeIfDue(BrokerHeartbeatState state, long nowNanos) {
+        if (!state.probeInFlight() && isDue(state, nowNanos)) {
+            probe(state, nowNanos);
         }
     }
 
     /** Asks now, whenever it was asked last. */
-    void askNow(BrokerHeartbeatState state, long nowNanos) {
-        if (!state.asking()) {
-            ask(state, nowNanos);
+    void probeNow(BrokerHeartbeatState state, long nowNanos) {
+        if (!state.probeInFlight()) {
+            probe(state, nowNanos);
         }
     }
 
     private boolean isDue(BrokerHeartbeatState state, long nowNanos) {
-        if (state.hungUp()) {
-            return state.sinceAsked(nowNanos) >= limits.tick().toNanos(); // a refusal comes at once
+        if (state.disconnected()) {
+            return state.sinceProbed(nowNanos) >= limits.tick().toNanos(); // a refusal comes at once
         }
         boolean fenced = state.registered().fenced();
         boolean silent = state.silence(nowNanos) >= limits.probeAfter().toNanos();
-        return (fenced || (silent && isWorthAsking(paths.path(state.registered()))))
-                && state.sinceAsked(nowNanos) >= AGAIN.toNanos();
+        return (fenced || (silent && isWorthProbing(reachability.path(state.registered()))))
+                && state.sinceProbed(nowNanos) >= RETRY_INTERVAL.toNanos();
     }
 
     /** A silent address may refuse, which speaks against its broker; a silent channel only ever leads to a fence. */
-    private boolean isWorthAsking(ProbePath path) {
+    private boolean isWorthProbing(ProbePath path) {
         return switch (path) {
             case NONE -> false;
             case ADDRESS -> true;
@@ -103,10 +103,10 @@ final class ProbeScheduler {
         };
     }
 
-    private void ask(BrokerHeartbeatState state, long nowNanos) {
-        state.asked(nowNanos);
-        if (!state.hungUp() && paths.path(state.registered()) == ProbePath.CHANNEL) {
-            askOnChannels(state);
+    private void probe(BrokerHeartbeatState state, long nowNanos) {
+        state.onProbeSent(nowNanos);
+        if (!state.disconnected() && reachability.path(state.registered()) == ProbePath.CHANNEL) {
+            probeOnChannels(state);
         } else {
             dial(state, nowNanos);
         }
@@ -115,36 +115,40 @@ final class ProbeScheduler {
     private void dial(BrokerHeartbeatState state, long nowNanos) {
         lastDialled.put(state, nowNanos);
         GuardedCall.make(
-                () -> prober.ask(state.registered().address(), QUESTION), ProbeResult.UNREACHABLE, owner, result -> {
+                () -> prober.ask(state.registered().address(), PROBE_TIMEOUT),
+                ProbeResult.UNREACHABLE,
+                owner,
+                result -> {
                     if (result == ProbeResult.INCONCLUSIVE) {
-                        state.notAsked();
+                        state.onProbeInconclusive();
                     } else {
-                        results.examined(state, ProbePath.ADDRESS, result);
+                        results.onResult(state, ProbePath.ADDRESS, result);
                     }
                 });
     }
 
-    private void askOnChannels(BrokerHeartbeatState state) {
+    private void probeOnChannels(BrokerHeartbeatState state) {
         GuardedCall.make(
                 () -> channels.ask(
-                        state.registered().broker(), state.registered().epoch(), QUESTION),
-                ChannelProbe.Word.UNKNOWN,
+                        state.registered().broker(), state.registered().epoch(), PROBE_TIMEOUT),
+                ChannelProbe.Result.UNKNOWN,
                 owner,
                 word -> {
                     switch (word) {
-                        case ANSWERED -> results.examined(state, ProbePath.CHANNEL, ProbeResult.ANSWERED);
-                        case SILENT -> results.examined(state, ProbePath.CHANNEL, ProbeResult.SILENT);
-                        case UNKNOWN -> state.notAsked();
+                        case ANSWERED -> results.onResult(state, ProbePath.CHANNEL, ProbeResult.ANSWERED);
+                        case SILENT -> results.onResult(state, ProbePath.CHANNEL, ProbeResult.SILENT);
+                        case UNKNOWN -> state.onProbeInconclusive();
                     }
                 });
     }
 
-    private void tidy(Collection<BrokerHeartbeatState> all, long nowNanos) {
-        sinceTidied = 0;
+    private void closeIdleConnections(Collection<BrokerHeartbeatState> all, long nowNanos) {
+        ticksSinceCleanup = 0;
         Set<BrokerHeartbeatState> here = Set.copyOf(all);
         lastDialled
                 .entrySet()
-                .removeIf(entry -> !here.contains(entry.getKey()) || nowNanos - entry.getValue() > KEPT.toNanos());
+                .removeIf(entry ->
+                        !here.contains(entry.getKey()) || nowNanos - entry.getValue() > IDLE_TIMEOUT.toNanos());
         prober.keepOnly(lastDialled.keySet().stream()
                 .map(state -> state.registered().address())
                 .collect(Collectors.toSet()));

@@ -26,32 +26,32 @@ import org.slf4j.LoggerFactory;
  */
 final class ReachabilityTracker {
     private static final Logger LOG = LoggerFactory.getLogger(ReachabilityTracker.class);
-    private static final Duration DIAL = Duration.ofSeconds(1);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     /** How long after a dial without an answer the next one comes; the last of them for ever. */
-    private static final List<Duration> AGAIN =
+    private static final List<Duration> BACKOFF =
             List.of(Duration.ofSeconds(3), Duration.ofSeconds(10), Duration.ofSeconds(60), Duration.ofMinutes(5));
 
     /** How old a proof may be before it is tried again. */
-    private static final Duration CHECK_AGAIN = Duration.ofMinutes(10);
+    private static final Duration RECHECK_AFTER = Duration.ofMinutes(10);
 
     /** A broker heard so lately should answer now. */
-    private static final Duration LATELY = Duration.ofSeconds(2);
+    private static final Duration RECENT_CONTACT = Duration.ofSeconds(2);
 
     /** How long a lost way casts doubt on those to other brokers: twice the time between registrations. */
-    private static final Duration LOST_LATELY = Duration.ofSeconds(60);
+    private static final Duration RECENT_LOSS = Duration.ofSeconds(60);
 
     /** A restarted node has all brokers to dial. */
     private static final int DIALS_MAX = 32;
 
     private final Prober prober;
     private final BrokerChannels channels;
-    private final ReachabilityStore keeper;
+    private final ReachabilityStore store;
     private final Executor owner;
     private final Map<BrokerKey, Proof> proven = new HashMap<>();
     private final Map<BrokerKey, BrokerDirectory.Registered> answeringOnChannels = new HashMap<>();
     private final Map<BrokerKey, Attempt> attempts = new TreeMap<>();
-    private Map<BrokerKey, BrokerDirectory.Registered> roll = Map.of();
+    private Map<BrokerKey, BrokerDirectory.Registered> brokers = Map.of();
     private int dialling;
 
     /** What was kept is tried again when its broker is heard first: much may have changed since. */
@@ -59,23 +59,23 @@ final class ReachabilityTracker {
             Prober prober, BrokerChannels channels, ReachabilityStore keeper, Executor owner, long nowNanos) {
         this.prober = prober;
         this.channels = channels;
-        this.keeper = keeper;
+        this.store = keeper;
         this.owner = owner;
         for (ReachableAddress path : keeper.read()) {
-            proven.put(path.broker(), new Proof(path, nowNanos - CHECK_AGAIN.toNanos()));
+            proven.put(path.broker(), new Proof(path, nowNanos - RECHECK_AFTER.toNanos()));
         }
     }
 
     /** Forgets who has gone, and has everybody else dialled who is not proven under this registration. */
     void follow(Map<BrokerKey, BrokerDirectory.Registered> now, long nowNanos) {
-        roll = now;
-        boolean changed = proven.values().removeIf(proof -> !isOf(proof.path, roll.get(proof.path.broker())));
-        attempts.keySet().retainAll(roll.keySet());
+        brokers = now;
+        boolean changed = proven.values().removeIf(proof -> !isOf(proof.path, brokers.get(proof.path.broker())));
+        attempts.keySet().retainAll(brokers.keySet());
         answeringOnChannels
                 .values()
-                .removeIf(answering ->
-                        !roll.containsKey(answering.broker()) || !isSame(answering, roll.get(answering.broker())));
-        roll.forEach((key, registered) -> {
+                .removeIf(answering -> !brokers.containsKey(answering.broker())
+                        || !isSame(answering, brokers.get(answering.broker())));
+        brokers.forEach((key, registered) -> {
             if (!proven.containsKey(key)) {
                 Attempt known = attempts.get(key);
                 if (known == null || !isSame(known.registered, registered)) {
@@ -84,7 +84,7 @@ final class ReachabilityTracker {
             }
         });
         if (changed) {
-            keep();
+            save();
         }
     }
 
@@ -94,17 +94,17 @@ final class ReachabilityTracker {
      *
      * @param silent whether its address has left questions unanswered until then
      */
-    void heard(LastContact contact, boolean silent, long nowNanos) {
-        BrokerDirectory.Registered registered = roll.get(contact.broker());
+    void onContact(LastContact contact, boolean silent, long nowNanos) {
+        BrokerDirectory.Registered registered = brokers.get(contact.broker());
         if (registered == null
                 || !registered.epoch().equals(contact.epoch())
                 || !isProven(registered)
                 || attempts.containsKey(contact.broker())
-                || contact.ageMillis(nowNanos) > LATELY.toMillis()) {
+                || contact.ageMillis(nowNanos) > RECENT_CONTACT.toMillis()) {
             return;
         }
         Proof proof = proven.get(contact.broker());
-        if (silent || proof.contradicted || nowNanos - proof.checkedNanos >= CHECK_AGAIN.toNanos()) {
+        if (silent || proof.contradicted || nowNanos - proof.checkedNanos >= RECHECK_AFTER.toNanos()) {
             proof.checkedNanos = nowNanos;
             attempts.put(contact.broker(), new Attempt(registered, nowNanos));
         }
@@ -148,7 +148,7 @@ final class ReachabilityTracker {
         return attempt != null
                 && isSame(attempt.registered, registered)
                 && attempt.lost
-                && nowNanos - attempt.beganNanos < LOST_LATELY.toNanos();
+                && nowNanos - attempt.beganNanos < RECENT_LOSS.toNanos();
     }
 
     /** The broker's address answered. */
@@ -159,7 +159,7 @@ final class ReachabilityTracker {
         } else {
             ReachableAddress path = new ReachableAddress(registered.broker(), registered.epoch(), registered.address());
             proven.put(registered.broker(), new Proof(path, nowNanos));
-            keep();
+            save();
         }
     }
 
@@ -172,7 +172,10 @@ final class ReachabilityTracker {
         dialling++;
         attempt.pending = true;
         GuardedCall.make(
-                () -> prober.ask(attempt.registered.address(), DIAL), ProbeResult.UNREACHABLE, owner, result -> {
+                () -> prober.ask(attempt.registered.address(), PROBE_TIMEOUT),
+                ProbeResult.UNREACHABLE,
+                owner,
+                result -> {
                     dialling--;
                     ended(attempt, result, nowNanos);
                 });
@@ -194,7 +197,7 @@ final class ReachabilityTracker {
             attempt.lost |= withdraw(attempt.registered);
             attempt.failed();
             if (path(attempt.registered) == ProbePath.NONE) {
-                askOnChannels(attempt);
+                probeOnChannels(attempt);
             }
         }
     }
@@ -207,23 +210,26 @@ final class ReachabilityTracker {
                     registered.broker(),
                     registered.address(),
                     registered.epoch());
-            keep();
+            save();
         }
         return hadOne;
     }
 
-    private void askOnChannels(Attempt attempt) {
+    private void probeOnChannels(Attempt attempt) {
         BrokerDirectory.Registered asked = attempt.registered;
         GuardedCall.make(
-                () -> channels.ask(asked.broker(), asked.epoch(), DIAL), ChannelProbe.Word.UNKNOWN, owner, word -> {
-                    if (word == ChannelProbe.Word.ANSWERED && attempts.get(asked.broker()) == attempt) {
+                () -> channels.ask(asked.broker(), asked.epoch(), PROBE_TIMEOUT),
+                ChannelProbe.Result.UNKNOWN,
+                owner,
+                word -> {
+                    if (word == ChannelProbe.Result.ANSWERED && attempts.get(asked.broker()) == attempt) {
                         answeringOnChannels.put(asked.broker(), asked);
                     }
                 });
     }
 
-    private void keep() {
-        keeper.keep(proven.values().stream().map(proof -> proof.path).toList());
+    private void save() {
+        store.keep(proven.values().stream().map(proof -> proof.path).toList());
     }
 
     private static boolean isOf(ReachableAddress path, BrokerDirectory.Registered registered) {
@@ -268,7 +274,7 @@ final class ReachabilityTracker {
         }
 
         void failed() {
-            dueNanos += AGAIN.get(Math.min(failures, AGAIN.size() - 1)).toNanos();
+            dueNanos += BACKOFF.get(Math.min(failures, BACKOFF.size() - 1)).toNanos();
             failures++;
         }
     }

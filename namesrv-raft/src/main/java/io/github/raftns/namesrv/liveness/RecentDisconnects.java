@@ -23,35 +23,35 @@ final class RecentDisconnects {
      * A leader that has known of it for so long has asked the broker and all members, also when a thousand hung up at
      * once. What stands after that was alive, or is left to its lease, and the next leader need not hear of it.
      */
-    private static final Duration JUDGED = Duration.ofSeconds(30);
+    private static final Duration RETENTION = Duration.ofSeconds(30);
 
-    private record Known(Disconnect hangUp, Term told, long toldNanos) {}
+    private record Entry(Disconnect disconnect, Term reportedIn, long reportedNanos) {}
 
     private final BrokerChannels channels;
     private final ContactBuffer buffer;
-    private final ConcurrentMap<BrokerKey, Known> known = new ConcurrentHashMap<>();
+    private final ConcurrentMap<BrokerKey, Entry> entries = new ConcurrentHashMap<>();
 
     RecentDisconnects(BrokerChannels channels, ContactBuffer buffer) {
         this.channels = channels;
         this.buffer = buffer;
     }
 
-    void note(BrokerKey broker, Epoch epoch, long atNanos) {
-        known.merge(
+    void add(BrokerKey broker, Epoch epoch, long atNanos) {
+        entries.merge(
                 broker,
-                new Known(new Disconnect(broker, epoch, atNanos), Term.NONE, 0),
-                (before, now) -> before.hangUp.epoch().compareTo(now.hangUp.epoch()) > 0 ? before : now);
+                new Entry(new Disconnect(broker, epoch, atNanos), Term.NONE, 0),
+                (before, now) -> before.disconnect.epoch().compareTo(now.disconnect.epoch()) > 0 ? before : now);
     }
 
     /** What the leader of that term is to be told: not what has come back, or was heard here since. */
-    List<Disconnect> untold(Term term) {
+    List<Disconnect> unreported(Term term) {
         List<Disconnect> untold = new ArrayList<>();
-        for (Known each : known.values()) {
-            if (each.told.compareTo(term) < 0) {
-                if (hasComeBack(each.hangUp)) {
-                    known.remove(each.hangUp.broker(), each);
+        for (Entry each : entries.values()) {
+            if (each.reportedIn.compareTo(term) < 0) {
+                if (hasComeBack(each.disconnect)) {
+                    entries.remove(each.disconnect.broker(), each);
                 } else {
-                    untold.add(each.hangUp);
+                    untold.add(each.disconnect);
                 }
             }
         }
@@ -59,13 +59,14 @@ final class RecentDisconnects {
     }
 
     /** The leader of that term has taken them in, and has what it was told before in that term. */
-    void told(List<Disconnect> all, Term term, long nowNanos) {
-        known.values().removeIf(each -> each.told.equals(term) && nowNanos - each.toldNanos > JUDGED.toNanos());
+    void markReported(List<Disconnect> all, Term term, long nowNanos) {
+        entries.values()
+                .removeIf(each -> each.reportedIn.equals(term) && nowNanos - each.reportedNanos > RETENTION.toNanos());
         for (Disconnect each : all) {
             // one that came after it on the same broker is still to be told
-            known.computeIfPresent(
+            entries.computeIfPresent(
                     each.broker(),
-                    (broker, present) -> present.hangUp.equals(each) ? new Known(each, term, nowNanos) : present);
+                    (broker, present) -> present.disconnect.equals(each) ? new Entry(each, term, nowNanos) : present);
         }
     }
 
@@ -75,9 +76,9 @@ final class RecentDisconnects {
      * @param at what that roll shows; of later registrations it says nothing
      */
     void keepOnly(Map<BrokerKey, BrokerDirectory.Registered> registered, LogIndex at) {
-        known.values().removeIf(each -> {
-            Epoch epoch = each.hangUp.epoch();
-            BrokerDirectory.Registered present = registered.get(each.hangUp.broker());
+        entries.values().removeIf(each -> {
+            Epoch epoch = each.disconnect.epoch();
+            BrokerDirectory.Registered present = registered.get(each.disconnect.broker());
             return epoch.index() <= at.value()
                     && (present == null || !present.epoch().equals(epoch));
         });
@@ -85,7 +86,7 @@ final class RecentDisconnects {
 
     /** Nothing was judged here for so long. */
     void postpone(long nanos) {
-        known.replaceAll((broker, each) -> new Known(each.hangUp, each.told, each.toldNanos + nanos));
+        entries.replaceAll((broker, each) -> new Entry(each.disconnect, each.reportedIn, each.reportedNanos + nanos));
     }
 
     private boolean hasComeBack(Disconnect disconnect) {

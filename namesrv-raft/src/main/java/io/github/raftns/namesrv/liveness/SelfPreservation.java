@@ -44,7 +44,7 @@ final class SelfPreservation {
      *
      * @param endangered would go within ten seconds, or would have gone but for the guard
      */
-    void look(Collection<BrokerDirectory.Registered> all, Set<BrokerKey> endangered, long nowNanos) {
+    void update(Collection<BrokerDirectory.Registered> all, Set<BrokerKey> endangered, long nowNanos) {
         scope = scope(all, endangered);
         if (!scope.isEmpty()) {
             lastNeededNanos = nowNanos;
@@ -79,7 +79,7 @@ final class SelfPreservation {
     }
 
     /** Whether verdicts about this broker are held back. */
-    boolean holds(BrokerKey broker) {
+    boolean protects(BrokerKey broker) {
         return scope.contains(broker);
     }
 

@@ -11,24 +11,24 @@ import java.util.concurrent.ConcurrentMap;
  * that is being considered (design D8). Any thread.
  */
 final class SuspectSet {
-    private record Doubt(Epoch epoch, long untilNanos) {}
+    private record Entry(Epoch epoch, long untilNanos) {}
 
-    private final ConcurrentMap<BrokerKey, Doubt> doubts = new ConcurrentHashMap<>();
+    private final ConcurrentMap<BrokerKey, Entry> entries = new ConcurrentHashMap<>();
 
-    void note(BrokerKey broker, Epoch epoch, long untilNanos) {
-        doubts.merge(broker, new Doubt(epoch, untilNanos), (known, next) -> {
+    void add(BrokerKey broker, Epoch epoch, long untilNanos) {
+        entries.merge(broker, new Entry(epoch, untilNanos), (known, next) -> {
             int later = known.epoch.compareTo(epoch);
             return later > 0 || (later == 0 && known.untilNanos - untilNanos > 0) ? known : next;
         });
     }
 
-    boolean hold(BrokerKey broker, Epoch epoch, long nowNanos) {
-        Doubt doubt = doubts.get(broker);
+    boolean contains(BrokerKey broker, Epoch epoch, long nowNanos) {
+        Entry doubt = entries.get(broker);
         if (doubt == null) {
             return false;
         }
         if (nowNanos - doubt.untilNanos >= 0) {
-            doubts.remove(broker, doubt);
+            entries.remove(broker, doubt);
             return false;
         }
         return doubt.epoch.equals(epoch);
@@ -36,6 +36,6 @@ final class SuspectSet {
 
     /** Forgets brokers that have gone. */
     void keepOnly(Set<BrokerKey> registered) {
-        doubts.keySet().retainAll(registered);
+        entries.keySet().retainAll(registered);
     }
 }

@@ -365,8 +365,8 @@ public final class NameServerNode implements AutoCloseable {
         toClose.push(idleSessions.start()::cancel);
         toClose.push(addresses.start(time)::cancel);
         toClose.push(pauses.start(time)::cancel);
-        toClose.push(time.every(EventLoopLagMonitor.LOOK, loopLag::look)::cancel);
-        toClose.push(time.every(IsolationMonitor.LOOK, this::lookWhetherIsolated)::cancel);
+        toClose.push(time.every(EventLoopLagMonitor.INTERVAL, loopLag::sample)::cancel);
+        toClose.push(time.every(IsolationMonitor.INTERVAL, this::lookWhetherIsolated)::cancel);
         toClose.push(diskTime.every(CONTACT_KEEP_INTERVAL, this::keepContact)::cancel);
         if (tls.hasFiles()) {
             toClose.push(diskTime.every(CERTIFICATE_LOOK_INTERVAL, this::lookForNewCertificate)::cancel);
@@ -390,14 +390,14 @@ public final class NameServerNode implements AutoCloseable {
                         .runAfterBoth(warm, () -> {}),
                 "caught up with the leader",
                 fatal);
-        toClose.push(diskTime.every(SPACE_LOOK_INTERVAL, space::look)::cancel);
+        toClose.push(diskTime.every(SPACE_LOOK_INTERVAL, space::check)::cancel);
         toClose.push(watchdog.start(watchdogTime)::cancel);
     }
 
     private NodeCondition condition() {
         List<String> troubles = new ArrayList<>();
         space.whyNotReady().ifPresent(troubles::add);
-        if (liveness.guardIsOn()) {
+        if (liveness.selfPreservationOn()) {
             troubles.add("so many brokers would go at once that none is fenced, and leases run once more");
         }
         Health health = watchdog.health();
@@ -409,7 +409,7 @@ public final class NameServerNode implements AutoCloseable {
 
     /** Last to begin, first to end: what is being closed is not stuck. */
     private void watchOverMyself() {
-        space.look(); // whoever has no room says so from the beginning
+        space.check(); // whoever has no room says so from the beginning
         int number = 0;
         for (Executor thread : loops.threads()) {
             watchdog.watch(number == 0 ? "accepting" : "event loop " + number, HealthCheck.echo(thread));
@@ -622,7 +622,7 @@ public final class NameServerNode implements AutoCloseable {
     /** With a closed door there is nobody to send away. */
     private void lookWhetherIsolated() {
         if (serving.isDone()) {
-            isolation.look();
+            isolation.check();
         }
     }
 

@@ -34,7 +34,7 @@ final class Supervisor implements AutoCloseable {
         Supervisor manager = new Supervisor(environment, open(environment.getOrDefault(SOCKET, "")), node);
         manager.notice.ifPresent(notice -> {
             node.serving().thenRun(notice::ready);
-            node.watchdog().onLook(notice::looked);
+            node.watchdog().onCheck(notice::onCheck);
         });
         return manager;
     }

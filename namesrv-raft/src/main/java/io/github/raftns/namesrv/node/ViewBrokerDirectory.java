@@ -23,13 +23,13 @@ public final class ViewBrokerDirectory implements BrokerDirectory {
     }
 
     @Override
-    public Cut take() {
+    public Snapshot take() {
         RouteView view = views.view();
         List<Registered> brokers = view.groups().stream()
                 .flatMap(group -> group.members().values().stream())
                 .map(ViewBrokerDirectory::registered)
                 .toList();
-        return new Cut(view.at().index(), brokers);
+        return new Snapshot(view.at().index(), brokers);
     }
 
     @Override

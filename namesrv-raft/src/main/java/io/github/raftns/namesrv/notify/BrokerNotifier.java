@@ -33,7 +33,7 @@ public final class BrokerNotifier implements AutoCloseable {
     private final MonotonicClock clock;
     private final NodeMetrics metrics;
     private final NoticeLimits limits;
-    private final NotifierConnections lines;
+    private final NotifierConnections connections;
     private final ThreadPoolExecutor thread;
     private final AtomicInteger unsent = new AtomicInteger();
 
@@ -48,7 +48,7 @@ public final class BrokerNotifier implements AutoCloseable {
         this.clock = clock;
         this.metrics = metrics;
         this.limits = limits;
-        this.lines = new NotifierConnections(client, clock, limits.addressesMax());
+        this.connections = new NotifierConnections(client, clock, limits.addressesMax());
         this.thread = new ThreadPoolExecutor(
                 1,
                 1,
@@ -84,7 +84,7 @@ public final class BrokerNotifier implements AutoCloseable {
 
     private boolean handedOver(MinimumIdChange change, long deadline) {
         try {
-            thread.execute(() -> tell(change, deadline));
+            thread.execute(() -> send(change, deadline));
             return true;
         } catch (RejectedExecutionException fullOrClosed) {
             return false;
@@ -92,7 +92,7 @@ public final class BrokerNotifier implements AutoCloseable {
     }
 
     /** On the thread of its own. */
-    private void tell(MinimumIdChange change, long deadline) {
+    private void send(MinimumIdChange change, long deadline) {
         LOG.info(
                 "event=min-broker-id-changed broker={} id={} address={} offline={} told={}",
                 change.broker(),
@@ -101,7 +101,7 @@ public final class BrokerNotifier implements AutoCloseable {
                 change.offline() == null ? "none" : change.offline(),
                 change.recipients());
         for (BrokerAddress recipient : change.recipients()) {
-            lines.send(recipient, change.request(), deadline).whenComplete((result, fault) -> {
+            connections.send(recipient, change.request(), deadline).whenComplete((result, fault) -> {
                 unsent.decrementAndGet();
                 metrics.notices(fault == null ? result : NoticeResult.FAILED, 1);
                 if (fault != null) {

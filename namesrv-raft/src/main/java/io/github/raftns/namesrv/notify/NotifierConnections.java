@@ -26,7 +26,7 @@ final class NotifierConnections {
     private final MonotonicClock clock;
     private final int addressesMax;
     /** The end of what was asked for last, with the connection it used; gone when that has failed or is closed. */
-    private final ConcurrentMap<BrokerAddress, CompletableFuture<RpcConnection>> lines = new ConcurrentHashMap<>();
+    private final ConcurrentMap<BrokerAddress, CompletableFuture<RpcConnection>> lastSends = new ConcurrentHashMap<>();
 
     NotifierConnections(RpcClient client, MonotonicClock clock, int addressesMax) {
         this.client = client;
@@ -36,7 +36,7 @@ final class NotifierConnections {
 
     /** Addresses that a connection is kept or being made to. */
     int size() {
-        return lines.size();
+        return lastSends.size();
     }
 
     /**
@@ -54,18 +54,19 @@ final class NotifierConnections {
         } catch (IllegalArgumentException notAnAddress) {
             return CompletableFuture.failedStage(notAnAddress);
         }
-        if (lines.size() >= addressesMax && !lines.containsKey(to)) {
+        if (lastSends.size() >= addressesMax && !lastSends.containsKey(to)) {
             return CompletableFuture.completedStage(NoticeResult.DROPPED);
         }
-        CompletableFuture<RpcConnection> sent = lines.getOrDefault(to, CompletableFuture.completedFuture(null))
+        CompletableFuture<RpcConnection> sent = lastSends
+                .getOrDefault(to, CompletableFuture.completedFuture(null))
                 .handle((connection, failedBefore) -> open(to, address, connection, deadline))
                 .thenCompose(Function.identity())
                 .thenCompose(connection -> connection.sendOneway(request).thenApply(done -> connection));
-        lines.put(to, sent);
+        lastSends.put(to, sent);
         return sent.minimalCompletionStage()
                 .whenComplete((connection, fault) -> {
                     if (fault != null || !connection.isOpen()) {
-                        lines.remove(to, sent);
+                        lastSends.remove(to, sent);
                     }
                 })
                 .thenApply(connection -> NoticeResult.SENT);
@@ -85,7 +86,7 @@ final class NotifierConnections {
             connection
                     .onClose()
                     .minimalCompletionStage()
-                    .thenRun(() -> lines.computeIfPresent(to, (any, last) -> isOver(last) ? null : last));
+                    .thenRun(() -> lastSends.computeIfPresent(to, (any, last) -> isOver(last) ? null : last));
             return connection;
         });
     }

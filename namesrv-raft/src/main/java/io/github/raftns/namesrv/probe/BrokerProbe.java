@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentMap;
 public final class BrokerProbe implements Prober, AutoCloseable {
     private final Ports ports;
     private final Duration redialAfter;
-    private final ConcurrentMap<BrokerAddress, ProbeConnection> lines = new ConcurrentHashMap<>();
+    private final ConcurrentMap<BrokerAddress, ProbeConnection> connections = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     /** @param client borrowed; its limits are those of the connections */
@@ -48,25 +48,26 @@ public final class BrokerProbe implements Prober, AutoCloseable {
             return CompletableFuture.completedStage(ProbeResult.UNREACHABLE);
         }
         ProbeConnection line =
-                lines.computeIfAbsent(address, unused -> new ProbeConnection(ports, target, redialAfter));
+                connections.computeIfAbsent(address, unused -> new ProbeConnection(ports, target, redialAfter));
         if (closed) {
-            hangUp(address);
+            disconnect(address);
         }
         return line.ask(timeout);
     }
 
     @Override
     public void keepOnly(Set<BrokerAddress> addresses) {
-        for (BrokerAddress address : lines.keySet()) {
+        for (BrokerAddress address : connections.keySet()) {
             if (!addresses.contains(address)) {
-                hangUp(address);
+                disconnect(address);
             }
         }
     }
 
     /** Addresses with an open connection. */
     public int size() {
-        return (int) lines.values().stream().filter(ProbeConnection::isOpen).count();
+        return (int)
+                connections.values().stream().filter(ProbeConnection::isOpen).count();
     }
 
     /** Hangs up on all; whoever is asked later is unreachable. */
@@ -76,8 +77,8 @@ public final class BrokerProbe implements Prober, AutoCloseable {
         keepOnly(Set.of());
     }
 
-    private void hangUp(BrokerAddress address) {
-        ProbeConnection line = lines.remove(address);
+    private void disconnect(BrokerAddress address) {
+        ProbeConnection line = connections.remove(address);
         if (line != null) {
             line.close();
         }

@@ -37,7 +37,7 @@ final class ProbeConnection {
     private Dialled dialled; // the same
     private RpcConnection connection;
     private long connectedNanos;
-    private Duration patience;
+    private Duration replaceAfter;
     private boolean closed;
 
     /**
@@ -51,7 +51,7 @@ final class ProbeConnection {
         this.ports = ports;
         this.target = target;
         this.redialAfter = redialAfter;
-        this.patience = redialAfter;
+        this.replaceAfter = redialAfter;
     }
 
     CompletionStage<ProbeResult> ask(Duration timeout) {
@@ -76,7 +76,7 @@ final class ProbeConnection {
         synchronized (this) {
             closed = true;
             unfinished = dial;
-            hangUp();
+            disconnect();
         }
         if (unfinished != null) {
             unfinished.cancel(false); // outside: whoever waits for it goes on at once
@@ -103,7 +103,7 @@ final class ProbeConnection {
             }
             if (fault == null) {
                 ask(connected, deadline).thenAccept(result::complete);
-            } else if (lastedItsTime(joined)) {
+            } else if (timedOut(joined)) {
                 dialAndAsk(deadline).thenAccept(result::complete);
             } else {
                 result.complete(noConnection(fault));
@@ -113,7 +113,7 @@ final class ProbeConnection {
     }
 
     /** Whether the dial that failed ran into its timeout; one that failed at once would fail at once again. */
-    private synchronized boolean lastedItsTime(Dialled ended) {
+    private synchronized boolean timedOut(Dialled ended) {
         return !closed && ports.clock().nanoTime() - ended.begunNanos() >= DIAL.toNanos();
     }
 
@@ -137,14 +137,14 @@ final class ProbeConnection {
     private synchronized void dialEnded(RpcConnection connected, Throwable fault) {
         if (fault != null) {
             if (noConnection(fault) == ProbeResult.REFUSED) {
-                patience = redialAfter;
+                replaceAfter = redialAfter;
             }
             return;
         }
         connection = connected;
         connectedNanos = ports.clock().nanoTime();
         if (closed) {
-            hangUp();
+            disconnect();
         }
     }
 
@@ -155,23 +155,23 @@ final class ProbeConnection {
         }
         return over.send(OutgoingRequest.ofNobody(), left).handle((answer, fault) -> {
             ProbeResult result = fault == null ? ProbeResult.ANSWERED : noAnswer(fault);
-            judge(over, result);
+            onResult(over, result);
             return result;
         });
     }
 
-    private synchronized void judge(RpcConnection over, ProbeResult result) {
+    private synchronized void onResult(RpcConnection over, ProbeResult result) {
         if (result == ProbeResult.ANSWERED) {
-            patience = redialAfter;
+            replaceAfter = redialAfter;
         } else if (result == ProbeResult.SILENT
                 && over == connection
-                && ports.clock().nanoTime() - connectedNanos >= patience.toNanos()) {
-            patience = patience.multipliedBy(2);
-            hangUp();
+                && ports.clock().nanoTime() - connectedNanos >= replaceAfter.toNanos()) {
+            replaceAfter = replaceAfter.multipliedBy(2);
+            disconnect();
         }
     }
 
-    private synchronized void hangUp() {
+    private synchronized void disconnect() {
         if (connection != null) {
             connection.close();
             connection = null;

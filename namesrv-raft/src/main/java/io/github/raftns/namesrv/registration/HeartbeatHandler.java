@@ -36,7 +36,7 @@ public final class HeartbeatHandler {
             return;
         }
         boolean doubtful = renewals.needsConfirmation(context.connection(), member);
-        handlerContext.liveness().heard(member.key(), member.epoch());
+        handlerContext.liveness().recordHeartbeat(member.key(), member.epoch());
         if (!doubtful) {
             context.reply(success(context, member));
             return;

@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionStage;
  *   was not acknowledged on its connection yet                      this node may be the only one that does not know
  *   is fenced here                                                  that it has gone, and its broker has just come
  *   a goodbye is under way for, on this node
- *   {@link BrokerActivity#isDoubtful liveness} doubts: closes, verdicts, long silence
+ *   {@link BrokerActivity#isSuspect liveness} doubts: closes, verdicts, long silence
  * and every one, while no leader was heard for renewalFreshness, or this node lags behind the one it hears
  * </pre>
  *
@@ -69,7 +69,7 @@ public final class LeaseRenewals {
                 || member.isFenced()
                 || !acknowledged(connection, member)
                 || unregisters.any(BrokerSender.of(member.identity()))
-                || handlerContext.liveness().isDoubtful(member.key(), member.epoch(), member.heartbeatTimeoutMillis());
+                || handlerContext.liveness().isSuspect(member.key(), member.epoch(), member.heartbeatTimeoutMillis());
     }
 
     private static boolean acknowledged(BrokerConnection connection, MemberRecord member) {
@@ -90,11 +90,11 @@ public final class LeaseRenewals {
         }
     }
 
-    private static CompletionStage<ChannelProbe.Word> ask(Peer peer, Duration timeout) {
+    private static CompletionStage<ChannelProbe.Result> ask(Peer peer, Duration timeout) {
         return peer.ask(OutgoingRequest.ofNobody(), timeout).thenApply(answer -> switch (answer) {
-            case ANSWERED -> ChannelProbe.Word.ANSWERED;
-            case SILENT -> ChannelProbe.Word.SILENT;
-            case UNKNOWN -> ChannelProbe.Word.UNKNOWN;
+            case ANSWERED -> ChannelProbe.Result.ANSWERED;
+            case SILENT -> ChannelProbe.Result.SILENT;
+            case UNKNOWN -> ChannelProbe.Result.UNKNOWN;
         });
     }
 

@@ -39,7 +39,7 @@ public final class QueryDataVersionHandler {
             return;
         }
         boolean doubtful = member.isPresent() && renewals.needsConfirmation(context.connection(), member.get());
-        member.ifPresent(found -> handlerContext.liveness().heard(found.key(), found.epoch()));
+        member.ifPresent(found -> handlerContext.liveness().recordHeartbeat(found.key(), found.epoch()));
         Optional<MemberRecord> live = member.filter(found -> !found.isFenced());
         if (!doubtful || isChanged(live, request)) {
             context.reply(answer(context, live, isChanged(live, request)));

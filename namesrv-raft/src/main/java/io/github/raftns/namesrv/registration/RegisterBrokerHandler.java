@@ -210,7 +210,7 @@ public final class RegisterBrokerHandler {
             return true;
         }
         boolean doubtful = renewals.needsConfirmation(context.connection(), member);
-        handlerContext.liveness().heard(member.key(), member.epoch());
+        handlerContext.liveness().recordHeartbeat(member.key(), member.epoch());
         return doubtful;
     }
 
@@ -534,7 +534,8 @@ public final class RegisterBrokerHandler {
                 .filter(member -> member.identity().equals(broker))
                 .filter(member -> member.epoch().index() <= index.value());
         Optional<Epoch> epoch = registered.map(MemberRecord::epoch);
-        epoch.ifPresent(found -> handlerContext.liveness().heardAt(broker.key(), found, context.receivedNanos()));
+        epoch.ifPresent(
+                found -> handlerContext.liveness().recordHeartbeatAt(broker.key(), found, context.receivedNanos()));
         SortedMap<String, String> fields = master(context.view(), broker);
         if (context.header().marked()) {
             registered.ifPresent(member -> {

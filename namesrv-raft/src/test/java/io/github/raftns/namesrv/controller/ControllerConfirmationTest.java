@@ -180,7 +180,7 @@ class ControllerConfirmationTest {
         }
 
         @Override
-        public HeartbeatReportResult heard(HeartbeatReport report) {
+        public HeartbeatReportResult handleReport(HeartbeatReport report) {
             return new HeartbeatReportResult(true, new Term(1), LogIndex.NONE);
         }
 

@@ -682,7 +682,7 @@ class ControllerTest {
 
     @Test
     void reportsGoToLiveness() {
-        assertThat(controller.heard(new HeartbeatReport(Nodes.N2.id(), List.of(), List.of())))
+        assertThat(controller.handleReport(new HeartbeatReport(Nodes.N2.id(), List.of(), List.of())))
                 .isEqualTo(new HeartbeatReportResult(true, new Term(1), new LogIndex(77)));
     }
 

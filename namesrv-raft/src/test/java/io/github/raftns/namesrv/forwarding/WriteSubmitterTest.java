@@ -404,7 +404,7 @@ class WriteSubmitterTest {
         }
 
         @Override
-        public HeartbeatReportResult heard(HeartbeatReport report) {
+        public HeartbeatReportResult handleReport(HeartbeatReport report) {
             throw new AssertionError("nobody reports here");
         }
     }

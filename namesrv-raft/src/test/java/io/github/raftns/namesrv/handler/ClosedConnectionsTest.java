@@ -134,16 +134,16 @@ class ClosedConnectionsTest {
     @Test
     void onAnEventLoopThatKeptItWaitingItDoesNot() {
         register();
-        node.eventLoopLag.look();
+        node.eventLoopLag.sample();
         node.loop.hold();
-        node.eventLoopLag.look();
+        node.eventLoopLag.sample();
         beats(ReplyHistory.LATE);
         assertThat(countsWhenEnded(BY_PEER)).isTrue();
         beats(Duration.ofMillis(1));
         assertThat(countsWhenEnded(BY_PEER)).as("while it is behind").isFalse();
 
         node.loop.release();
-        node.eventLoopLag.look();
+        node.eventLoopLag.sample();
         beats(ReplyHistory.MEMORY.minusMillis(1));
         assertThat(countsWhenEnded(BY_PEER)).as("soon after").isFalse();
         beats(Duration.ofMillis(1));

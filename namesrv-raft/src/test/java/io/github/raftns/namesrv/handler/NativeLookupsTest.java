@@ -111,7 +111,7 @@ class NativeLookupsTest {
     void onALoopThatIsLateNativeLookupsAreSentAwayAndStockOnesAnswered() {
         node.register(broker("b").with("t1"));
         node.loop.hold();
-        node.eventLoopLag.look();
+        node.eventLoopLag.sample();
         node.time.advance(LATE);
         node.loop.release();
 
@@ -123,7 +123,7 @@ class NativeLookupsTest {
                 .isZero();
         assertThat(node.count("raftns.sheds", "lane", "read")).isEqualTo(2);
 
-        node.eventLoopLag.look();
+        node.eventLoopLag.sample();
         assertThat(lookUp("t1", null).code()).as("the loop is in time again").isZero();
     }
 

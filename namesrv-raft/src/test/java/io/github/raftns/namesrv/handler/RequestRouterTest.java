@@ -164,6 +164,6 @@ class RequestRouterTest {
     private long heardAge() {
         return node.liveness
                 .describe(broker("b").identity().key(), new Epoch(1))
-                .heardAgeMillis();
+                .contactAgeMillis();
     }
 }

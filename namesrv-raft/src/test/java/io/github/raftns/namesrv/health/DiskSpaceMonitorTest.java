@@ -40,11 +40,11 @@ class DiskSpaceMonitorTest {
     @Test
     void aLeaderWithTooLittleSpaceGivesItsLeadershipUpAndIsNotReady() {
         leading = true;
-        look(LEAST);
+        check(LEAST);
         assertThat(givenUp).isZero();
         assertThat(watch.whyNotReady()).isEmpty();
 
-        look(LEAST - 1);
+        check(LEAST - 1);
         assertThat(givenUp).isEqualTo(1);
         assertThat(watch.whyNotReady())
                 .hasValueSatisfying(why -> assertThat(why).contains("999 bytes free", "raft.minFreeBytes=1000"));
@@ -53,71 +53,71 @@ class DiskSpaceMonitorTest {
 
     @Test
     void aFollowerIsNotReadyAndGivesUpWhatItIsElectedToOnlyThen() {
-        look(0);
+        check(0);
         assertThat(watch.whyNotReady()).isPresent();
         assertThat(givenUp).isZero();
 
         leading = true;
-        look(0);
+        check(0);
         assertThat(givenUp).isEqualTo(1);
     }
 
     @Test
     void whenNobodyTakesItTheLeaderAsksAgainOnlyNowAndThen() {
         leading = true;
-        look(0);
-        time.advance(DiskSpaceMonitor.GIVE_UP_AGAIN.minusNanos(1));
-        look(0);
+        check(0);
+        time.advance(DiskSpaceMonitor.TRANSFER_BACKOFF.minusNanos(1));
+        check(0);
         assertThat(givenUp).isEqualTo(1);
-        time.advance(DiskSpaceMonitor.GIVE_UP_AGAIN);
-        look(0);
+        time.advance(DiskSpaceMonitor.TRANSFER_BACKOFF);
+        check(0);
         assertThat(givenUp).isEqualTo(2);
     }
 
     @Test
     void theLongerAllAreShortTheLongerEachOfThemLeadsSoThatLeasesEnd() {
         leading = true;
-        look(0);
-        time.advance(DiskSpaceMonitor.GIVE_UP_AGAIN);
-        look(0);
-        time.advance(DiskSpaceMonitor.GIVE_UP_AGAIN.multipliedBy(2).minusNanos(1));
-        look(0);
+        check(0);
+        time.advance(DiskSpaceMonitor.TRANSFER_BACKOFF);
+        check(0);
+        time.advance(DiskSpaceMonitor.TRANSFER_BACKOFF.multipliedBy(2).minusNanos(1));
+        check(0);
         assertThat(givenUp).isEqualTo(2);
         time.advance(Duration.ofDays(1));
-        look(0);
+        check(0);
         assertThat(givenUp).isEqualTo(3);
 
-        look(100 * LEAST);
-        look(0);
+        check(100 * LEAST);
+        check(0);
         assertThat(givenUp).isEqualTo(4);
     }
 
     @Test
     void leadershipThatCameBackSoonIsNotPassedOnAtOnceSoThatShortNodesDoNotPlayBall() {
         leading = true;
-        look(0);
+        check(0);
         leading = false;
-        look(0);
+        check(0);
         leading = true;
-        look(0);
+        check(0);
         assertThat(givenUp).isEqualTo(1);
     }
 
     @Test
     void aLevelIsOneChangeHoweverMuchTheSpaceMovesAroundItsBound() {
         for (int i = 0; i < 10; i++) {
-            look(LEAST - 1);
-            look(LEAST + LEAST / 8 - 1);
+            check(LEAST - 1);
+            check(LEAST + LEAST / 8 - 1);
         }
         assertThat(watch.level()).isEqualTo(SpaceLevel.SHORT);
         assertThat(count("short")).isEqualTo(1);
 
-        look(LEAST + LEAST / 8);
+        check(LEAST + LEAST / 8);
         assertThat(watch.level()).isEqualTo(SpaceLevel.LOW);
         assertThat(watch.whyNotReady()).isEmpty();
-        look(LEAST * 4);
+        check(LEAST * 4);
         assertThat(watch.level()).isEqualTo(SpaceLevel.LOW);
-        look(LEAST * 4 + LEAST / 2);
+        check(LEAST * 4 + LEAST / 2);
         assertThat(watch.level()).isEqualTo(SpaceLevel.ENOUGH);
         assertThat(count("low")).isEqualTo(1);
         assertThat(count("enough")).isEqualTo(1);
@@ -126,7 +126,7 @@ class DiskSpaceMonitorTest {
     @Test
     void theWarningComesFirstAndKeepsTheLeaderInOffice() {
         leading = true;
-        look(LEAST * 4 - 1);
+        check(LEAST * 4 - 1);
         assertThat(watch.level()).isEqualTo(SpaceLevel.LOW);
         assertThat(watch.whyNotReady()).isEmpty();
         assertThat(givenUp).isZero();
@@ -134,9 +134,9 @@ class DiskSpaceMonitorTest {
 
     @Test
     void aDiskThatDoesNotSayLeavesTheJudgementAsItIs() {
-        look(0);
+        check(0);
         unreadable = true;
-        look(LEAST * 100);
+        check(LEAST * 100);
         assertThat(watch.level()).isEqualTo(SpaceLevel.SHORT);
         assertThat(watch.freeBytes()).isZero();
     }
@@ -146,14 +146,14 @@ class DiskSpaceMonitorTest {
         DiskSpaceMonitor off = watch(0);
         free = 0;
         leading = true;
-        off.look();
+        off.check();
         assertThat(off.level()).isEqualTo(SpaceLevel.ENOUGH);
         assertThat(givenUp).isZero();
     }
 
-    private void look(long bytes) {
+    private void check(long bytes) {
         free = bytes;
-        watch.look();
+        watch.check();
     }
 
     private double count(String to) {

@@ -26,18 +26,18 @@ class EventLoopLagMonitorTest {
         waitFor(EventLoopLagMonitor.LONG.plusNanos(1));
         assertThat(delays.isLong()).isTrue();
 
-        delays.look();
+        delays.sample();
         assertThat(delays.isLong()).isFalse();
     }
 
     /** As within one long turn, in which thousands of requests are answered before the task's turn comes. */
     @Test
     void aTaskThatStillWaitsCountsAsFarAsItHas() {
-        delays.look();
+        delays.sample();
         loop.hold();
-        delays.look();
+        delays.sample();
         time.advance(Duration.ofMillis(300));
-        delays.look();
+        delays.sample();
         assertThat(loop.waiting()).as("tasks given to a loop that takes none").isEqualTo(1);
         assertThat(delays.isLong()).isFalse();
         time.advance(Duration.ofMillis(300));
@@ -47,9 +47,9 @@ class EventLoopLagMonitorTest {
     @Test
     void aLoopThatHasEndedIsNoFault() {
         loop.full(true);
-        delays.look();
+        delays.sample();
         loop.full(false);
-        delays.look();
+        delays.sample();
 
         assertThat(delays.isLong()).isFalse();
     }
@@ -57,7 +57,7 @@ class EventLoopLagMonitorTest {
     @Test
     void loopsThatKeepUpAreNotBehind() {
         long begun = time.nanoTime();
-        time.every(EventLoopLagMonitor.LOOK, delays::look);
+        time.every(EventLoopLagMonitor.INTERVAL, delays::sample);
 
         for (int step = 0; step < 100; step++) {
             time.advance(Duration.ofMillis(70));
@@ -69,12 +69,12 @@ class EventLoopLagMonitorTest {
     @Test
     void theSlowestLoopSaysHowFarTheNodeIsBehindAndThatItWas() {
         EventLoopLagMonitor two = new EventLoopLagMonitor(List.of(new ManualWorkers(), loop), time);
-        time.every(EventLoopLagMonitor.LOOK, two::look);
-        time.advance(EventLoopLagMonitor.LOOK);
+        time.every(EventLoopLagMonitor.INTERVAL, two::sample);
+        time.advance(EventLoopLagMonitor.INTERVAL);
         long begun = time.nanoTime();
         loop.hold();
 
-        time.advance(EventLoopLagMonitor.LOOK.plus(EventLoopLagMonitor.BEHIND));
+        time.advance(EventLoopLagMonitor.INTERVAL.plus(EventLoopLagMonitor.BEHIND));
         assertThat(two.wasBehindSince(begun)).isFalse();
         time.advance(Duration.ofSeconds(1));
         assertThat(two.behindNanos())
@@ -91,18 +91,18 @@ class EventLoopLagMonitorTest {
     /** As in a collection: no task waits, for none was given. */
     @Test
     void aProcessThatStoodStillWasBehindWhetherALookHasFollowedOrNot() {
-        delays.look();
+        delays.sample();
         long begun = time.nanoTime();
 
         time.advance(Duration.ofSeconds(1));
         assertThat(delays.wasBehindSince(begun)).isTrue();
-        delays.look();
+        delays.sample();
         assertThat(delays.wasBehindSince(begun)).isTrue();
     }
 
     private void waitFor(Duration delay) {
         loop.hold();
-        delays.look();
+        delays.sample();
         time.advance(delay);
         loop.release();
     }

@@ -25,7 +25,7 @@ class IsolationMonitorTest {
         }
         node.ask(new ClusterInfoRequest(), client);
         node.ask(TestNode.request(broker("b"), 0), ofBroker);
-        node.time.every(IsolationMonitor.LOOK, node.isolation::look);
+        node.time.every(IsolationMonitor.INTERVAL, node.isolation::check);
     }
 
     @Test
@@ -57,7 +57,7 @@ class IsolationMonitorTest {
         TestPeer back = new TestPeer(4);
         node.router.opened(back);
         node.leaderAgeMillis = 10_000;
-        node.time.advance(IsolationMonitor.LOOK);
+        node.time.advance(IsolationMonitor.INTERVAL);
         assertThat(node.isolation.isIsolated()).isFalse();
         assertThat(back.closings()).isZero();
 
@@ -94,7 +94,7 @@ class IsolationMonitorTest {
 
     private void isolate() {
         node.leaderAgeMillis = 10_001;
-        node.time.advance(IsolationMonitor.LOOK.multipliedBy(2));
+        node.time.advance(IsolationMonitor.INTERVAL.multipliedBy(2));
         assertThat(node.isolation.isIsolated()).isTrue();
     }
 }

@@ -22,40 +22,40 @@ class SystemdNotifierTest {
 
     @Test
     void aLivingNodeGivesASignAtEachInterval() {
-        notice.looked(Health.LIVE);
+        notice.onCheck(Health.LIVE);
         assertThat(sent).containsExactly("WATCHDOG=1", "STATUS=not ready: starting");
         sent.clear();
         time.advance(INTERVAL.minusNanos(1));
-        notice.looked(Health.LIVE);
+        notice.onCheck(Health.LIVE);
         assertThat(sent).isEmpty();
         time.advance(Duration.ofNanos(1));
-        notice.looked(Health.LIVE);
+        notice.onCheck(Health.LIVE);
         assertThat(sent).containsExactly("WATCHDOG=1");
     }
 
     @Test
     void aNodeWithAStuckPartGivesNoneAndGivesOneAgainAtOnceWhenItMoves() {
-        notice.looked(Health.LIVE);
+        notice.onCheck(Health.LIVE);
         sent.clear();
         for (int i = 0; i < 10; i++) {
             time.advance(INTERVAL);
-            notice.looked(DEAD);
+            notice.onCheck(DEAD);
         }
         assertThat(sent).isEmpty();
-        notice.looked(Health.LIVE);
+        notice.onCheck(Health.LIVE);
         assertThat(sent).containsExactly("WATCHDOG=1");
     }
 
     @Test
     void theStatusIsSentWhenItChangesAndAfterTheStopNoMore() {
-        notice.looked(DEAD);
-        notice.looked(DEAD);
+        notice.onCheck(DEAD);
+        notice.onCheck(DEAD);
         status = "leader of term 3";
-        notice.looked(DEAD);
+        notice.onCheck(DEAD);
         notice.ready();
         notice.stopping();
         status = "not ready: stopping";
-        notice.looked(DEAD);
+        notice.onCheck(DEAD);
         assertThat(sent)
                 .containsExactly(
                         "STATUS=not ready: starting",
@@ -67,7 +67,7 @@ class SystemdNotifierTest {
     @Test
     void aManagerThatWantsNoSignsGetsNone() {
         SystemdNotifier quiet = new SystemdNotifier(sent::add, () -> status, time, Optional.empty());
-        quiet.looked(Health.LIVE);
+        quiet.onCheck(Health.LIVE);
         assertThat(sent).containsExactly("STATUS=not ready: starting");
     }
 

@@ -34,7 +34,7 @@ class WatchdogTest {
     @BeforeEach
     void start() {
         watchdog.watch("apply", HealthCheck.of(section));
-        watchdog.onLook(looks::add);
+        watchdog.onCheck(looks::add);
         watchdog.start(time);
     }
 

@@ -19,7 +19,7 @@ class BrokerChannelsTest {
 
     @Test
     void whatHasGoneFromTheRollIsForgottenWhileItsConnectionLives() {
-        channels.opened(A, new Epoch(3), 1, LivenessWorld.NO_WORD);
+        channels.opened(A, new Epoch(3), 1, LivenessWorld.UNUSABLE_CHANNEL);
 
         channels.keepOnly(Map.of(), new LogIndex(4));
 
@@ -29,7 +29,7 @@ class BrokerChannelsTest {
 
     @Test
     void whatTheRollDoesNotShowYetIsKept() {
-        channels.opened(A, new Epoch(5), 1, LivenessWorld.NO_WORD);
+        channels.opened(A, new Epoch(5), 1, LivenessWorld.UNUSABLE_CHANNEL);
 
         channels.keepOnly(Map.of(), new LogIndex(4));
 
@@ -38,8 +38,8 @@ class BrokerChannelsTest {
 
     @Test
     void anOlderRegistrationGoesAndThePresentOneStays() {
-        channels.opened(A, new Epoch(3), 1, LivenessWorld.NO_WORD);
-        channels.opened(A, new Epoch(5), 2, LivenessWorld.NO_WORD);
+        channels.opened(A, new Epoch(3), 1, LivenessWorld.UNUSABLE_CHANNEL);
+        channels.opened(A, new Epoch(5), 2, LivenessWorld.UNUSABLE_CHANNEL);
         BrokerDirectory.Registered present = new BrokerDirectory.Registered(
                 A, new Epoch(5), IDENTITY.address(), IDENTITY.cluster(), DataVersion.INITIAL, 0, false);
 

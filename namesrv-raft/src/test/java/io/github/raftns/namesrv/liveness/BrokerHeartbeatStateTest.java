@@ -26,99 +26,99 @@ class BrokerHeartbeatStateTest {
 
     @Test
     void questionsWithoutAnAnswerAreCounted() {
-        state.asked(100);
-        state.result(ProbeResult.SILENT, 200);
-        state.asked(200);
-        state.result(ProbeResult.SILENT, 300);
+        state.onProbeSent(100);
+        state.onProbeResult(ProbeResult.SILENT, 200);
+        state.onProbeSent(200);
+        state.onProbeResult(ProbeResult.SILENT, 300);
 
-        assertThat(state.unanswered()).isEqualTo(2);
+        assertThat(state.unansweredProbes()).isEqualTo(2);
     }
 
     @Test
     void aQuestionPutBeforeTheLastSignOfLifeProvesNoSilenceAfterIt() {
-        state.asked(100);
-        state.sign(150, 150);
-        state.result(ProbeResult.SILENT, 200);
+        state.onProbeSent(100);
+        state.onContact(150, 150);
+        state.onProbeResult(ProbeResult.SILENT, 200);
 
-        assertThat(state.unanswered()).isZero();
+        assertThat(state.unansweredProbes()).isZero();
     }
 
     @Test
     void aSignThatIsToldAgainALittleYoungerDoesNotEndTheSilenceAfterIt() {
-        state.asked(100);
-        state.sign(150, 150);
-        state.result(ProbeResult.SILENT, 200);
-        state.asked(400);
-        state.result(ProbeResult.SILENT, 500);
-        state.sign(151, 151);
+        state.onProbeSent(100);
+        state.onContact(150, 150);
+        state.onProbeResult(ProbeResult.SILENT, 200);
+        state.onProbeSent(400);
+        state.onProbeResult(ProbeResult.SILENT, 500);
+        state.onContact(151, 151);
 
-        assertThat(state.unanswered()).isEqualTo(1);
+        assertThat(state.unansweredProbes()).isEqualTo(1);
         assertThat(state.silence(500)).isEqualTo(349);
     }
 
     @Test
     void norDoesItWhenItFirstCameDuringALaterQuestion() {
-        state.asked(100);
-        state.result(ProbeResult.SILENT, 200);
-        state.asked(300);
-        state.sign(250, 250);
-        state.result(ProbeResult.SILENT, 400);
-        state.sign(251, 251);
+        state.onProbeSent(100);
+        state.onProbeResult(ProbeResult.SILENT, 200);
+        state.onProbeSent(300);
+        state.onContact(250, 250);
+        state.onProbeResult(ProbeResult.SILENT, 400);
+        state.onContact(251, 251);
 
-        assertThat(state.unanswered()).isEqualTo(1);
+        assertThat(state.unansweredProbes()).isEqualTo(1);
     }
 
     @Test
     void aNewSignEndsTheSilence() {
-        state.asked(100);
-        state.result(ProbeResult.SILENT, 200);
-        state.sign(250, 250);
+        state.onProbeSent(100);
+        state.onProbeResult(ProbeResult.SILENT, 200);
+        state.onContact(250, 250);
 
-        assertThat(state.unanswered()).isZero();
+        assertThat(state.unansweredProbes()).isZero();
     }
 
     /** It may have answered and died: its channels are seen to close at once, its answer when its turn comes. */
     @Test
     void anAnswerToAQuestionFromBeforeItHungUpIsNoLifeAfterThat() {
-        state.asked(100);
-        state.hangsUp(150, 150, true);
-        state.result(ProbeResult.ANSWERED, 200);
-        assertThat(state.hungUp()).isTrue();
+        state.onProbeSent(100);
+        state.onDisconnect(150, 150, true);
+        state.onProbeResult(ProbeResult.ANSWERED, 200);
+        assertThat(state.disconnected()).isTrue();
 
-        state.asked(300);
-        state.result(ProbeResult.ANSWERED, 400);
-        assertThat(state.hungUp()).isFalse();
+        state.onProbeSent(300);
+        state.onProbeResult(ProbeResult.ANSWERED, 400);
+        assertThat(state.disconnected()).isFalse();
     }
 
     @Test
     void norIsAChannelThatAMemberHadWhenItWasAskedBeforeTheLastOneClosed() {
-        state.hangsUp(100, 100, true); // on one node
-        state.hangsUp(200, 200, true); // on the next
-        state.sawChannel(150);
-        state.sign(250, 190);
-        assertThat(state.hungUp()).isTrue();
-        assertThat(state.sinceHungUp(300)).as("since the first").isEqualTo(200);
+        state.onDisconnect(100, 100, true); // on one node
+        state.onDisconnect(200, 200, true); // on the next
+        state.onChannelReported(150);
+        state.onContact(250, 190);
+        assertThat(state.disconnected()).isTrue();
+        assertThat(state.sinceDisconnected(300)).as("since the first").isEqualTo(200);
 
-        state.sawChannel(250);
-        assertThat(state.hungUp()).isFalse();
+        state.onChannelReported(250);
+        assertThat(state.disconnected()).isFalse();
     }
 
     @Test
     void anEndThatIsToldOfLateSaysNothingOfWhoLivedSince() {
-        state.sign(150, 140);
-        state.hangsUp(130, 200, true);
-        assertThat(state.hungUp()).isFalse();
+        state.onContact(150, 140);
+        state.onDisconnect(130, 200, true);
+        assertThat(state.disconnected()).isFalse();
 
-        state.hangsUp(145, 200, true);
-        assertThat(state.hungUp()).isTrue();
+        state.onDisconnect(145, 200, true);
+        assertThat(state.disconnected()).isTrue();
     }
 
     @Test
     void oneFromBeforeTheTermIsKnownSinceTheLeaderHeardOfIt() {
-        state.hangsUp(-5_000, 100, false);
+        state.onDisconnect(-5_000, 100, false);
 
-        assertThat(state.hungUp()).isTrue();
-        assertThat(state.hungUpLately()).isFalse();
-        assertThat(state.sinceHungUp(300)).isEqualTo(200);
+        assertThat(state.disconnected()).isTrue();
+        assertThat(state.disconnectedRecently()).isFalse();
+        assertThat(state.sinceDisconnected(300)).isEqualTo(200);
     }
 }

@@ -25,7 +25,7 @@ class ConfirmationTest {
     private final BrokerKey a = LivenessWorld.of("a").identity().key();
 
     private CompletableFuture<Outcome> confirm(Epoch epoch) {
-        return world.desk.confirm(a, epoch).toCompletableFuture();
+        return world.service.confirm(a, epoch).toCompletableFuture();
     }
 
     @Test
@@ -38,7 +38,7 @@ class ConfirmationTest {
 
         assertThat(word).isCompletedWithValue(new Outcome.Unchanged(new LogIndex(epoch.index())));
         world.pass(19_000);
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
@@ -82,7 +82,7 @@ class ConfirmationTest {
         world.pass(5_000);
 
         assertThat(word.join()).isInstanceOf(Outcome.Unchanged.class);
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
@@ -95,14 +95,14 @@ class ConfirmationTest {
         world.pass(1_000);
 
         assertThat(word.join()).isInstanceOf(Outcome.Unchanged.class);
-        assertThat(world.verdicts()).last().isInstanceOf(UnfenceBroker.class);
-        int written = world.verdicts().size();
+        assertThat(world.livenessCommands()).last().isInstanceOf(UnfenceBroker.class);
+        int written = world.livenessCommands().size();
 
         CompletableFuture<Outcome> again = confirm(epoch);
         world.pass(100);
 
         assertThat(again.join()).isInstanceOf(Outcome.Unchanged.class);
-        assertThat(world.verdicts()).hasSize(written);
+        assertThat(world.livenessCommands()).hasSize(written);
     }
 
     @Test
@@ -169,17 +169,17 @@ class ConfirmationTest {
     @Test
     void aRenewalIsDoubtfulUntilTheBrokerWasHeardHereAndWhenItIsLate() {
         Epoch epoch = world.registered(LivenessWorld.of("a").timeout(20_000));
-        assertThat(world.desk.isDoubtful(a, epoch, 20_000)).isTrue();
+        assertThat(world.service.isSuspect(a, epoch, 20_000)).isTrue();
 
-        world.heard("a", epoch);
-        assertThat(world.desk.isDoubtful(a, epoch, 20_000)).isFalse();
+        world.heartbeat("a", epoch);
+        assertThat(world.service.isSuspect(a, epoch, 20_000)).isFalse();
         world.pass(10_000);
-        assertThat(world.desk.isDoubtful(a, epoch, 20_000)).isFalse();
+        assertThat(world.service.isSuspect(a, epoch, 20_000)).isFalse();
         world.pass(1_000);
 
-        assertThat(world.desk.isDoubtful(a, epoch, 20_000)).isTrue();
-        world.heard("a", epoch);
-        assertThat(world.desk.isDoubtful(a, new Epoch(epoch.index() + 1), 20_000))
+        assertThat(world.service.isSuspect(a, epoch, 20_000)).isTrue();
+        world.heartbeat("a", epoch);
+        assertThat(world.service.isSuspect(a, new Epoch(epoch.index() + 1), 20_000))
                 .isTrue();
     }
 
@@ -187,20 +187,20 @@ class ConfirmationTest {
     void aCloseAndAnInquiryMakeItDoubtfulForAWhile() {
         Epoch epoch = world.registered("a");
         world.pass(500);
-        world.heard("a", epoch);
-        world.desk.opened(a, epoch, 1, LivenessWorld.NO_WORD);
-        world.desk.closed(1, true);
-        assertThat(world.desk.isDoubtful(a, epoch, 0)).isTrue();
+        world.heartbeat("a", epoch);
+        world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
+        world.service.closed(1, true);
+        assertThat(world.service.isSuspect(a, epoch, 0)).isTrue();
         world.pass(11_000);
-        world.heard("a", epoch);
-        assertThat(world.desk.isDoubtful(a, epoch, 0)).isFalse();
+        world.heartbeat("a", epoch);
+        assertThat(world.service.isSuspect(a, epoch, 0)).isFalse();
 
-        world.desk.testify(inquiry(epoch, false));
-        assertThat(world.desk.isDoubtful(a, epoch, 0)).isTrue();
+        world.service.handleQuery(inquiry(epoch, false));
+        assertThat(world.service.isSuspect(a, epoch, 0)).isTrue();
         world.pass(11_000);
-        world.heard("a", epoch);
+        world.heartbeat("a", epoch);
 
-        assertThat(world.desk.isDoubtful(a, epoch, 0)).isFalse();
+        assertThat(world.service.isSuspect(a, epoch, 0)).isFalse();
     }
 
     @Test
@@ -208,18 +208,20 @@ class ConfirmationTest {
         Epoch epoch = world.registered("a");
         world.follows();
         world.pass(500);
-        world.heard("a", epoch);
-        world.desk.opened(a, epoch, 1, LivenessWorld.NO_WORD);
-        world.desk.opened(a, epoch, 2, LivenessWorld.NO_WORD);
+        world.heartbeat("a", epoch);
+        world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
+        world.service.opened(a, epoch, 2, LivenessWorld.UNUSABLE_CHANNEL);
         world.pass(700);
         world.behaves("a", ProbeResult.ANSWERED);
 
-        LivenessReply said =
-                world.desk.testify(inquiry(epoch, true)).toCompletableFuture().join();
+        LivenessReply said = world.service
+                .handleQuery(inquiry(epoch, true))
+                .toCompletableFuture()
+                .join();
 
         assertThat(said)
-                .isEqualTo(
-                        new LivenessReply(Nodes.N1.id(), List.of(new LivenessReply.Statement(a, epoch, 700, 2, true))));
+                .isEqualTo(new LivenessReply(
+                        Nodes.N1.id(), List.of(new LivenessReply.Observation(a, epoch, 700, 2, true))));
     }
 
     @Test
@@ -229,7 +231,7 @@ class ConfirmationTest {
         world.pass(1_000);
         world.behaves("a", ProbeResult.SILENT);
         CompletableFuture<LivenessReply> said =
-                world.desk.testify(inquiry(epoch, true)).toCompletableFuture();
+                world.service.handleQuery(inquiry(epoch, true)).toCompletableFuture();
         int before = world.addresses.tidied();
 
         world.pass(600);
@@ -245,12 +247,12 @@ class ConfirmationTest {
     void aMemberThatDoesNotKnowTheRegistrationSaysNothingOfIt() {
         world.registered("a");
 
-        LivenessReply said = world.desk
-                .testify(inquiry(new Epoch(99), true))
+        LivenessReply said = world.service
+                .handleQuery(inquiry(new Epoch(99), true))
                 .toCompletableFuture()
                 .join();
 
-        assertThat(said.statements()).isEmpty();
+        assertThat(said.observations()).isEmpty();
     }
 
     private LivenessQuery inquiry(Epoch epoch, boolean dial) {

@@ -27,10 +27,10 @@ class ContactBufferTest {
 
     @Test
     void theLatestOfTheLatestEpochIsKept() {
-        buffer.note(sighting(2, 10));
-        buffer.note(sighting(2, 30));
-        buffer.note(sighting(2, 20));
-        buffer.note(sighting(1, 99));
+        buffer.add(sighting(2, 10));
+        buffer.add(sighting(2, 30));
+        buffer.add(sighting(2, 20));
+        buffer.add(sighting(1, 99));
 
         assertThat(buffer.drain()).containsExactly(sighting(2, 30));
         assertThat(buffer.drain()).isEmpty();
@@ -39,17 +39,17 @@ class ContactBufferTest {
 
     @Test
     void whatIsGivenBackYieldsToWhatWasHeardSince() {
-        buffer.note(sighting(2, 10));
+        buffer.add(sighting(2, 10));
         List<LastContact> undelivered = buffer.drain();
-        buffer.note(sighting(2, 50));
-        buffer.giveBack(undelivered);
+        buffer.add(sighting(2, 50));
+        buffer.requeue(undelivered);
 
         assertThat(buffer.drain()).containsExactly(sighting(2, 50));
     }
 
     @Test
     void goneBrokersAreForgotten() {
-        buffer.note(sighting(2, 10));
+        buffer.add(sighting(2, 10));
         buffer.keepOnly(Set.of());
 
         assertThat(buffer.drain()).isEmpty();
@@ -84,7 +84,7 @@ class ContactBufferTest {
         for (int round = 0; round < rounds; round++) {
             for (int broker = 0; broker < brokers; broker++) {
                 BrokerKey key = new BrokerKey(new BrokerName("b" + broker), BrokerId.MASTER);
-                buffer.note(new LastContact(key, new Epoch(1), round * 4L + thread, NODE));
+                buffer.add(new LastContact(key, new Epoch(1), round * 4L + thread, NODE));
             }
         }
     }

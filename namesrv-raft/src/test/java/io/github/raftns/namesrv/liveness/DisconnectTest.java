@@ -24,8 +24,8 @@ class DisconnectTest {
 
     private Epoch connected() {
         Epoch epoch = world.proven("a");
-        world.desk.opened(a, epoch, 1, LivenessWorld.NO_WORD);
-        world.heard("a", epoch);
+        world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
+        world.heartbeat("a", epoch);
         world.pass(500);
         return epoch;
     }
@@ -34,7 +34,7 @@ class DisconnectTest {
     void aBrokerThatClosedItsChannelAndDoesNotAnswerGoesWithinTheGraceAndAHalfSecond() {
         connected();
         world.behaves("a", ProbeResult.REFUSED);
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
 
         world.pass(1_900);
         assertThat(world.isRegistered("a")).isTrue();
@@ -48,7 +48,7 @@ class DisconnectTest {
     void aSilentOneGoesToo() {
         connected();
         world.behaves("a", ProbeResult.SILENT);
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
 
         world.pass(3_500);
 
@@ -58,37 +58,37 @@ class DisconnectTest {
     @Test
     void oneThatAnswersStays() {
         connected();
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
 
         world.pass(60_000);
 
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
     void oneThatWasHeardAgainStays() {
         Epoch epoch = connected();
         world.behaves("a", ProbeResult.REFUSED);
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
         world.pass(1_000);
 
-        world.heard("a", epoch);
+        world.heartbeat("a", epoch);
         world.pass(5_000);
 
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
     void oneThatHasAnotherChannelHereStays() {
         Epoch epoch = connected();
-        world.desk.opened(a, epoch, 2, LivenessWorld.NO_WORD);
+        world.service.opened(a, epoch, 2, LivenessWorld.UNUSABLE_CHANNEL);
         world.behaves("a", ProbeResult.REFUSED);
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
 
         world.pass(5_000);
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
 
-        world.desk.closed(2, true);
+        world.service.closed(2, true);
         world.pass(3_000);
         assertThat(world.isRegistered("a")).isFalse();
     }
@@ -96,15 +96,15 @@ class DisconnectTest {
     @Test
     void oneThatHasAChannelOnAnotherMemberStays() {
         connected();
-        world.nextTestimonies(1, false, -1);
+        world.membersReply(1, false, -1);
         world.behaves("a", ProbeResult.SILENT);
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
 
         world.passAnswering(8_000);
 
         assertThat(world.forwarder.inquired()).isNotEmpty();
         assertThat(world.isRegistered("a")).isTrue();
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     /** What a member heard before the end is told later, and must not look like a life after it. */
@@ -112,8 +112,8 @@ class DisconnectTest {
     void aTestimonyThatTakesLongDoesNotMakeTheLastSignOfLifeYoungerThanTheEnd() {
         connected();
         world.behaves("a", ProbeResult.REFUSED);
-        world.desk.closed(1, true);
-        world.nextTestimonies(0, false, 2_600); // heard 0.6 s before it was asked
+        world.service.closed(1, true);
+        world.membersReply(0, false, 2_600); // heard 0.6 s before it was asked
         world.pass(2_100);
         assertThat(world.forwarder.inquired()).isNotEmpty();
         world.pass(800); // and so it would date from 0.2 s after the end
@@ -127,11 +127,11 @@ class DisconnectTest {
     void aCloseThatDoesNotCountChangesNothing() {
         connected();
         world.behaves("a", ProbeResult.REFUSED);
-        world.desk.closed(1, false);
+        world.service.closed(1, false);
 
         world.pass(8_000);
 
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
@@ -139,7 +139,7 @@ class DisconnectTest {
         connected();
         world.membersAreGone();
         world.behaves("a", ProbeResult.SILENT);
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
         world.passAnswering(7_000);
         assertThat(world.isRegistered("a")).isTrue();
 
@@ -153,9 +153,9 @@ class DisconnectTest {
     void aBrokerIsCountedOnceWhenTheFirstOfTwoVerdictsHadNoWordOfItsFate() {
         Epoch epoch = world.registered("a");
         world.pass(1_000);
-        world.desk.opened(a, epoch, 1, LivenessWorld.NO_WORD);
+        world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
         world.log.answerNextWith(new Outcome.Unknown("no word"));
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
 
         world.pass(8_000);
 
@@ -170,7 +170,7 @@ class DisconnectTest {
         connected();
         world.membersAreGone();
         world.behaves("a", ProbeResult.SILENT);
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
 
         world.passAnswering(13_000);
 
@@ -182,8 +182,8 @@ class DisconnectTest {
     void withoutAProvenPathTheGraceAloneDecides() {
         Epoch epoch = world.registered("a");
         world.pass(1_000);
-        world.desk.opened(a, epoch, 1, LivenessWorld.NO_WORD);
-        world.desk.closed(1, true);
+        world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
+        world.service.closed(1, true);
 
         world.pass(3_500);
 
@@ -194,7 +194,7 @@ class DisconnectTest {
     void whoeverRegisteredAnewStays() {
         connected();
         world.behaves("a", ProbeResult.REFUSED);
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
         world.pass(1_000);
         world.log.append(new UnregisterBroker(
                 LivenessWorld.of("a").identity(),
@@ -203,7 +203,7 @@ class DisconnectTest {
 
         world.pass(20_000);
 
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
         assertThat(world.isRegistered("a")).isTrue();
     }
 
@@ -215,12 +215,12 @@ class DisconnectTest {
         world.forwarder.reported().get(0).word().complete(accepted());
         int before = world.forwarder.reported().size();
 
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
         world.pass(0);
 
         assertThat(world.forwarder.reported()).hasSize(before + 1);
-        assertThat(world.forwarder.reported().get(before).signs().hungUp())
-                .containsExactly(new HeartbeatReport.HungUp(a, epoch, 0));
+        assertThat(world.forwarder.reported().get(before).signs().disconnects())
+                .containsExactly(new HeartbeatReport.Disconnected(a, epoch, 0));
     }
 
     @Test
@@ -229,17 +229,17 @@ class DisconnectTest {
         world.follows();
         world.pass(500);
         world.forwarder.reported().get(0).word().complete(accepted());
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
         world.pass(0);
         fail(1);
         world.pass(2_500);
-        assertThat(world.forwarder.reported().get(2).signs().hungUp())
-                .containsExactly(new HeartbeatReport.HungUp(a, epoch, 500));
+        assertThat(world.forwarder.reported().get(2).signs().disconnects())
+                .containsExactly(new HeartbeatReport.Disconnected(a, epoch, 500));
 
         world.forwarder.reported().get(2).word().complete(accepted());
         world.pass(500);
 
-        assertThat(world.forwarder.reported().get(3).signs().hungUp()).isEmpty();
+        assertThat(world.forwarder.reported().get(3).signs().disconnects()).isEmpty();
     }
 
     @Test
@@ -247,7 +247,7 @@ class DisconnectTest {
         Epoch epoch = connected();
         world.follows();
         world.pass(500);
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
         reportsAreAccepted(3_000);
 
         world.log.nextTerm();
@@ -255,7 +255,7 @@ class DisconnectTest {
         int before = world.forwarder.reported().size();
         world.pass(500);
 
-        assertThat(world.forwarder.reported().get(before).signs().hungUp())
+        assertThat(world.forwarder.reported().get(before).signs().disconnects())
                 .singleElement()
                 .satisfies(each -> assertThat(each.epoch()).isEqualTo(epoch))
                 .satisfies(each -> assertThat(each.ageMillis()).isBetween(3_000L, 3_500L));
@@ -266,7 +266,7 @@ class DisconnectTest {
         connected();
         world.follows();
         world.pass(500);
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
         reportsAreAccepted(35_000);
 
         world.log.nextTerm();
@@ -274,7 +274,7 @@ class DisconnectTest {
         int before = world.forwarder.reported().size();
         world.pass(500);
 
-        assertThat(world.forwarder.reported().get(before).signs().hungUp()).isEmpty();
+        assertThat(world.forwarder.reported().get(before).signs().disconnects()).isEmpty();
     }
 
     @Test
@@ -282,7 +282,7 @@ class DisconnectTest {
         connected();
         world.follows();
         world.behaves("a", ProbeResult.REFUSED);
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
         world.pass(1_500);
 
         world.log.nextTerm();
@@ -297,7 +297,7 @@ class DisconnectTest {
     void aHandOverThatNobodyTakesForgetsNobody() {
         connected();
         world.behaves("a", ProbeResult.REFUSED);
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
         world.pass(1_000);
 
         world.nobodyLeads();
@@ -312,7 +312,7 @@ class DisconnectTest {
     @Test
     void whoHasAnsweredTheLastLeaderMayStandStillUnderTheNext() {
         connected();
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
         world.pass(5_000);
 
         world.log.nextTerm();
@@ -320,7 +320,7 @@ class DisconnectTest {
         world.behaves("a", ProbeResult.SILENT);
         world.pass(8_000);
 
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
@@ -328,28 +328,28 @@ class DisconnectTest {
         Epoch epoch = connected();
         world.follows();
         world.pass(500);
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
         reportsAreAccepted(1_000);
-        world.heard("a", epoch); // on a connection that has ended since, or by another's word
+        world.heartbeat("a", epoch); // on a connection that has ended since, or by another's word
 
         world.log.nextTerm();
         world.follows();
         int before = world.forwarder.reported().size();
         world.pass(500);
 
-        assertThat(world.forwarder.reported().get(before).signs().hungUp()).isEmpty();
+        assertThat(world.forwarder.reported().get(before).signs().disconnects()).isEmpty();
     }
 
     @Test
     void aMembersWordCountsForALeaderThatHasJustBegunItsNextTerm() {
         Epoch epoch = connected();
-        world.desk.closed(1, false);
+        world.service.closed(1, false);
         world.behaves("a", ProbeResult.REFUSED);
         world.log.nextTerm();
         world.leads();
 
-        world.desk.heard(
-                new HeartbeatReport(Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.HungUp(a, epoch, 0))));
+        world.service.handleReport(
+                new HeartbeatReport(Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, epoch, 0))));
         world.pass(3_500);
 
         assertThat(world.isRegistered("a")).isFalse();
@@ -359,16 +359,16 @@ class DisconnectTest {
     void oneThatHungUpBeforeTheTermAndCannotBeDialledKeepsItsLease() {
         Epoch epoch = world.registered("a");
         world.pass(1_000);
-        world.desk.opened(a, epoch, 1, LivenessWorld.NO_WORD);
+        world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
         world.follows();
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
         world.pass(1_500);
 
         world.log.nextTerm();
         world.leads();
         world.pass(10_000);
 
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
@@ -376,22 +376,22 @@ class DisconnectTest {
         Epoch epoch = connected();
         world.follows();
         world.pass(500); // this report is under way
-        world.desk.closed(1, true);
-        world.desk.opened(a, epoch, 2, LivenessWorld.NO_WORD);
+        world.service.closed(1, true);
+        world.service.opened(a, epoch, 2, LivenessWorld.UNUSABLE_CHANNEL);
         world.forwarder.reported().get(0).word().complete(accepted());
         world.pass(500);
 
-        assertThat(world.forwarder.reported().get(1).signs().hungUp()).isEmpty();
+        assertThat(world.forwarder.reported().get(1).signs().disconnects()).isEmpty();
     }
 
     @Test
     void theLeaderTakesAMembersWordForItAndAsksTheBroker() {
         Epoch epoch = connected();
-        world.desk.closed(1, false); // its channel here went before
+        world.service.closed(1, false); // its channel here went before
         world.behaves("a", ProbeResult.REFUSED);
 
-        world.desk.heard(
-                new HeartbeatReport(Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.HungUp(a, epoch, 0))));
+        world.service.handleReport(
+                new HeartbeatReport(Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, epoch, 0))));
         world.pass(3_000);
 
         assertThat(world.isRegistered("a")).isFalse();
@@ -400,9 +400,9 @@ class DisconnectTest {
     @Test
     void aBrokerThatDiesRightAfterItRegisteredGoesAsSoon() {
         Epoch epoch = world.registered("a"); // and no tick has seen it
-        world.desk.opened(a, epoch, 1, LivenessWorld.NO_WORD);
-        world.heard("a", epoch);
-        world.desk.closed(1, true);
+        world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
+        world.heartbeat("a", epoch);
+        world.service.closed(1, true);
 
         world.pass(3_500);
 
@@ -412,8 +412,8 @@ class DisconnectTest {
     @Test
     void aMembersWordCountsThoughTheRegistrationIsAppliedThereFirst() {
         Epoch next = new Epoch(world.log.window().view().at().index().value() + 1);
-        world.desk.heard(
-                new HeartbeatReport(Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.HungUp(a, next, 0))));
+        world.service.handleReport(
+                new HeartbeatReport(Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, next, 0))));
         world.pass(1_000);
 
         assertThat(world.registered("a")).isEqualTo(next);
@@ -426,16 +426,16 @@ class DisconnectTest {
     void oneThatComesBackByAnotherNodeJustBeforeTheVerdictStays() {
         Epoch epoch = connected();
         world.behaves("a", ProbeResult.SILENT);
-        world.nextTestimonies(0, false, -1); // whoever has it again has not been told so yet
-        world.desk.closed(1, true);
+        world.membersReply(0, false, -1); // whoever has it again has not been told so yet
+        world.service.closed(1, true);
         world.passAnswering(1_900);
 
-        world.desk.registered(a, epoch, world.time.nanoTime());
+        world.service.registered(a, epoch, world.time.nanoTime());
         world.passAnswering(900);
-        world.nextTestimonies(1, false, -1);
+        world.membersReply(1, false, -1);
         world.passAnswering(4_000);
 
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
@@ -447,7 +447,7 @@ class DisconnectTest {
         world.log.nextTerm();
         world.leads();
         world.pass(5_000);
-        world.heard("a", epoch);
+        world.heartbeat("a", epoch);
 
         world.pass(6_000);
         assertThat(world.isRegistered("b")).isTrue();
@@ -461,7 +461,7 @@ class DisconnectTest {
     @Test
     void oneThatRefusesSinceARestartAndHasAChannelSomewhereStays() {
         world.proven("a");
-        world.nextTestimonies(1, false, -1);
+        world.membersReply(1, false, -1);
         world.behaves("a", ProbeResult.REFUSED);
         world.log.nextTerm();
         world.leads();
@@ -471,7 +471,7 @@ class DisconnectTest {
         world.passAnswering(20_000);
 
         assertThat(world.isRegistered("a")).isTrue();
-        assertThat(world.verdicts()).noneMatch(ExpireBroker.class::isInstance);
+        assertThat(world.livenessCommands()).noneMatch(ExpireBroker.class::isInstance);
     }
 
     @Test
@@ -509,24 +509,24 @@ class DisconnectTest {
         Epoch last = world.registered("z");
         world.pass(500);
         for (int i = 0; i < 300; i++) {
-            hangsUp("b" + i);
+            disconnects("b" + i);
         }
         world.membersAreGone(); // and may have a channel to each of them
         world.passAnswering(5_000);
         assertThat(world.log.window().view().brokerCount()).isEqualTo(1_001);
 
         world.behaves("z", ProbeResult.REFUSED);
-        world.desk.opened(LivenessWorld.of("z").identity().key(), last, 2_000, LivenessWorld.NO_WORD);
-        world.desk.closed(2_000, true);
+        world.service.opened(LivenessWorld.of("z").identity().key(), last, 2_000, LivenessWorld.UNUSABLE_CHANNEL);
+        world.service.closed(2_000, true);
         world.passAnswering(5_000);
         assertThat(world.isRegistered("z")).isFalse();
     }
 
-    private void hangsUp(String name) {
+    private void disconnects(String name) {
         BrokerKey broker = LivenessWorld.of(name).identity().key();
         Epoch epoch = world.log.window().view().member(broker).epoch();
-        world.desk.opened(broker, epoch, epoch.index(), LivenessWorld.NO_WORD);
-        world.desk.closed(epoch.index(), true);
+        world.service.opened(broker, epoch, epoch.index(), LivenessWorld.UNUSABLE_CHANNEL);
+        world.service.closed(epoch.index(), true);
     }
 
     private HeartbeatReportResult accepted() {

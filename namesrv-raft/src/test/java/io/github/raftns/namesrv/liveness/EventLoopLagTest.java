@@ -16,15 +16,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 class EventLoopLagTest {
     private final LivenessWorld world = new LivenessWorld();
     private final BrokerKey a = LivenessWorld.of("a").identity().key();
-    private ChannelProbe.Word line = ChannelProbe.Word.ANSWERED;
+    private ChannelProbe.Result line = ChannelProbe.Result.ANSWERED;
 
     @ParameterizedTest
     @EnumSource(names = {"SILENT", "UNREACHABLE"})
     void whoHungUpIsNotRemovedUntilItIsListenedFor(ProbeResult seemingly) {
         connect(world.proven("a"));
-        world.backlog.fallBehind();
+        world.lag.fallBehind();
         world.behaves("a", seemingly);
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
 
         isRemovedOnlyAfterCatchingUp();
     }
@@ -32,8 +32,8 @@ class EventLoopLagTest {
     @Test
     void norIsOneWhoseAddressHasNeverAnswered() {
         connect(world.registered("a"));
-        world.backlog.fallBehind();
-        world.desk.closed(1, true);
+        world.lag.fallBehind();
+        world.service.closed(1, true);
 
         isRemovedOnlyAfterCatchingUp();
     }
@@ -41,9 +41,9 @@ class EventLoopLagTest {
     @Test
     void aRefusalCountsAllTheSame() {
         connect(world.proven("a"));
-        world.backlog.fallBehind();
+        world.lag.fallBehind();
         world.behaves("a", ProbeResult.REFUSED);
-        world.desk.closed(1, true);
+        world.service.closed(1, true);
 
         world.pass(3_000);
 
@@ -53,7 +53,7 @@ class EventLoopLagTest {
     @Test
     void noAddressIsTakenForSilent() {
         world.proven("a");
-        world.backlog.fallBehind();
+        world.lag.fallBehind();
         world.behaves("a", ProbeResult.SILENT);
 
         isFencedOnlyAfterCatchingUp();
@@ -63,18 +63,18 @@ class EventLoopLagTest {
     void noChannelIsTakenForSilent() {
         connect(world.registered("a"));
         world.pass(5_000);
-        world.backlog.fallBehind();
-        line = ChannelProbe.Word.SILENT;
+        world.lag.fallBehind();
+        line = ChannelProbe.Result.SILENT;
 
         isFencedOnlyAfterCatchingUp();
     }
 
     @Test
     void whoFellSilentBeforeMayHaveGoneOn() {
-        world.heard("a", world.proven("a"));
+        world.heartbeat("a", world.proven("a"));
         world.behaves("a", ProbeResult.SILENT);
         world.pass(7_000);
-        world.backlog.fallBehind();
+        world.lag.fallBehind();
 
         isFencedOnlyAfterCatchingUp();
     }
@@ -83,15 +83,15 @@ class EventLoopLagTest {
     void noLeaseEndsWhileItsRenewalMayBeWaitingToBeRead() {
         Epoch epoch = world.registered("a");
         world.pass(100_000);
-        world.backlog.fallBehind();
+        world.lag.fallBehind();
 
         world.pass(60_000);
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
 
-        world.heard("a", epoch);
-        world.backlog.catchUp();
+        world.heartbeat("a", epoch);
+        world.lag.catchUp();
         world.pass(119_000);
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
         world.pass(3_000);
         assertThat(world.isRegistered("a")).isFalse();
     }
@@ -101,7 +101,7 @@ class EventLoopLagTest {
         world.registered("a");
         world.barrier.hold(); // no verdict yet
         world.pass(125_000);
-        world.backlog.fallBehind();
+        world.lag.fallBehind();
         world.barrier.release();
 
         world.pass(10_000);
@@ -114,10 +114,10 @@ class EventLoopLagTest {
         Epoch epoch = world.proven("a");
         world.behaves("a", ProbeResult.SILENT);
         world.pass(6_000);
-        world.backlog.fallBehind();
+        world.lag.fallBehind();
 
         for (int beat = 0; beat < 10; beat++) {
-            world.heard("a", epoch);
+            world.heartbeat("a", epoch);
             world.pass(2_000);
         }
 
@@ -126,7 +126,7 @@ class EventLoopLagTest {
 
     @Test
     void aFirstDialIsNotPutOff() {
-        world.backlog.fallBehind();
+        world.lag.fallBehind();
         world.registered("a");
         world.pass(100_000);
 
@@ -138,7 +138,7 @@ class EventLoopLagTest {
 
     @Test
     void thoseThatAreDialledAgainKeepNobodyFromItsTurn() {
-        world.backlog.fallBehind();
+        world.lag.fallBehind();
         for (int i = 0; i < 100; i++) {
             world.registered(Brokers.broker("b" + i).at("10.0.0." + i + ":10911"));
         }
@@ -153,50 +153,50 @@ class EventLoopLagTest {
         Epoch epoch = world.registered("a");
         connect(epoch);
         world.follows();
-        world.backlog.fallBehind();
-        line = ChannelProbe.Word.SILENT;
+        world.lag.fallBehind();
+        line = ChannelProbe.Result.SILENT;
 
-        assertThat(world.testimony("a", epoch)).singleElement().matches(statement -> statement.channels() == 1);
+        assertThat(world.observe("a", epoch)).singleElement().matches(statement -> statement.channels() == 1);
     }
 
     @Test
     void aWitnessTellsOfAnAnswerAndSaysNothingOfSilence() {
         Epoch epoch = world.proven("a");
         world.follows();
-        world.backlog.fallBehind();
-        assertThat(world.testimony("a", epoch)).singleElement().matches(LivenessReply.Statement::answers);
+        world.lag.fallBehind();
+        assertThat(world.observe("a", epoch)).singleElement().matches(LivenessReply.Observation::answers);
 
         world.behaves("a", ProbeResult.SILENT);
-        assertThat(world.testimony("a", epoch)).isEmpty();
+        assertThat(world.observe("a", epoch)).isEmpty();
 
-        world.backlog.catchUp();
-        assertThat(world.testimony("a", epoch)).singleElement().matches(statement -> !statement.answers());
+        world.lag.catchUp();
+        assertThat(world.observe("a", epoch)).singleElement().matches(statement -> !statement.answers());
     }
 
     private void connect(Epoch epoch) {
-        world.desk.opened(a, epoch, 1, timeout -> {
-            CompletableFuture<ChannelProbe.Word> word = new CompletableFuture<>();
+        world.service.opened(a, epoch, 1, timeout -> {
+            CompletableFuture<ChannelProbe.Result> word = new CompletableFuture<>();
             world.time.after(timeout, () -> word.complete(line));
             return word;
         });
-        world.heard("a", epoch);
+        world.heartbeat("a", epoch);
         world.pass(500);
     }
 
     private void isRemovedOnlyAfterCatchingUp() {
         world.pass(30_000);
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
 
-        world.backlog.catchUp();
+        world.lag.catchUp();
         world.pass(4_000);
         assertThat(world.isRegistered("a")).isFalse();
     }
 
     private void isFencedOnlyAfterCatchingUp() {
         world.pass(30_000);
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
 
-        world.backlog.catchUp();
+        world.lag.catchUp();
         world.pass(5_000);
         assertThat(world.isFenced("a")).isTrue();
     }

@@ -26,7 +26,7 @@ class FenceTest {
     @Test
     void aBrokerThatHangsOnAProvenPathIsFencedTenSecondsAfterItsLastAnswerAndKeepsItsRegistration() {
         Epoch epoch = world.proven("a");
-        world.heard("a", epoch);
+        world.heartbeat("a", epoch);
         world.pass(500);
         world.behaves("a", ProbeResult.SILENT);
 
@@ -34,7 +34,7 @@ class FenceTest {
         assertThat(world.isFenced("a")).isFalse();
         world.pass(2_500);
 
-        assertThat(world.verdicts()).singleElement().isInstanceOfSatisfying(FenceBroker.class, fence -> {
+        assertThat(world.livenessCommands()).singleElement().isInstanceOfSatisfying(FenceBroker.class, fence -> {
             assertThat(fence.epoch()).isEqualTo(epoch);
             assertThat(fence.term()).isEqualTo(world.log.term());
             assertThat(fence.cause()).isEqualTo(FenceCause.ADDRESS_SILENT);
@@ -61,25 +61,26 @@ class FenceTest {
 
         world.pass(100_000);
 
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
     void oneThatCannotBeDialledIsAskedOnItsChannelAndFencedWhenItHangs() {
         Epoch epoch = onAChannel("a");
         world.pass(30_000); // says nothing, and answers
-        assertThat(world.desk.describe(key("a"), epoch).path()).isEqualTo(ProbePath.CHANNEL);
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.service.describe(key("a"), epoch).path()).isEqualTo(ProbePath.CHANNEL);
+        assertThat(world.livenessCommands()).isEmpty();
 
-        line = ChannelProbe.Word.SILENT;
+        line = ChannelProbe.Result.SILENT;
         world.pass(9_000);
         assertThat(world.isFenced("a")).isFalse();
         world.pass(3_000);
 
-        assertThat(world.verdicts()).singleElement().isInstanceOfSatisfying(FenceBroker.class, fence -> assertThat(
-                        fence.cause())
-                .isEqualTo(FenceCause.CHANNEL_SILENT));
-        line = ChannelProbe.Word.ANSWERED;
+        assertThat(world.livenessCommands())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        FenceBroker.class, fence -> assertThat(fence.cause()).isEqualTo(FenceCause.CHANNEL_SILENT));
+        line = ChannelProbe.Result.ANSWERED;
         world.pass(2_000);
         assertThat(world.isFenced("a")).isFalse();
     }
@@ -87,21 +88,21 @@ class FenceTest {
     @Test
     void aChannelOnWhichItCouldNotBeAskedSaysNothing() {
         onAChannel("a");
-        line = ChannelProbe.Word.UNKNOWN;
+        line = ChannelProbe.Result.UNKNOWN;
 
         world.pass(100_000);
 
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
     void aChannelThatNeverAnsweredFencesNobody() {
-        line = ChannelProbe.Word.SILENT;
+        line = ChannelProbe.Result.SILENT;
         onAChannel("a");
 
         world.pass(100_000);
 
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
@@ -122,7 +123,7 @@ class FenceTest {
 
         world.pass(100_000);
 
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
         assertThat(asked).isBetween(5, 15); // before each verdict, not every second
     }
 
@@ -133,15 +134,15 @@ class FenceTest {
         world.pass(500);
 
         assertThat(testimony(epoch).answers()).isTrue();
-        line = ChannelProbe.Word.SILENT;
+        line = ChannelProbe.Result.SILENT;
         assertThat(testimony(epoch).answers()).isFalse();
     }
 
-    private LivenessReply.Statement testimony(Epoch epoch) {
-        return world.testimony("a", epoch).get(0);
+    private LivenessReply.Observation testimony(Epoch epoch) {
+        return world.observe("a", epoch).get(0);
     }
 
-    private ChannelProbe.Word line = ChannelProbe.Word.ANSWERED;
+    private ChannelProbe.Result line = ChannelProbe.Result.ANSWERED;
     private int asked;
 
     /** Registered on a channel, at an address that cannot be dialled. */
@@ -153,11 +154,11 @@ class FenceTest {
     }
 
     private void opened(String name, Epoch epoch) {
-        world.desk.opened(key(name), epoch, 1, timeout -> {
+        world.service.opened(key(name), epoch, 1, timeout -> {
             asked++;
-            CompletableFuture<ChannelProbe.Word> word = new CompletableFuture<>();
-            if (line == ChannelProbe.Word.SILENT) {
-                world.time.after(timeout, () -> word.complete(ChannelProbe.Word.SILENT));
+            CompletableFuture<ChannelProbe.Result> word = new CompletableFuture<>();
+            if (line == ChannelProbe.Result.SILENT) {
+                world.time.after(timeout, () -> word.complete(ChannelProbe.Result.SILENT));
             } else {
                 word.complete(line);
             }
@@ -174,7 +175,7 @@ class FenceTest {
         world.proven("a");
 
         world.pass(110_000);
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
         world.pass(12_000);
 
         assertThat(world.isRegistered("a")).isFalse();
@@ -191,7 +192,7 @@ class FenceTest {
             world.pass(1_500);
         }
 
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
@@ -199,21 +200,21 @@ class FenceTest {
         Epoch epoch = world.proven("a");
         world.behaves("a", ProbeResult.SILENT);
         for (int i = 0; i < 10; i++) {
-            world.desk.heard(new HeartbeatReport(
+            world.service.handleReport(new HeartbeatReport(
                     Nodes.N2.id(),
-                    List.of(new HeartbeatReport.Heard(
+                    List.of(new HeartbeatReport.Contact(
                             LivenessWorld.of("a").identity().key(), epoch, 400)),
                     List.of()));
             world.pass(5_000);
         }
 
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
     void whoAnswersAMemberIsNotFenced() {
         world.proven("a");
-        world.nextTestimonies(1, true, -1);
+        world.membersReply(1, true, -1);
         world.behaves("a", ProbeResult.SILENT);
 
         world.passAnswering(60_000);
@@ -221,7 +222,7 @@ class FenceTest {
         assertThat(world.forwarder.inquired())
                 .isNotEmpty()
                 .allSatisfy(asked -> assertThat(asked.inquiry().suspects()).allMatch(LivenessQuery.Suspect::dial));
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
@@ -257,8 +258,8 @@ class FenceTest {
         world.behaves("a", ProbeResult.ANSWERED);
         for (int i = 0; i < 10; i++) {
             world.pass(20);
-            world.heard("a", epoch);
-            CompletableFuture<Outcome> confirmed = world.desk
+            world.heartbeat("a", epoch);
+            CompletableFuture<Outcome> confirmed = world.service
                     .confirm(LivenessWorld.of("a").identity().key(), epoch)
                     .toCompletableFuture();
             world.pass(0);
@@ -266,7 +267,7 @@ class FenceTest {
         }
         world.pass(5_000);
 
-        assertThat(world.verdicts()).hasSize(2);
+        assertThat(world.livenessCommands()).hasSize(2);
         assertThat(world.count(Transition.UNFENCED)).isEqualTo(1);
     }
 
@@ -276,7 +277,7 @@ class FenceTest {
         world.behaves("a", ProbeResult.SILENT);
         world.pass(20_000);
 
-        world.heard("a", epoch);
+        world.heartbeat("a", epoch);
         world.pass(500);
 
         assertThat(world.isFenced("a")).isFalse();
@@ -290,12 +291,12 @@ class FenceTest {
         world.pass(13_000);
         assertThat(world.log.waiting()).isEqualTo(1);
 
-        world.heard("a", epoch);
+        world.heartbeat("a", epoch);
         world.pass(500);
         world.log.release();
         world.pass(1_000);
 
-        assertThat(world.verdicts()).hasSize(2);
+        assertThat(world.livenessCommands()).hasSize(2);
         assertThat(world.isFenced("a")).isFalse();
     }
 
@@ -324,7 +325,7 @@ class FenceTest {
         world.leads();
 
         world.pass(9_000);
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
         world.pass(3_000);
 
         assertThat(world.isFenced("a")).isTrue();
@@ -341,7 +342,7 @@ class FenceTest {
         world.behaves("a", ProbeResult.ANSWERED);
         world.pass(60_000);
 
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
@@ -352,7 +353,7 @@ class FenceTest {
 
         world.pass(200_000);
 
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
         assertThat(world.barrier.asked()).isPositive();
     }
 
@@ -365,21 +366,21 @@ class FenceTest {
 
         world.pass(200_000);
 
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
         assertThat(world.addresses.asked()).hasSize(before);
     }
 
     @Test
     void aSignThatIsToldAgainALittleYoungerDoesNotEndASilence() {
         Epoch epoch = world.proven("a");
-        world.heard("a", epoch);
+        world.heartbeat("a", epoch);
         world.pass(500);
         world.behaves("a", ProbeResult.SILENT);
         world.pass(3_000);
         for (long passed = 0; passed < 8_500; passed += 500) {
-            world.desk.heard(new HeartbeatReport(
+            world.service.handleReport(new HeartbeatReport(
                     Nodes.N2.id(),
-                    List.of(new HeartbeatReport.Heard(
+                    List.of(new HeartbeatReport.Contact(
                             LivenessWorld.of("a").identity().key(), epoch, 3_400 + passed - passed / 100)),
                     List.of()));
             world.pass(500);
@@ -395,12 +396,12 @@ class FenceTest {
         world.pass(20_300);
 
         world.log.append(new RegisterBroker(LivenessWorld.of("a").registration(), null, true, 1));
-        world.heard("a", epoch);
+        world.heartbeat("a", epoch);
         world.pass(500);
 
         assertThat(world.isFenced("a")).isFalse();
         assertThat(world.count(Transition.UNFENCED)).isEqualTo(1);
-        assertThat(world.verdicts()).hasSize(1);
+        assertThat(world.livenessCommands()).hasSize(1);
     }
 
     @Test
@@ -416,7 +417,8 @@ class FenceTest {
         off.behaves("a", ProbeResult.SILENT);
         off.pass(100_000);
 
-        assertThat(off.verdicts()).noneMatch(each -> each != off.verdicts().get(0) && each instanceof FenceBroker);
+        assertThat(off.livenessCommands())
+                .noneMatch(each -> each != off.livenessCommands().get(0) && each instanceof FenceBroker);
     }
 
     @Test
@@ -434,7 +436,7 @@ class FenceTest {
         Epoch epoch = world.proven("a");
         int before = world.addresses.asked().size();
         for (int i = 0; i < 60; i++) {
-            world.heard("a", epoch);
+            world.heartbeat("a", epoch);
             world.pass(1_000);
         }
 

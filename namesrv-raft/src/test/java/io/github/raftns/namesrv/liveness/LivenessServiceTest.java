@@ -46,7 +46,7 @@ class LivenessServiceTest {
     private final LeadershipWatch leadership = new LeadershipWatch();
     private final ScriptedForwarder forwarder = new ScriptedForwarder();
     private final Verdicts verdicts = new Verdicts();
-    private BrokerDirectory.Cut roll = new BrokerDirectory.Cut(LogIndex.NONE, List.of());
+    private BrokerDirectory.Snapshot roll = new BrokerDirectory.Snapshot(LogIndex.NONE, List.of());
     private Duration pauseInNextRoll = Duration.ZERO;
     private Runnable afterNextRoll = () -> {};
     private LivenessService service;
@@ -55,10 +55,10 @@ class LivenessServiceTest {
     void start() {
         BrokerDirectory current = new BrokerDirectory() {
             @Override
-            public Cut take() {
+            public Snapshot take() {
                 time.freeze(pauseInNextRoll);
                 pauseInNextRoll = Duration.ZERO;
-                Cut taken = roll;
+                Snapshot taken = roll;
                 afterNextRoll.run();
                 afterNextRoll = () -> {};
                 return taken;
@@ -116,7 +116,7 @@ class LivenessServiceTest {
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         for (int i = 0; i < 60; i++) {
             advance(1_000);
-            service.heard(A, new Epoch(1));
+            service.recordHeartbeat(A, new Epoch(1));
         }
 
         assertThat(verdicts.proposed()).isEmpty();
@@ -128,8 +128,8 @@ class LivenessServiceTest {
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         for (int i = 0; i < 30; i++) {
             advance(2_000);
-            HeartbeatReportResult reply = service.heard(new HeartbeatReport(
-                    Nodes.N2.id(), List.of(new HeartbeatReport.Heard(A, new Epoch(1), 400)), List.of()));
+            HeartbeatReportResult reply = service.handleReport(new HeartbeatReport(
+                    Nodes.N2.id(), List.of(new HeartbeatReport.Contact(A, new Epoch(1), 400)), List.of()));
             assertThat(reply).isEqualTo(new HeartbeatReportResult(true, new Term(3), new LogIndex(1)));
         }
 
@@ -147,8 +147,8 @@ class LivenessServiceTest {
         forwarder.holdInquiries(true);
         advance(10_400);
 
-        service.heard(new HeartbeatReport(
-                Nodes.N2.id(), List.of(new HeartbeatReport.Heard(A, new Epoch(1), 600)), List.of()));
+        service.handleReport(new HeartbeatReport(
+                Nodes.N2.id(), List.of(new HeartbeatReport.Contact(A, new Epoch(1), 600)), List.of()));
         forwarder.inquired().forEach(each -> each.word().complete(Optional.empty()));
         advance(2_000);
 
@@ -162,7 +162,7 @@ class LivenessServiceTest {
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         for (int i = 0; i < 12; i++) {
             advance(1_000);
-            service.heard(A, new Epoch(1));
+            service.recordHeartbeat(A, new Epoch(1));
         }
 
         assertThat(verdicts.proposed())
@@ -227,7 +227,7 @@ class LivenessServiceTest {
         registered(1, broker(A, 1, 10_000));
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         advance(5_400);
-        service.heard(A, new Epoch(1)); // no tick since
+        service.recordHeartbeat(A, new Epoch(1)); // no tick since
 
         time.freeze(Duration.ofSeconds(30));
         advance(9_900);
@@ -242,14 +242,14 @@ class LivenessServiceTest {
         registered(1, broker(A, 1, 10_000));
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         advance(5_000);
-        HeartbeatReport report =
-                new HeartbeatReport(Nodes.N2.id(), List.of(new HeartbeatReport.Heard(A, new Epoch(1), 100)), List.of());
+        HeartbeatReport report = new HeartbeatReport(
+                Nodes.N2.id(), List.of(new HeartbeatReport.Contact(A, new Epoch(1), 100)), List.of());
 
         time.freeze(Duration.ofSeconds(30));
-        assertThat(service.heard(report)).isEqualTo(HeartbeatReportResult.NOT_ACCEPTED);
+        assertThat(service.handleReport(report)).isEqualTo(HeartbeatReportResult.NOT_ACCEPTED);
 
         advance(500);
-        assertThat(service.heard(report).accepted()).isTrue();
+        assertThat(service.handleReport(report).accepted()).isTrue();
     }
 
     @Test
@@ -323,7 +323,7 @@ class LivenessServiceTest {
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         advance(12_000);
 
-        service.heard(A, new Epoch(1));
+        service.recordHeartbeat(A, new Epoch(1));
         verdicts.answerLast(new Outcome.NotLeader(""));
         advance(5_000);
 
@@ -374,47 +374,47 @@ class LivenessServiceTest {
     void aReportHoldsTheLatestSignOfEachBrokerOnceWithItsAge() {
         registered(2, broker(A, 1, 0), broker(B, 2, 0));
         leadership.publish(Nodes.follows(Nodes.N2, 3));
-        service.heard(A, new Epoch(1));
+        service.recordHeartbeat(A, new Epoch(1));
         advance(300);
-        service.heard(A, new Epoch(1));
-        service.heard(B, new Epoch(2));
+        service.recordHeartbeat(A, new Epoch(1));
+        service.recordHeartbeat(B, new Epoch(2));
         advance(200);
 
-        assertThat(forwarder.reported().get(0).signs().heard())
+        assertThat(forwarder.reported().get(0).signs().contacts())
                 .containsExactlyInAnyOrder(
-                        new HeartbeatReport.Heard(A, new Epoch(1), 200),
-                        new HeartbeatReport.Heard(B, new Epoch(2), 200));
+                        new HeartbeatReport.Contact(A, new Epoch(1), 200),
+                        new HeartbeatReport.Contact(B, new Epoch(2), 200));
         accept(0, 40);
         advance(500);
-        assertThat(forwarder.reported().get(1).signs().heard()).isEmpty();
+        assertThat(forwarder.reported().get(1).signs().contacts()).isEmpty();
     }
 
     @Test
     void whatAFailedReportHeldGoesWithTheNextOne() {
         registered(1, broker(A, 1, 0));
         leadership.publish(Nodes.follows(Nodes.N2, 3));
-        service.heard(A, new Epoch(1));
+        service.recordHeartbeat(A, new Epoch(1));
         advance(500);
         forwarder.reported().get(0).word().complete(HeartbeatReportResult.NOT_ACCEPTED);
         advance(500);
 
-        assertThat(forwarder.reported().get(1).signs().heard())
-                .containsExactly(new HeartbeatReport.Heard(A, new Epoch(1), 1_000));
+        assertThat(forwarder.reported().get(1).signs().contacts())
+                .containsExactly(new HeartbeatReport.Contact(A, new Epoch(1), 1_000));
     }
 
     @Test
     void aForwarderThatFailsOnceSilencesThisNodeNoLongerThanATick() {
         registered(1, broker(A, 1, 0));
         leadership.publish(Nodes.follows(Nodes.N2, 3));
-        service.heard(A, new Epoch(1));
+        service.recordHeartbeat(A, new Epoch(1));
         forwarder.failing(true);
         assertThatIllegalStateException().isThrownBy(() -> advance(500));
         forwarder.failing(false);
         restart();
         advance(500);
 
-        assertThat(forwarder.reported().get(0).signs().heard())
-                .containsExactly(new HeartbeatReport.Heard(A, new Epoch(1), 1_000));
+        assertThat(forwarder.reported().get(0).signs().contacts())
+                .containsExactly(new HeartbeatReport.Contact(A, new Epoch(1), 1_000));
     }
 
     @Test
@@ -429,15 +429,15 @@ class LivenessServiceTest {
     void withoutALeaderNothingIsReportedAndNothingIsForgotten() {
         registered(1, broker(A, 1, 0));
         leadership.publish(Nodes.noLeader(3));
-        service.heard(A, new Epoch(1));
+        service.recordHeartbeat(A, new Epoch(1));
         advance(5_000);
         assertThat(forwarder.reported()).isEmpty();
 
         leadership.publish(Nodes.follows(Nodes.N3, 4));
         advance(500);
 
-        assertThat(forwarder.reported().get(0).signs().heard())
-                .containsExactly(new HeartbeatReport.Heard(A, new Epoch(1), 5_500));
+        assertThat(forwarder.reported().get(0).signs().contacts())
+                .containsExactly(new HeartbeatReport.Contact(A, new Epoch(1), 5_500));
     }
 
     @Test
@@ -452,7 +452,7 @@ class LivenessServiceTest {
     void aReportToANodeThatDoesNotLeadIsNotAccepted() {
         leadership.publish(Nodes.follows(Nodes.N2, 3));
 
-        assertThat(service.heard(new HeartbeatReport(Nodes.N3.id(), List.of(), List.of())))
+        assertThat(service.handleReport(new HeartbeatReport(Nodes.N3.id(), List.of(), List.of())))
                 .isEqualTo(HeartbeatReportResult.NOT_ACCEPTED);
     }
 
@@ -460,9 +460,9 @@ class LivenessServiceTest {
     void brokersThatHaveGoneAreForgotten() {
         registered(1, broker(A, 1, 0));
         leadership.publish(Nodes.leads(Nodes.N1, 3));
-        service.heard(A, new Epoch(1));
+        service.recordHeartbeat(A, new Epoch(1));
         advance(500);
-        assertThat(service.describe(A, new Epoch(1)).heardBy()).isEqualTo("n1");
+        assertThat(service.describe(A, new Epoch(1)).contactNode()).isEqualTo("n1");
 
         registered(2);
         advance(500);
@@ -476,7 +476,7 @@ class LivenessServiceTest {
     }
 
     private void registered(long index, BrokerDirectory.Registered... brokers) {
-        roll = new BrokerDirectory.Cut(new LogIndex(index), List.of(brokers));
+        roll = new BrokerDirectory.Snapshot(new LogIndex(index), List.of(brokers));
     }
 
     private static BrokerDirectory.Registered broker(BrokerKey key, long epoch, long timeoutMillis) {

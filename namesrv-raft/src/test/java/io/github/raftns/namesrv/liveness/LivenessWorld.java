@@ -38,7 +38,8 @@ import java.util.function.Consumer;
  */
 final class LivenessWorld {
     /** A channel on which nothing can be asked. */
-    static final ChannelProbe NO_WORD = timeout -> CompletableFuture.completedStage(ChannelProbe.Word.UNKNOWN);
+    static final ChannelProbe UNUSABLE_CHANNEL =
+            timeout -> CompletableFuture.completedStage(ChannelProbe.Result.UNKNOWN);
 
     final ManualTime time = new ManualTime();
     final InMemoryLog log = new InMemoryLog();
@@ -46,17 +47,17 @@ final class LivenessWorld {
     final ScriptedForwarder forwarder = new ScriptedForwarder();
     final ScriptedBarrier barrier = new ScriptedBarrier();
     final Addresses addresses = new Addresses(time);
-    final ScriptedEventLoopLag backlog = new ScriptedEventLoopLag(time);
+    final ScriptedEventLoopLag lag = new ScriptedEventLoopLag(time);
     final RememberedPaths paths = new RememberedPaths();
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    final LivenessService desk;
+    final LivenessService service;
 
     LivenessWorld() {
         this(LivenessLimits.DEFAULT);
     }
 
     LivenessWorld(LivenessLimits limits) {
-        desk = new LivenessService(
+        service = new LivenessService(
                 new LivenessService.Ports(
                         Nodes.N1.id(),
                         () -> List.of(Nodes.N1, Nodes.N2, Nodes.N3),
@@ -66,14 +67,14 @@ final class LivenessWorld {
                         log,
                         barrier,
                         addresses,
-                        backlog,
+                        lag,
                         paths,
                         time,
                         time,
                         time,
                         new NodeMetrics(registry)),
                 limits);
-        desk.start();
+        service.start();
         leads();
     }
 
@@ -119,8 +120,8 @@ final class LivenessWorld {
         addresses.behaves(of(name).identity().address(), result);
     }
 
-    void heard(String name, Epoch epoch) {
-        desk.heard(of(name).identity().key(), epoch);
+    void heartbeat(String name, Epoch epoch) {
+        service.recordHeartbeat(of(name).identity().key(), epoch);
     }
 
     void pass(long millis) {
@@ -132,14 +133,14 @@ final class LivenessWorld {
     }
 
     /** What this node says of that broker when a leader has it dialled, which takes a second. */
-    List<LivenessReply.Statement> testimony(String name, Epoch epoch) {
+    List<LivenessReply.Observation> observe(String name, Epoch epoch) {
         LivenessQuery.Suspect suspect =
                 new LivenessQuery.Suspect(of(name).identity().key(), epoch, true);
-        CompletableFuture<LivenessReply> given = desk.testify(
+        CompletableFuture<LivenessReply> given = service.handleQuery(
                         new LivenessQuery(Nodes.N2.id(), log.term(), List.of(suspect)))
                 .toCompletableFuture();
         pass(1_000);
-        return given.join().statements();
+        return given.join().observations();
     }
 
     boolean isFenced(String name) {
@@ -147,13 +148,13 @@ final class LivenessWorld {
     }
 
     /** Every member says the same of whoever it is asked about next. */
-    void nextTestimonies(int channels, boolean answers, long heardAgeMillis) {
+    void membersReply(int channels, boolean answers, long heardAgeMillis) {
         forwarder.holdInquiries(true);
         answer = inquired -> inquired.word()
                 .complete(Optional.of(new LivenessReply(
                         inquired.member().id(),
                         inquired.inquiry().suspects().stream()
-                                .map(each -> new LivenessReply.Statement(
+                                .map(each -> new LivenessReply.Observation(
                                         each.broker(), each.epoch(), heardAgeMillis, channels, answers))
                                 .toList())));
     }
@@ -178,7 +179,7 @@ final class LivenessWorld {
         }
     }
 
-    List<Command> verdicts() {
+    List<Command> livenessCommands() {
         return log.entries().stream()
                 .filter(each ->
                         each instanceof ExpireBroker || each instanceof FenceBroker || each instanceof UnfenceBroker)

@@ -44,12 +44,12 @@ class ReachabilityTrackerTest {
         Epoch epoch = world.proven("a");
         world.behaves("a", ProbeResult.REFUSED);
         world.pass(10_000);
-        world.heard("a", epoch);
+        world.heartbeat("a", epoch);
         world.pass(1_000);
         assertThat(world.paths.read()).hasSize(1); // it may have died just after its word
 
         world.pass(10_000);
-        world.heard("a", epoch);
+        world.heartbeat("a", epoch);
         world.pass(1_000);
         assertThat(world.paths.read()).isEmpty();
     }
@@ -60,7 +60,7 @@ class ReachabilityTrackerTest {
         for (int i = 0; i < 5; i++) {
             world.behaves("a", ProbeResult.SILENT);
             world.pass(6_000);
-            world.heard("a", epoch);
+            world.heartbeat("a", epoch);
             world.pass(1_500);
             world.behaves("a", ProbeResult.ANSWERED);
             world.pass(6_000);
@@ -83,7 +83,7 @@ class ReachabilityTrackerTest {
 
     private void hearEveryHalfMinute(Epoch epoch, int times) {
         for (int i = 0; i < times; i++) {
-            world.heard("a", epoch);
+            world.heartbeat("a", epoch);
             world.pass(30_000);
             world.forwarder.reported().forEach(each -> each.word()
                     .complete(new HeartbeatReportResult(true, world.log.term(), new LogIndex(1))));

@@ -24,8 +24,8 @@ class SelfPreservationTest {
         }
 
         world.pass(115_000);
-        assertThat(world.verdicts()).isEmpty();
-        assertThat(world.desk.guardIsOn()).isTrue();
+        assertThat(world.livenessCommands()).isEmpty();
+        assertThat(world.service.selfPreservationOn()).isTrue();
         assertThat(world.count(Transition.GUARD_ON)).isEqualTo(1);
         world.pass(110_000);
         assertThat(world.isRegistered("a")).isTrue();
@@ -44,14 +44,14 @@ class SelfPreservationTest {
         names.forEach(name -> world.behaves(name, ProbeResult.SILENT)); // a firewall, say
         for (int i = 0; i < 4; i++) {
             epochs.forEach((name, epoch) -> {
-                world.heard(name, epoch);
+                world.heartbeat(name, epoch);
                 world.pass(5_000);
             });
         }
 
-        assertThat(world.desk.guardIsOn()).isFalse();
+        assertThat(world.service.selfPreservationOn()).isFalse();
         assertThat(world.count(Transition.GUARD_ON)).isEqualTo(1);
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
@@ -64,18 +64,18 @@ class SelfPreservationTest {
             world.behaves(name, ProbeResult.SILENT);
         }
         world.pass(30_000);
-        assertThat(world.desk.guardIsOn()).isTrue();
+        assertThat(world.service.selfPreservationOn()).isTrue();
 
         for (int i = 0; i < 20; i++) {
-            world.heard("a", a);
-            world.heard("b", b);
-            world.heard("c", c);
+            world.heartbeat("a", a);
+            world.heartbeat("b", b);
+            world.heartbeat("c", c);
             world.pass(1_000);
         }
 
-        assertThat(world.desk.guardIsOn()).isFalse();
+        assertThat(world.service.selfPreservationOn()).isFalse();
         assertThat(world.count(Transition.GUARD_OFF)).isEqualTo(1);
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
@@ -85,12 +85,12 @@ class SelfPreservationTest {
             world.behaves(name, ProbeResult.SILENT);
         }
         world.pass(30_000);
-        assertThat(world.desk.guardIsOn()).isTrue();
+        assertThat(world.service.selfPreservationOn()).isTrue();
 
         world.follows();
         world.pass(1_000);
 
-        assertThat(world.desk.guardIsOn()).isFalse();
+        assertThat(world.service.selfPreservationOn()).isFalse();
         assertThat(world.count(Transition.GUARD_OFF)).isEqualTo(1);
     }
 
@@ -126,7 +126,7 @@ class SelfPreservationTest {
         assertThat(world.isFenced("a")).isFalse();
         assertThat(world.isFenced("b")).isFalse();
         assertThat(world.isFenced("c")).isTrue();
-        assertThat(world.desk.guardIsOn()).isTrue();
+        assertThat(world.service.selfPreservationOn()).isTrue();
     }
 
     @Test
@@ -146,12 +146,12 @@ class SelfPreservationTest {
         }
 
         world.pass(35_000);
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
         world.pass(10_000);
 
-        assertThat(world.verdicts()).hasSize(4);
+        assertThat(world.livenessCommands()).hasSize(4);
         world.pass(15_000);
-        assertThat(world.desk.guardIsOn()).isFalse();
+        assertThat(world.service.selfPreservationOn()).isFalse();
     }
 
     @Test
@@ -159,14 +159,14 @@ class SelfPreservationTest {
         Epoch a = world.registered(LivenessWorld.of("a").timeout(20_000).in("pair"));
         world.registered(LivenessWorld.of("b").timeout(20_000).in("pair"));
         world.pass(30_000);
-        assertThat(world.verdicts()).isEmpty();
+        assertThat(world.livenessCommands()).isEmpty();
 
-        world.heard("a", a);
+        world.heartbeat("a", a);
         world.pass(15_000); // b goes, a has a new lease
-        assertThat(world.verdicts()).hasSize(1);
+        assertThat(world.livenessCommands()).hasSize(1);
         Epoch b = world.registered(LivenessWorld.of("b").timeout(20_000).in("pair"));
-        world.heard("a", a);
-        world.heard("b", b);
+        world.heartbeat("a", a);
+        world.heartbeat("b", b);
         world.pass(30_000);
 
         assertThat(world.isRegistered("a")).isTrue();
@@ -177,11 +177,12 @@ class SelfPreservationTest {
     void brokersWhoseAddressesRefuseAreNoRiddle() {
         for (String name : List.of("a", "b", "c", "d")) {
             Epoch epoch = world.proven(name);
-            world.desk.opened(LivenessWorld.of(name).identity().key(), epoch, name.charAt(0), LivenessWorld.NO_WORD);
+            world.service.opened(
+                    LivenessWorld.of(name).identity().key(), epoch, name.charAt(0), LivenessWorld.UNUSABLE_CHANNEL);
             world.behaves(name, ProbeResult.REFUSED);
         }
         for (String name : List.of("a", "b", "c", "d")) {
-            world.desk.closed(name.charAt(0), true);
+            world.service.closed(name.charAt(0), true);
         }
 
         world.pass(4_000);

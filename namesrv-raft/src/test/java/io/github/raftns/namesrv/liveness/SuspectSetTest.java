@@ -14,20 +14,20 @@ class SuspectSetTest {
 
     @Test
     void theLongerDoubtCounts() {
-        suspects.note(A, new Epoch(1), 100);
-        suspects.note(A, new Epoch(1), 50);
+        suspects.add(A, new Epoch(1), 100);
+        suspects.add(A, new Epoch(1), 50);
 
-        assertThat(suspects.hold(A, new Epoch(1), 99)).isTrue();
-        assertThat(suspects.hold(A, new Epoch(1), 100)).isFalse();
+        assertThat(suspects.contains(A, new Epoch(1), 99)).isTrue();
+        assertThat(suspects.contains(A, new Epoch(1), 100)).isFalse();
     }
 
     @Test
     void oneOfAnOldRegistrationDoesNotTakeThePlaceOfOneOfThePresent() {
-        suspects.note(A, new Epoch(2), 50);
-        suspects.note(A, new Epoch(1), 100);
-        assertThat(suspects.hold(A, new Epoch(2), 10)).isTrue();
+        suspects.add(A, new Epoch(2), 50);
+        suspects.add(A, new Epoch(1), 100);
+        assertThat(suspects.contains(A, new Epoch(2), 10)).isTrue();
 
-        suspects.note(A, new Epoch(3), 20);
-        assertThat(suspects.hold(A, new Epoch(3), 10)).isTrue();
+        suspects.add(A, new Epoch(3), 20);
+        assertThat(suspects.contains(A, new Epoch(3), 10)).isTrue();
     }
 }

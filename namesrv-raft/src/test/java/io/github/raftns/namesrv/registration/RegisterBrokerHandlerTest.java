@@ -77,7 +77,7 @@ class RegisterBrokerHandlerTest {
         assertThat(small.register(broker("b")).answer()).isEqualTo(SUCCESS);
         assertThat(small.liveness
                         .describe(broker("b").identity().key(), new Epoch(1))
-                        .heardAgeMillis())
+                        .contactAgeMillis())
                 .isZero();
     }
 
@@ -439,7 +439,7 @@ class RegisterBrokerHandlerTest {
     private long heardAge(String name) {
         return node.liveness
                 .describe(broker(name).identity().key(), member(name).epoch())
-                .heardAgeMillis();
+                .contactAgeMillis();
     }
 
     private double results(String result) {

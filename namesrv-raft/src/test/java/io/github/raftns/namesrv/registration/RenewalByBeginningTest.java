@@ -119,7 +119,7 @@ class RenewalByBeginningTest {
     }
 
     private long heardAgeMillis() {
-        return node.liveness.describe(BROKER.identity().key(), new Epoch(1)).heardAgeMillis();
+        return node.liveness.describe(BROKER.identity().key(), new Epoch(1)).contactAgeMillis();
     }
 
     private static int crc32(String body) {

@@ -129,7 +129,7 @@ class SuspectRenewalsTest {
         RecordedCall call = register();
         node.time.advance(Duration.ofMillis(4_999));
         assertThat(call.isAnswered()).isFalse();
-        assertThat(node.liveness.describe(B, new Epoch(1)).heardAgeMillis()).isEqualTo(4_999);
+        assertThat(node.liveness.describe(B, new Epoch(1)).contactAgeMillis()).isEqualTo(4_999);
 
         node.time.advance(Duration.ofMillis(1));
         assertThat(call.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);

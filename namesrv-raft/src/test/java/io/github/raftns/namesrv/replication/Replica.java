@@ -117,12 +117,12 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
     }
 
     @Override
-    public HeartbeatReportResult heard(HeartbeatReport report) {
+    public HeartbeatReportResult handleReport(HeartbeatReport report) {
         return watch.current().isLeader()
                 ? new HeartbeatReportResult(
                         true,
                         watch.current().term(),
-                        new LogIndex(report.heard().size()))
+                        new LogIndex(report.contacts().size()))
                 : HeartbeatReportResult.NOT_ACCEPTED;
     }
 
@@ -141,7 +141,7 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
         return new LivenessReply(
                 member().id(),
                 query.suspects().stream()
-                        .map(suspect -> new LivenessReply.Statement(
+                        .map(suspect -> new LivenessReply.Observation(
                                 suspect.broker(),
                                 suspect.epoch(),
                                 suspect.epoch().index() == 1
@@ -153,7 +153,7 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
     }
 
     @Override
-    public CompletionStage<LivenessReply> testify(LivenessQuery query) {
+    public CompletionStage<LivenessReply> handleQuery(LivenessQuery query) {
         inquiries.add(query);
         boolean dialling = query.suspects().stream().anyMatch(LivenessQuery.Suspect::dial);
         CompletableFuture<Void> ready = dialling ? dials : CompletableFuture.completedFuture(null);

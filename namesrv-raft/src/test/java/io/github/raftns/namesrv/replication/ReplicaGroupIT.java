@@ -145,9 +145,9 @@ class ReplicaGroupIT {
                     .join();
             HeartbeatReport report = new HeartbeatReport(
                     follower.member().id(),
-                    List.of(new HeartbeatReport.Heard(
+                    List.of(new HeartbeatReport.Contact(
                             Brokers.registration("b").broker().key(), new Epoch(7), 120)),
-                    List.of(new HeartbeatReport.HungUp(
+                    List.of(new HeartbeatReport.Disconnected(
                             Brokers.registration("c").broker().key(), new Epoch(8), 3)));
             HeartbeatReportResult reply = follower.replication()
                     .forwarder()

@@ -115,9 +115,9 @@ final class Faulty {
             public BrokerDirectory roll(BrokerDirectory real) {
                 return new BrokerDirectory() {
                     @Override
-                    public Cut take() {
-                        Cut cut = real.take();
-                        return new Cut(
+                    public Snapshot take() {
+                        Snapshot cut = real.take();
+                        return new Snapshot(
                                 cut.at(),
                                 cut.brokers().stream().map(this::changed).toList());
                     }
@@ -201,7 +201,7 @@ final class Faulty {
         return new LivenessReply(
                 member.id(),
                 query.suspects().stream()
-                        .map(each -> new LivenessReply.Statement(each.broker(), each.epoch(), -1, 0, false))
+                        .map(each -> new LivenessReply.Observation(each.broker(), each.epoch(), -1, 0, false))
                         .toList());
     }
 
@@ -237,13 +237,13 @@ final class Faulty {
 
         @Override
         public CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout) {
-            return super.report(leader, new HeartbeatReport(report.from(), List.of(), report.hungUp()), timeout);
+            return super.report(leader, new HeartbeatReport(report.from(), List.of(), report.disconnects()), timeout);
         }
     }
 
     /** Whoever was heard once is told of in every report, as heard just now. */
     static final class EverYoung extends PassedOn {
-        private final Map<BrokerKey, HeartbeatReport.Heard> ever = new HashMap<>();
+        private final Map<BrokerKey, HeartbeatReport.Contact> ever = new HashMap<>();
 
         EverYoung(Forwarder real) {
             super(real);
@@ -251,11 +251,13 @@ final class Faulty {
 
         @Override
         public CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout) {
-            for (HeartbeatReport.Heard each : report.heard()) {
-                ever.put(each.broker(), new HeartbeatReport.Heard(each.broker(), each.epoch(), 0));
+            for (HeartbeatReport.Contact each : report.contacts()) {
+                ever.put(each.broker(), new HeartbeatReport.Contact(each.broker(), each.epoch(), 0));
             }
             return super.report(
-                    leader, new HeartbeatReport(report.from(), List.copyOf(ever.values()), report.hungUp()), timeout);
+                    leader,
+                    new HeartbeatReport(report.from(), List.copyOf(ever.values()), report.disconnects()),
+                    timeout);
         }
     }
 
@@ -278,8 +280,8 @@ final class Faulty {
             }
 
             @Override
-            public HeartbeatReportResult heard(HeartbeatReport report) {
-                return real.heard(report);
+            public HeartbeatReportResult handleReport(HeartbeatReport report) {
+                return real.handleReport(report);
             }
         };
     }

@@ -92,7 +92,7 @@ enum Plant {
             () -> Faulty.limits(real -> new LivenessLimits(
                     real.timeout(),
                     real.tick(),
-                    real.hearing(),
+                    real.queryTimeout(),
                     Duration.ofHours(1),
                     real.reportTimeout(),
                     real.probeAfter(),

@@ -15,7 +15,7 @@ record Scene(World world, Links links, SimulatedRaft raft, List<SimulatedNode> n
     /** Whether every broker that runs is registered, none is fenced, and no leader holds verdicts back. */
     boolean isWell() {
         return strangers().isEmpty()
-                && nodes.stream().noneMatch(node -> node.liveness().guardIsOn());
+                && nodes.stream().noneMatch(node -> node.liveness().selfPreservationOn());
     }
 
     /** Who runs, and is not in the table or fenced. */

@@ -214,8 +214,8 @@ final class SimulatedNode {
             }
 
             @Override
-            public HeartbeatReportResult heard(HeartbeatReport report) {
-                return own.heard(report);
+            public HeartbeatReportResult handleReport(HeartbeatReport report) {
+                return own.handleReport(report);
             }
         };
     }
@@ -340,7 +340,7 @@ final class SimulatedNode {
                 fittings.door(doorLimits()));
         liveness.start();
         time.every(PauseDetector.BEAT, pauses::beat);
-        time.every(IsolationMonitor.LOOK, isolation::look);
+        time.every(IsolationMonitor.INTERVAL, isolation::check);
     }
 
     /** On a time that stands still: what it would do is no part of the game. */

@@ -32,7 +32,7 @@ final class TheDeadLeave implements Invariant {
     public void second() {
         long now = scene.world().now();
         SimulatedNode leader = scene.raft().judge();
-        if (leader == null || leader.liveness().guardIsOn()) {
+        if (leader == null || leader.liveness().selfPreservationOn()) {
             judgesSince = now;
             provenSince.clear();
             return;

@@ -34,7 +34,7 @@ final class TheKilledLeaveSoon implements Invariant {
             disturbed = now;
         } else if (leader == null) {
             leaderless.add(now);
-        } else if (leader.liveness().guardIsOn()) {
+        } else if (leader.liveness().selfPreservationOn()) {
             disturbed = now;
         } else {
             look(leader, now);

@@ -44,7 +44,7 @@ final class Wire implements Forwarder {
                         leader,
                         timeout,
                         HeartbeatReportResult.NOT_ACCEPTED,
-                        node -> CompletableFuture.completedStage(node.desk().heard(report)))
+                        node -> CompletableFuture.completedStage(node.desk().handleReport(report)))
                 .whenComplete((reply, never) -> {
                     if (reply.accepted() && time.isRunning()) {
                         self.heardLeader();
@@ -56,7 +56,7 @@ final class Wire implements Forwarder {
     public CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout) {
         ear.asked(self, member, query);
         return call(member, timeout, Optional.empty(), node -> node.liveness()
-                .testify(query)
+                .handleQuery(query)
                 .thenApply(Optional::of));
     }
 

@@ -28,15 +28,15 @@ public final class RecordedActivity implements BrokerActivity {
     }
 
     @Override
-    public void heardAt(BrokerKey broker, Epoch epoch, long atNanos) {
+    public void recordHeartbeatAt(BrokerKey broker, Epoch epoch, long atNanos) {
         heard.add(broker);
-        service.heardAt(broker, epoch, atNanos);
+        service.recordHeartbeatAt(broker, epoch, atNanos);
     }
 
     @Override
-    public void heard(BrokerKey broker, Epoch epoch) {
+    public void recordHeartbeat(BrokerKey broker, Epoch epoch) {
         heard.add(broker);
-        service.heard(broker, epoch);
+        service.recordHeartbeat(broker, epoch);
     }
 
     @Override
@@ -52,8 +52,8 @@ public final class RecordedActivity implements BrokerActivity {
     }
 
     @Override
-    public boolean isDoubtful(BrokerKey broker, Epoch epoch, long timeoutMillis) {
-        return doubtful.contains(broker) || service.isDoubtful(broker, epoch, timeoutMillis);
+    public boolean isSuspect(BrokerKey broker, Epoch epoch, long timeoutMillis) {
+        return doubtful.contains(broker) || service.isSuspect(broker, epoch, timeoutMillis);
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class ScriptedForwarder implements Forwarder {
             return new LivenessReply(
                     member.id(),
                     inquiry.suspects().stream()
-                            .map(each -> new LivenessReply.Statement(each.broker(), each.epoch(), -1, 0, false))
+                            .map(each -> new LivenessReply.Observation(each.broker(), each.epoch(), -1, 0, false))
                             .toList());
         }
     }

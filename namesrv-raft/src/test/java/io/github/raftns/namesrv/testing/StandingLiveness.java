@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionStage;
 /** A leader's liveness for which every registration stands. Stateless. */
 public final class StandingLiveness implements LeaderLiveness {
     @Override
-    public HeartbeatReportResult heard(HeartbeatReport report) {
+    public HeartbeatReportResult handleReport(HeartbeatReport report) {
         return new HeartbeatReportResult(true, new Term(1), new LogIndex(77));
     }
 

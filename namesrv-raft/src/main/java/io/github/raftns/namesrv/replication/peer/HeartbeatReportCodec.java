@@ -19,10 +19,10 @@ final class HeartbeatReportCodec {
     static byte[] encode(HeartbeatReport report) {
         PeerMessages.Signs.Builder message =
                 PeerMessages.Signs.newBuilder().setFrom(report.from().value());
-        for (HeartbeatReport.Heard heard : report.heard()) {
+        for (HeartbeatReport.Contact heard : report.contacts()) {
             message.addHeard(sign(heard.broker(), heard.epoch(), heard.ageMillis()));
         }
-        for (HeartbeatReport.HungUp hungUp : report.hungUp()) {
+        for (HeartbeatReport.Disconnected hungUp : report.disconnects()) {
             message.addHungUp(sign(hungUp.broker(), hungUp.epoch(), hungUp.ageMillis()));
         }
         return message.build().toByteArray();
@@ -57,14 +57,14 @@ final class HeartbeatReportCodec {
         return PeerRegistration.of(message.getBrokerName(), message.getBrokerId(), message.getEpoch());
     }
 
-    private static HeartbeatReport.Heard heard(PeerMessages.Signs.Sign message) {
+    private static HeartbeatReport.Contact heard(PeerMessages.Signs.Sign message) {
         PeerRegistration registration = registration(message);
-        return new HeartbeatReport.Heard(registration.broker(), registration.epoch(), message.getAgeMillis());
+        return new HeartbeatReport.Contact(registration.broker(), registration.epoch(), message.getAgeMillis());
     }
 
-    private static HeartbeatReport.HungUp hungUp(PeerMessages.Signs.Sign message) {
+    private static HeartbeatReport.Disconnected hungUp(PeerMessages.Signs.Sign message) {
         PeerRegistration registration = registration(message);
-        return new HeartbeatReport.HungUp(registration.broker(), registration.epoch(), message.getAgeMillis());
+        return new HeartbeatReport.Disconnected(registration.broker(), registration.epoch(), message.getAgeMillis());
     }
 
     static byte[] encode(HeartbeatReportResult reply) {

@@ -45,13 +45,14 @@ final class LivenessQueryCodec {
     static byte[] encode(LivenessReply reply) {
         PeerMessages.Testimony.Builder message =
                 PeerMessages.Testimony.newBuilder().setFrom(reply.from().value());
-        for (LivenessReply.Statement statement : reply.statements()) {
+        for (LivenessReply.Observation statement : reply.observations()) {
             PeerMessages.Testimony.Statement.Builder said = PeerMessages.Testimony.Statement.newBuilder()
                     .setRegistration(new PeerRegistration(statement.broker(), statement.epoch()).message())
                     .setChannels(statement.channels())
                     .setAnswers(statement.answers());
-            if (statement.heardAgeMillis() >= 0) {
-                said.setHeardAgeMillis(statement.heardAgeMillis()).setHeardOldestMillis(statement.heardOldestMillis());
+            if (statement.contactAgeMillis() >= 0) {
+                said.setHeardAgeMillis(statement.contactAgeMillis())
+                        .setHeardOldestMillis(statement.contactAgeMaxMillis());
             }
             message.addStatement(said);
         }
@@ -71,13 +72,13 @@ final class LivenessQueryCodec {
         }
     }
 
-    private static LivenessReply.Statement statement(PeerMessages.Testimony.Statement message) {
+    private static LivenessReply.Observation statement(PeerMessages.Testimony.Statement message) {
         PeerRegistration registration = PeerRegistration.of(message.getRegistration());
         if (message.getHeardAgeMillis() < 0 || message.getHeardOldestMillis() < 0 || message.getChannels() < 0) {
             throw new IllegalArgumentException("a testimony with a number that is out of range");
         }
         long heardAge = message.hasHeardAgeMillis() ? message.getHeardAgeMillis() : -1;
-        return new LivenessReply.Statement(
+        return new LivenessReply.Observation(
                 registration.broker(),
                 registration.epoch(),
                 heardAge,

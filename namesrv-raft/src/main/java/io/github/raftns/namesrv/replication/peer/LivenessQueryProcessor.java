@@ -16,6 +16,8 @@ final class LivenessQueryProcessor extends PeerProcessor<LivenessQueryRequest> {
 
     @Override
     CompletionStage<byte[]> answer(byte[] content) {
-        return queryHandler.testify(LivenessQueryCodec.decodeInquiry(content)).thenApply(LivenessQueryCodec::encode);
+        return queryHandler
+                .handleQuery(LivenessQueryCodec.decodeInquiry(content))
+                .thenApply(LivenessQueryCodec::encode);
     }
 }
