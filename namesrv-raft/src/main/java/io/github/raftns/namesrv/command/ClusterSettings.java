@@ -7,24 +7,24 @@ import java.util.TreeMap;
 /**
  * The switches of the whole cluster as the log has set them.
  *
- * @param said those that were set; the others have their defaults; sorted, unmodifiable
+ * @param explicit those that were set; the others have their defaults; sorted, unmodifiable
  */
-public record ClusterSettings(SortedMap<ClusterSetting, Boolean> said) {
+public record ClusterSettings(SortedMap<ClusterSetting, Boolean> explicit) {
     /** None was set. */
     public static final ClusterSettings DEFAULT = new ClusterSettings(new TreeMap<>());
 
     public ClusterSettings {
-        said = Collections.unmodifiableSortedMap(new TreeMap<>(said));
+        explicit = Collections.unmodifiableSortedMap(new TreeMap<>(explicit));
     }
 
     /** What holds. */
     public boolean isOn(ClusterSetting setting) {
-        return said.getOrDefault(setting, setting.defaultValue());
+        return explicit.getOrDefault(setting, setting.defaultValue());
     }
 
     /** The same with one switch set. */
     public ClusterSettings with(ClusterSetting setting, boolean on) {
-        SortedMap<ClusterSetting, Boolean> more = new TreeMap<>(said);
+        SortedMap<ClusterSetting, Boolean> more = new TreeMap<>(explicit);
         more.put(setting, on);
         return new ClusterSettings(more);
     }

@@ -90,22 +90,22 @@ public final class CommandCodec {
         StrictWire.present(wire.hasLeaderTimeMillis(), "RegisterBroker.leader_time_millis");
         return new RegisterBroker(
                 RegistrationCodec.fromWire(wire.getRegistration()),
-                wire.hasJudgedBase() ? fromWire(wire.getJudgedBase()) : null,
+                wire.hasBase() ? fromWire(wire.getBase()) : null,
                 wire.getComplete(),
                 wire.getLeaderTimeMillis());
     }
 
-    static CommandWire.JudgedBase toWire(Base base) {
-        return CommandWire.JudgedBase.newBuilder()
+    static CommandWire.Base toWire(Base base) {
+        return CommandWire.Base.newBuilder()
                 .setEpoch(base.epoch().index())
                 .setRevision(base.revision().value())
                 .build();
     }
 
-    static Base fromWire(CommandWire.JudgedBase wire) {
+    static Base fromWire(CommandWire.Base wire) {
         StrictWire.known(wire);
-        StrictWire.present(wire.hasEpoch(), "JudgedBase.epoch");
-        StrictWire.present(wire.hasRevision(), "JudgedBase.revision");
+        StrictWire.present(wire.hasEpoch(), "Base.epoch");
+        StrictWire.present(wire.hasRevision(), "Base.revision");
         return new Base(new Epoch(wire.getEpoch()), new LogIndex(wire.getRevision()));
     }
 
@@ -126,7 +126,7 @@ public final class CommandCodec {
                 ValueCodec.key(wire.getName(), wire.getId()),
                 new Epoch(wire.getEpoch()),
                 new Term(wire.getTerm()),
-                wire.hasJudged() ? ValueCodec.fromWire(wire.getJudged()) : null);
+                wire.hasExpectedVersion() ? ValueCodec.fromWire(wire.getExpectedVersion()) : null);
     }
 
     private static FenceBroker fromWire(CommandWire.FenceBroker wire) {
@@ -143,7 +143,7 @@ public final class CommandCodec {
                 new Term(wire.getTerm()),
                 FenceCause.of(wire.getCause()),
                 wire.getLeaderTimeMillis(),
-                wire.hasJudged() ? ValueCodec.fromWire(wire.getJudged()) : null);
+                wire.hasExpectedVersion() ? ValueCodec.fromWire(wire.getExpectedVersion()) : null);
     }
 
     private static UnfenceBroker fromWire(CommandWire.UnfenceBroker wire) {
@@ -213,10 +213,10 @@ public final class CommandCodec {
         StrictWire.known(wire);
         StrictWire.present(wire.hasName(), "DropTopics.name");
         StrictWire.present(wire.hasId(), "DropTopics.id");
-        StrictWire.present(wire.hasJudgedBase(), "DropTopics.judged_base");
+        StrictWire.present(wire.hasBase(), "DropTopics.base");
         List<TopicName> topics = new ArrayList<>(wire.getTopicsCount());
         wire.getTopicsList().forEach(topic -> topics.add(new TopicName(topic)));
-        return new DropTopics(ValueCodec.key(wire.getName(), wire.getId()), fromWire(wire.getJudgedBase()), topics);
+        return new DropTopics(ValueCodec.key(wire.getName(), wire.getId()), fromWire(wire.getBase()), topics);
     }
 
     private static ChangeSettings fromWire(CommandWire.ChangeSettings wire) {
@@ -281,7 +281,7 @@ public final class CommandCodec {
                     .setComplete(command.complete())
                     .setLeaderTimeMillis(command.leaderTimeMillis());
             if (command.base() != null) {
-                wire.setJudgedBase(toWire(command.base()));
+                wire.setBase(toWire(command.base()));
             }
             return envelope().setRegisterBroker(wire).build();
         }
@@ -302,8 +302,8 @@ public final class CommandCodec {
                     .setId(command.broker().id().value())
                     .setEpoch(command.epoch().index())
                     .setTerm(command.term().number());
-            if (command.judged() != null) {
-                wire.setJudged(ValueCodec.toWire(command.judged()));
+            if (command.expectedVersion() != null) {
+                wire.setExpectedVersion(ValueCodec.toWire(command.expectedVersion()));
             }
             return envelope().setExpireBroker(wire).build();
         }
@@ -317,8 +317,8 @@ public final class CommandCodec {
                     .setTerm(command.term().number())
                     .setCause(command.cause().number())
                     .setLeaderTimeMillis(command.leaderTimeMillis());
-            if (command.judged() != null) {
-                wire.setJudged(ValueCodec.toWire(command.judged()));
+            if (command.expectedVersion() != null) {
+                wire.setExpectedVersion(ValueCodec.toWire(command.expectedVersion()));
             }
             return envelope().setFenceBroker(wire).build();
         }
@@ -398,7 +398,7 @@ public final class CommandCodec {
             CommandWire.DropTopics.Builder wire = CommandWire.DropTopics.newBuilder()
                     .setName(StrictWire.text(command.broker().name().value()))
                     .setId(command.broker().id().value())
-                    .setJudgedBase(toWire(command.base()));
+                    .setBase(toWire(command.base()));
             command.topics().forEach(topic -> wire.addTopics(StrictWire.text(topic.value())));
             return envelope().setDropTopics(wire).build();
         }

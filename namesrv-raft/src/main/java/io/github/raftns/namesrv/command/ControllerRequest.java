@@ -21,12 +21,12 @@ public sealed interface ControllerRequest
      * @param base null for one that is as its broker sent it. Else the topics that are as the state at this base has
      *     them are left out, and the leader refuses it with {@link Refusal#BASE_MOVED} when its own state is another:
      *     then it must be sent whole
-     * @param wording null for one that other nodes send without asking; see {@link Offer}
+     * @param hash null for one that other nodes send without asking; see {@link Offer}
      */
-    record Register(Registration registration, Base base, RegistrationHash wording) implements ControllerRequest {
+    record Register(Registration registration, Base base, RegistrationHash hash) implements ControllerRequest {
         public Register {
             Objects.requireNonNull(registration, "registration");
-            if (base != null && wording != null) {
+            if (base != null && hash != null) {
                 throw new IllegalArgumentException("what leaves something out is not what its broker said");
             }
         }
@@ -47,10 +47,10 @@ public sealed interface ControllerRequest
      * there. Writes nothing. {@code Unchanged}: it was, and the registration stands, as after {@link Confirm}. {@code
      * Refused} with {@link Refusal#UNHEARD}: it must be sent. Anything else became of the other copy.
      */
-    record Offer(BrokerKey broker, RegistrationHash wording) implements ControllerRequest {
+    record Offer(BrokerKey broker, RegistrationHash hash) implements ControllerRequest {
         public Offer {
             Objects.requireNonNull(broker, "broker");
-            Objects.requireNonNull(wording, "wording");
+            Objects.requireNonNull(hash, "wording");
         }
     }
 

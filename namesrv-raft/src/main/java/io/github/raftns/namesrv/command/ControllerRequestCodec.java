@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.command;
 
-import io.github.raftns.namesrv.wire.IntentWire;
+import io.github.raftns.namesrv.wire.ControllerRequestWire;
 import io.github.raftns.rpc.model.Epoch;
 import java.nio.ByteBuffer;
 
@@ -13,31 +13,31 @@ public final class ControllerRequestCodec {
 
     /** @throws CommandFormatException when a text holds half a surrogate pair */
     public static byte[] encode(ControllerRequest request) {
-        IntentWire.IntentEnvelope.Builder envelope =
-                IntentWire.IntentEnvelope.newBuilder().setFormat(FORMAT);
+        ControllerRequestWire.ControllerRequestEnvelope.Builder envelope =
+                ControllerRequestWire.ControllerRequestEnvelope.newBuilder().setFormat(FORMAT);
         if (request instanceof ControllerRequest.Register register) {
-            if (register.wording() != null) {
-                envelope.setWorded(IntentWire.Worded.newBuilder()
+            if (register.hash() != null) {
+                envelope.setHashed(ControllerRequestWire.HashedRegistration.newBuilder()
                         .setRegistration(RegistrationCodec.toWire(register.registration()))
-                        .setWording(toWire(register.wording())));
+                        .setHash(toWire(register.hash())));
             } else if (register.base() == null) {
                 envelope.setRegister(RegistrationCodec.toWire(register.registration()));
             } else {
-                envelope.setDifference(IntentWire.Difference.newBuilder()
+                envelope.setDifference(ControllerRequestWire.Difference.newBuilder()
                         .setRegistration(RegistrationCodec.toWire(register.registration()))
-                        .setJudgedBase(CommandCodec.toWire(register.base())));
+                        .setBase(CommandCodec.toWire(register.base())));
             }
         } else if (request instanceof ControllerRequest.Update update) {
-            envelope.setUpdate(IntentWire.Update.newBuilder()
+            envelope.setUpdate(ControllerRequestWire.Update.newBuilder()
                     .setChanges(RegistrationCodec.toWire(update.changes()))
                     .setEpoch(update.epoch().index()));
         } else if (request instanceof ControllerRequest.Offer offer) {
-            envelope.setOffer(IntentWire.Offer.newBuilder()
+            envelope.setOffer(ControllerRequestWire.Offer.newBuilder()
                     .setBrokerName(offer.broker().name().value())
                     .setBrokerId(offer.broker().id().value())
-                    .setWording(toWire(offer.wording())));
+                    .setHash(toWire(offer.hash())));
         } else if (request instanceof ControllerRequest.Confirm confirm) {
-            envelope.setConfirm(IntentWire.Standing.newBuilder()
+            envelope.setConfirm(ControllerRequestWire.Confirm.newBuilder()
                     .setBrokerName(confirm.broker().name().value())
                     .setBrokerId(confirm.broker().id().value())
                     .setEpoch(confirm.epoch().index()));
@@ -53,82 +53,83 @@ public final class ControllerRequestCodec {
      * @throws CommandFormatException when they are not exactly one intent of this format
      */
     public static ControllerRequest decode(ByteBuffer bytes) {
-        IntentWire.IntentEnvelope envelope = StrictWire.parse(IntentWire.IntentEnvelope.parser(), bytes, "intent");
+        ControllerRequestWire.ControllerRequestEnvelope envelope =
+                StrictWire.parse(ControllerRequestWire.ControllerRequestEnvelope.parser(), bytes, "controller request");
         try {
             return fromWire(envelope);
         } catch (IllegalArgumentException outOfRange) {
             throw new CommandFormatException(
-                    "intent holds an impossible value: " + outOfRange.getMessage(), outOfRange);
+                    "controller request holds an impossible value: " + outOfRange.getMessage(), outOfRange);
         }
     }
 
-    private static ControllerRequest update(IntentWire.Update wire) {
+    private static ControllerRequest update(ControllerRequestWire.Update wire) {
         StrictWire.known(wire);
         StrictWire.present(wire.hasChanges(), "Update.changes");
         StrictWire.present(wire.hasEpoch(), "Update.epoch");
         return new ControllerRequest.Update(RegistrationCodec.fromWire(wire.getChanges()), new Epoch(wire.getEpoch()));
     }
 
-    private static ControllerRequest difference(IntentWire.Difference wire) {
+    private static ControllerRequest difference(ControllerRequestWire.Difference wire) {
         StrictWire.known(wire);
         StrictWire.present(wire.hasRegistration(), "Difference.registration");
-        StrictWire.present(wire.hasJudgedBase(), "Difference.judged_base");
+        StrictWire.present(wire.hasBase(), "Difference.base");
         return new ControllerRequest.Register(
-                RegistrationCodec.fromWire(wire.getRegistration()), CommandCodec.fromWire(wire.getJudgedBase()));
+                RegistrationCodec.fromWire(wire.getRegistration()), CommandCodec.fromWire(wire.getBase()));
     }
 
-    private static IntentWire.Wording toWire(RegistrationHash hash) {
-        return IntentWire.Wording.newBuilder()
+    private static ControllerRequestWire.RegistrationHash toWire(RegistrationHash hash) {
+        return ControllerRequestWire.RegistrationHash.newBuilder()
                 .setHigh(hash.high())
                 .setLow(hash.low())
                 .build();
     }
 
-    private static RegistrationHash fromWire(IntentWire.Wording wire) {
+    private static RegistrationHash fromWire(ControllerRequestWire.RegistrationHash wire) {
         StrictWire.known(wire);
-        StrictWire.present(wire.hasHigh(), "Wording.high");
-        StrictWire.present(wire.hasLow(), "Wording.low");
+        StrictWire.present(wire.hasHigh(), "RegistrationHash.high");
+        StrictWire.present(wire.hasLow(), "RegistrationHash.low");
         return new RegistrationHash(wire.getHigh(), wire.getLow());
     }
 
-    private static ControllerRequest worded(IntentWire.Worded wire) {
+    private static ControllerRequest hashed(ControllerRequestWire.HashedRegistration wire) {
         StrictWire.known(wire);
-        StrictWire.present(wire.hasRegistration(), "Worded.registration");
-        StrictWire.present(wire.hasWording(), "Worded.wording");
+        StrictWire.present(wire.hasRegistration(), "HashedRegistration.registration");
+        StrictWire.present(wire.hasHash(), "HashedRegistration.hash");
         return new ControllerRequest.Register(
-                RegistrationCodec.fromWire(wire.getRegistration()), null, fromWire(wire.getWording()));
+                RegistrationCodec.fromWire(wire.getRegistration()), null, fromWire(wire.getHash()));
     }
 
-    private static ControllerRequest offer(IntentWire.Offer wire) {
+    private static ControllerRequest offer(ControllerRequestWire.Offer wire) {
         StrictWire.known(wire);
         StrictWire.present(wire.hasBrokerName(), "Offer.broker_name");
         StrictWire.present(wire.hasBrokerId(), "Offer.broker_id");
-        StrictWire.present(wire.hasWording(), "Offer.wording");
+        StrictWire.present(wire.hasHash(), "Offer.hash");
         return new ControllerRequest.Offer(
-                ValueCodec.key(wire.getBrokerName(), wire.getBrokerId()), fromWire(wire.getWording()));
+                ValueCodec.key(wire.getBrokerName(), wire.getBrokerId()), fromWire(wire.getHash()));
     }
 
-    private static ControllerRequest confirm(IntentWire.Standing wire) {
+    private static ControllerRequest confirm(ControllerRequestWire.Confirm wire) {
         StrictWire.known(wire);
-        StrictWire.present(wire.hasBrokerName(), "Standing.broker_name");
-        StrictWire.present(wire.hasBrokerId(), "Standing.broker_id");
-        StrictWire.present(wire.hasEpoch(), "Standing.epoch");
+        StrictWire.present(wire.hasBrokerName(), "Confirm.broker_name");
+        StrictWire.present(wire.hasBrokerId(), "Confirm.broker_id");
+        StrictWire.present(wire.hasEpoch(), "Confirm.epoch");
         return new ControllerRequest.Confirm(
                 ValueCodec.key(wire.getBrokerName(), wire.getBrokerId()), new Epoch(wire.getEpoch()));
     }
 
-    private static ControllerRequest fromWire(IntentWire.IntentEnvelope envelope) {
-        StrictWire.format(envelope.hasFormat(), envelope.getFormat(), FORMAT, "IntentEnvelope");
+    private static ControllerRequest fromWire(ControllerRequestWire.ControllerRequestEnvelope envelope) {
+        StrictWire.format(envelope.hasFormat(), envelope.getFormat(), FORMAT, "ControllerRequestEnvelope");
         StrictWire.known(envelope);
-        return switch (envelope.getIntentCase()) {
+        return switch (envelope.getRequestCase()) {
             case REGISTER -> new ControllerRequest.Register(RegistrationCodec.fromWire(envelope.getRegister()));
             case UPDATE -> update(envelope.getUpdate());
             case DIFFERENCE -> difference(envelope.getDifference());
-            case WORDED -> worded(envelope.getWorded());
+            case HASHED -> hashed(envelope.getHashed());
             case OFFER -> offer(envelope.getOffer());
             case CONFIRM -> confirm(envelope.getConfirm());
             case DIRECT -> new ControllerRequest.Direct(CommandCodec.fromWire(envelope.getDirect()));
-            case INTENT_NOT_SET -> throw new CommandFormatException("IntentEnvelope holds no intent");
+            case REQUEST_NOT_SET -> throw new CommandFormatException("ControllerRequestEnvelope holds no request");
         };
     }
 }

@@ -11,10 +11,10 @@ import java.util.Objects;
  *
  * @param epoch the registration that was judged
  * @param term the leadership in which it was judged; the machine refuses it in an entry of another term (design D3)
- * @param judged the data version that the broker had registered last when it was judged: one that has registered since
+ * @param expectedVersion the data version that the broker had registered last when it was judged: one that has registered since
  *     lives. Null: any
  */
-public record ExpireBroker(BrokerKey broker, Epoch epoch, Term term, DataVersion judged) implements Command {
+public record ExpireBroker(BrokerKey broker, Epoch epoch, Term term, DataVersion expectedVersion) implements Command {
     public ExpireBroker {
         Objects.requireNonNull(broker, "broker");
         Objects.requireNonNull(epoch, "epoch");

@@ -14,11 +14,11 @@ import java.util.Objects;
  * @param epoch the registration that was judged
  * @param term the leadership in which it was judged; the machine refuses it in an entry of another term (design D3)
  * @param leaderTimeMillis wall clock of the leader, for people
- * @param judged the data version that the broker had registered last when it was judged: one that has registered since
+ * @param expectedVersion the data version that the broker had registered last when it was judged: one that has registered since
  *     lives. Null: any
  */
 public record FenceBroker(
-        BrokerKey broker, Epoch epoch, Term term, FenceCause cause, long leaderTimeMillis, DataVersion judged)
+        BrokerKey broker, Epoch epoch, Term term, FenceCause cause, long leaderTimeMillis, DataVersion expectedVersion)
         implements Command {
     public FenceBroker {
         Objects.requireNonNull(broker, "broker");

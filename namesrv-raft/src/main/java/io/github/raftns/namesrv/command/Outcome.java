@@ -63,7 +63,7 @@ public sealed interface Outcome
     }
 
     /** Whether the intent holds in the state. */
-    default boolean holds() {
+    default boolean isSuccess() {
         return this instanceof Applied || this instanceof Unchanged;
     }
 }

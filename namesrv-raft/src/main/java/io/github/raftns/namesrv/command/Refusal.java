@@ -21,7 +21,7 @@ public enum Refusal {
     /** The session is not known any more, or the write lies below its window: whether it was applied before is forgotten. */
     SESSION_EXPIRED(9),
     /** The leader was not told this registration otherwise, and wants it sent ({@link ControllerRequest.Offer}). */
-    UNHEARD(10);
+    BODY_REQUIRED(10);
 
     private final int number;
 

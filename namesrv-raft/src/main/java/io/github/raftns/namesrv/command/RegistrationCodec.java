@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.command;
 
-import io.github.raftns.namesrv.wire.NounWire;
+import io.github.raftns.namesrv.wire.ValueWire;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
@@ -12,8 +12,8 @@ import java.util.List;
 final class RegistrationCodec {
     private RegistrationCodec() {}
 
-    static NounWire.Registration toWire(Registration registration) {
-        NounWire.Registration.Builder wire = NounWire.Registration.newBuilder()
+    static ValueWire.Registration toWire(Registration registration) {
+        ValueWire.Registration.Builder wire = ValueWire.Registration.newBuilder()
                 .setBroker(ValueCodec.toWire(registration.broker()))
                 .setHeartbeatTimeoutMillis(registration.heartbeatTimeoutMillis())
                 .setActingMaster(ValueCodec.toWire(registration.actingMaster()))
@@ -25,7 +25,7 @@ final class RegistrationCodec {
             wire.setZone(StrictWire.text(registration.zone()));
         }
         for (ReportedTopic topic : registration.table().topics()) {
-            wire.addTopics(NounWire.Topic.newBuilder()
+            wire.addTopics(ValueWire.Topic.newBuilder()
                     .setName(StrictWire.text(topic.name().value()))
                     .setSettings(ValueCodec.toWire(topic)));
         }
@@ -35,7 +35,7 @@ final class RegistrationCodec {
         return wire.build();
     }
 
-    static Registration fromWire(NounWire.Registration wire) {
+    static Registration fromWire(ValueWire.Registration wire) {
         StrictWire.known(wire);
         StrictWire.present(wire.hasBroker(), "Registration.broker");
         StrictWire.present(wire.hasHeartbeatTimeoutMillis(), "Registration.heartbeat_timeout_millis");
@@ -53,10 +53,10 @@ final class RegistrationCodec {
                         ValueCodec.fromWire(wire.hasFilterServers(), wire.getFilterServers())));
     }
 
-    private static List<ReportedTopic> topics(NounWire.Registration wire) {
+    private static List<ReportedTopic> topics(ValueWire.Registration wire) {
         List<ReportedTopic> topics = new ArrayList<>(wire.getTopicsCount());
         TopicName previous = null;
-        for (NounWire.Topic topic : wire.getTopicsList()) {
+        for (ValueWire.Topic topic : wire.getTopicsList()) {
             StrictWire.known(topic);
             StrictWire.present(topic.hasName(), "Topic.name");
             StrictWire.present(topic.hasSettings(), "Topic.settings");

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.command;
 
-import io.github.raftns.namesrv.wire.NounWire;
+import io.github.raftns.namesrv.wire.ValueWire;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -26,15 +26,15 @@ import java.util.TreeMap;
 public final class ValueCodec {
     private ValueCodec() {}
 
-    public static NounWire.DataVersion toWire(DataVersion version) {
-        return NounWire.DataVersion.newBuilder()
+    public static ValueWire.DataVersion toWire(DataVersion version) {
+        return ValueWire.DataVersion.newBuilder()
                 .setStateVersion(version.stateVersion())
                 .setTimestamp(version.timestamp())
                 .setCounter(version.counter())
                 .build();
     }
 
-    public static DataVersion fromWire(NounWire.DataVersion wire) {
+    public static DataVersion fromWire(ValueWire.DataVersion wire) {
         StrictWire.known(wire);
         StrictWire.present(wire.hasStateVersion(), "DataVersion.state_version");
         StrictWire.present(wire.hasTimestamp(), "DataVersion.timestamp");
@@ -47,8 +47,8 @@ public final class ValueCodec {
         return new BrokerKey(new BrokerName(name), new BrokerId(id));
     }
 
-    static NounWire.BrokerIdentity toWire(BrokerIdentity broker) {
-        return NounWire.BrokerIdentity.newBuilder()
+    static ValueWire.BrokerIdentity toWire(BrokerIdentity broker) {
+        return ValueWire.BrokerIdentity.newBuilder()
                 .setCluster(StrictWire.text(broker.cluster().value()))
                 .setName(StrictWire.text(broker.name().value()))
                 .setId(broker.id().value())
@@ -56,7 +56,7 @@ public final class ValueCodec {
                 .build();
     }
 
-    static BrokerIdentity fromWire(NounWire.BrokerIdentity wire) {
+    static BrokerIdentity fromWire(ValueWire.BrokerIdentity wire) {
         StrictWire.known(wire);
         StrictWire.present(wire.hasCluster(), "BrokerIdentity.cluster");
         StrictWire.present(wire.hasName(), "BrokerIdentity.name");
@@ -70,30 +70,30 @@ public final class ValueCodec {
     }
 
     /** Only for filter servers that were said; their absence is an absent field. */
-    public static NounWire.FilterServers toWire(FilterServers servers) {
-        NounWire.FilterServers.Builder wire = NounWire.FilterServers.newBuilder();
+    public static ValueWire.FilterServers toWire(FilterServers servers) {
+        ValueWire.FilterServers.Builder wire = ValueWire.FilterServers.newBuilder();
         for (String address : servers.addresses()) {
             wire.addAddresses(StrictWire.text(address));
         }
         return wire.build();
     }
 
-    public static FilterServers fromWire(boolean said, NounWire.FilterServers wire) {
+    public static FilterServers fromWire(boolean said, ValueWire.FilterServers wire) {
         StrictWire.known(wire);
         return said ? FilterServers.of(wire.getAddressesList()) : FilterServers.UNSAID;
     }
 
-    public static NounWire.ActingMaster toWire(ActingMaster actingMaster) {
+    public static ValueWire.ActingMaster toWire(ActingMaster actingMaster) {
         return switch (actingMaster) {
-            case UNSAID -> NounWire.ActingMaster.ACTING_MASTER_UNSAID;
-            case DISABLED -> NounWire.ActingMaster.ACTING_MASTER_DISABLED;
-            case ENABLED -> NounWire.ActingMaster.ACTING_MASTER_ENABLED;
+            case UNSAID -> ValueWire.ActingMaster.ACTING_MASTER_NOT_REPORTED;
+            case DISABLED -> ValueWire.ActingMaster.ACTING_MASTER_DISABLED;
+            case ENABLED -> ValueWire.ActingMaster.ACTING_MASTER_ENABLED;
         };
     }
 
-    public static ActingMaster fromWire(NounWire.ActingMaster wire) {
+    public static ActingMaster fromWire(ValueWire.ActingMaster wire) {
         return switch (wire) {
-            case ACTING_MASTER_UNSAID -> ActingMaster.UNSAID;
+            case ACTING_MASTER_NOT_REPORTED -> ActingMaster.UNSAID;
             case ACTING_MASTER_DISABLED -> ActingMaster.DISABLED;
             case ACTING_MASTER_ENABLED -> ActingMaster.ENABLED;
             case ACTING_MASTER_MISSING, UNRECOGNIZED -> throw new CommandFormatException(
@@ -102,9 +102,9 @@ public final class ValueCodec {
     }
 
     /** All but the topic's name. */
-    public static NounWire.TopicSettings toWire(ReportedTopic topic) {
+    public static ValueWire.TopicSettings toWire(ReportedTopic topic) {
         TopicConfig config = topic.config();
-        NounWire.TopicSettings.Builder wire = NounWire.TopicSettings.newBuilder()
+        ValueWire.TopicSettings.Builder wire = ValueWire.TopicSettings.newBuilder()
                 .setReadQueues(config.readQueues())
                 .setWriteQueues(config.writeQueues())
                 .setPermission(config.permission().bits())
@@ -115,7 +115,7 @@ public final class ValueCodec {
         return wire.build();
     }
 
-    public static ReportedTopic fromWire(TopicName name, NounWire.TopicSettings wire) {
+    public static ReportedTopic fromWire(TopicName name, ValueWire.TopicSettings wire) {
         StrictWire.known(wire);
         StrictWire.present(wire.hasReadQueues(), "TopicSettings.read_queues");
         StrictWire.present(wire.hasWriteQueues(), "TopicSettings.write_queues");
@@ -131,8 +131,8 @@ public final class ValueCodec {
                 wire.hasMapping() ? fromWire(wire.getMapping()) : null);
     }
 
-    private static NounWire.TopicMapping toWire(TopicMapping mapping) {
-        NounWire.TopicMapping.Builder wire = NounWire.TopicMapping.newBuilder()
+    private static ValueWire.TopicMapping toWire(TopicMapping mapping) {
+        ValueWire.TopicMapping.Builder wire = ValueWire.TopicMapping.newBuilder()
                 .setTopic(StrictWire.text(mapping.topic().value()))
                 .setBroker(StrictWire.text(mapping.broker().value()))
                 .setTotalQueues(mapping.totalQueues())
@@ -146,7 +146,7 @@ public final class ValueCodec {
         return wire.build();
     }
 
-    private static TopicMapping fromWire(NounWire.TopicMapping wire) {
+    private static TopicMapping fromWire(ValueWire.TopicMapping wire) {
         StrictWire.known(wire);
         StrictWire.present(wire.hasTopic(), "TopicMapping.topic");
         StrictWire.present(wire.hasBroker(), "TopicMapping.broker");

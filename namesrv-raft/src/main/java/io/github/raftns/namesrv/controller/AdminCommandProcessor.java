@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * for every node, and only what would change a row becomes an entry:
  *
  * <pre>
- * settled for good ({@link ObsoleteCommands}) -------------------> its outcome
+ * settled for good ({@link FinalOutcomes}) -------------------> its outcome
  * would change a row of this state -----------------------------> proposed
  * this state says it already: a majority is asked (ReadIndex)
  *        it still does -----------------------------------------> Unchanged
@@ -40,8 +40,8 @@ final class AdminCommandProcessor {
 
     /** Empty when too many are under way. */
     Optional<CompletionStage<Outcome>> handle(Command command) {
-        RouteView view = ports.window().view();
-        Optional<Outcome> settled = ObsoleteCommands.outcome(view, command);
+        RouteView view = ports.views().view();
+        Optional<Outcome> settled = FinalOutcomes.find(view, command);
         if (settled.isPresent()) {
             return Optional.of(CompletableFuture.completedStage(settled.get()));
         }
@@ -51,7 +51,7 @@ final class AdminCommandProcessor {
         }
         // within a stage, so that whatever throws is counted out as well
         return Optional.of(CompletableFuture.completedStage(view)
-                .thenCompose(seen -> NoOpDetector.says(seen, command) ? confirmed(command) : proposed(command))
+                .thenCompose(seen -> NoOpDetector.isNoOp(seen, command) ? confirmed(command) : proposed(command))
                 .whenComplete((word, fault) -> underWay.decrementAndGet()));
     }
 
@@ -63,8 +63,8 @@ final class AdminCommandProcessor {
                     if (!isConfirmed) {
                         return CompletableFuture.completedStage(new Outcome.NotLeader(""));
                     }
-                    RouteView view = ports.window().view();
-                    return NoOpDetector.says(view, command)
+                    RouteView view = ports.views().view();
+                    return NoOpDetector.isNoOp(view, command)
                             ? CompletableFuture.completedStage(
                                     new Outcome.Unchanged(view.at().index()))
                             : proposed(command);

@@ -50,7 +50,7 @@ final class ConflictLog {
     }
 
     /** A claim has been decided; one that was not is passed over. */
-    void decided(NameConflict conflict, Outcome outcome) {
+    void record(NameConflict conflict, Outcome outcome) {
         Optional<ConflictResult> result = conflict.result(outcome);
         if (result.isEmpty()) {
             return;

@@ -92,7 +92,7 @@ public final class Controller implements ControllerApi {
      * @param liveness takes followers' reports, and says what stands
      */
     public record Ports(
-            RouteViewHolder window,
+            RouteViewHolder views,
             LeadershipWatch leadership,
             Proposer proposer,
             ReadBarrier barrier,
@@ -100,7 +100,7 @@ public final class Controller implements ControllerApi {
             MonotonicClock clock,
             WallClock wallClock,
             Executor workers,
-            NodeMetrics meters) {}
+            NodeMetrics metrics) {}
 
     /** Topics of a registration. */
     private static final int LARGE = 1_000;
@@ -109,7 +109,7 @@ public final class Controller implements ControllerApi {
     private static final int LARGE_AT_ONCE = 2;
 
     /** The longest that a large one waits for its turn; as long as any is held. */
-    private static final Duration TURN_MAX = SubmitLimits.DEFAULT.registrationHold();
+    private static final Duration TURN_MAX = SubmitLimits.DEFAULT.registrationTimeout();
 
     /**
      * Large ones that are read, or wait for their turn, when no other is asked for. Few, since each is four objects a topic
@@ -117,7 +117,7 @@ public final class Controller implements ControllerApi {
      */
     private static final int READ_AHEAD = 2;
 
-    private static final Outcome UNHEARD = new Outcome.Refused(Refusal.UNHEARD, "it was not told otherwise");
+    private static final Outcome UNHEARD = new Outcome.Refused(Refusal.BODY_REQUIRED, "it was not told otherwise");
 
     /** Of an offer whose table is being read here. */
     private static final Outcome LATER = new Outcome.Overloaded("registrations before it");
@@ -142,8 +142,8 @@ public final class Controller implements ControllerApi {
         this.limits = limits;
         this.lanes = new RegistrationQueues(limits.waitingPerBroker());
         this.directs = new AdminCommandProcessor(ports, limits);
-        this.shed = ports.meters().sheds(OverloadSource.DESK);
-        this.conflicts = new ConflictLog(ports.clock(), ports.meters());
+        this.shed = ports.metrics().sheds(OverloadSource.DESK);
+        this.conflicts = new ConflictLog(ports.clock(), ports.metrics());
     }
 
     @Override
@@ -182,7 +182,7 @@ public final class Controller implements ControllerApi {
             return CompletableFuture.completedStage(heard.isExpected(offer) ? LATER : UNHEARD);
         }
         return found.get().outcome().thenCompose(outcome -> {
-            if (outcome.holds()) {
+            if (outcome.isSuccess()) {
                 return standing(found.get().broker());
             }
             return CompletableFuture.completedStage(outcome instanceof Outcome.Refused ? UNHEARD : outcome);
@@ -195,7 +195,7 @@ public final class Controller implements ControllerApi {
     }
 
     private CompletionStage<Outcome> standing(BrokerIdentity broker) {
-        MemberRecord member = ports.window().view().member(broker.key());
+        MemberRecord member = ports.views().view().member(broker.key());
         if (member == null || !member.identity().equals(broker)) {
             return CompletableFuture.completedStage(UNHEARD);
         }
@@ -212,13 +212,13 @@ public final class Controller implements ControllerApi {
                 registration,
                 base,
                 updated,
-                ports.window().view().at().index(),
+                ports.views().view().at().index(),
                 ports.clock().nanoTime());
     }
 
     /** The node that told the broker of its registration may have applied it before this one. */
     private CompletionStage<Outcome> update(ControllerRequest.Update update) {
-        if (update.epoch().index() <= ports.window().view().at().index().value()) {
+        if (update.epoch().index() <= ports.views().view().at().index().value()) {
             return enter(update);
         }
         return ports.barrier()
@@ -243,7 +243,7 @@ public final class Controller implements ControllerApi {
     }
 
     private CompletionStage<Outcome> confirm(ControllerRequest.Confirm question) {
-        MemberRecord member = ports.window().view().member(question.broker());
+        MemberRecord member = ports.views().view().member(question.broker());
         if (member == null) {
             return ports.liveness().confirm(question.broker(), question.epoch());
         }
@@ -356,31 +356,31 @@ public final class Controller implements ControllerApi {
             finish(job, overloaded("registrations before it"));
             return;
         }
-        RouteView view = ports.window().view();
+        RouteView view = ports.views().view();
         if (job.isOrphaned(view)) {
             finish(job, new Outcome.Refused(Refusal.STALE_EPOCH, "what it updates is not registered any more"));
             return;
         }
-        if (job.isOvertaken(view)) {
+        if (job.isSuperseded(view)) {
             finish(job, new Outcome.Unchanged(view.at().index()));
             return;
         }
-        if (job.isOutOfDate(view)) {
+        if (job.hasStaleBase(view)) {
             finish(job, new Outcome.Refused(Refusal.BASE_MOVED, "what it leaves out is not known to be so any more"));
             return;
         }
-        job.meets(NameConflict.between(view, job.registration()));
-        if (job.goesWhole() && job.needsBase()) {
+        job.setConflict(NameConflict.between(view, job.registration()));
+        if (job.proposesFullTable() && job.needsBase()) {
             finish(job, overloaded("changes of one broker"));
-        } else if (job.goesWhole()) {
-            propose(job, job.wholeLeft(view), null);
+        } else if (job.proposesFullTable()) {
+            propose(job, job.remainingTopics(view), null);
         } else {
             RegistrationDifference difference =
                     RegistrationDifference.between(view, job.registration(), job.enteredAt());
             if (difference.refusal().isPresent()) {
                 decided(job, difference.refusal().get());
                 finish(job, difference.refusal().get());
-            } else if (!difference.isNone()) {
+            } else if (!difference.isEmpty()) {
                 propose(job, difference.topics(), difference.base());
             } else if (job.applied().equals(LogIndex.NONE)) {
                 confirm(job, view);
@@ -409,7 +409,7 @@ public final class Controller implements ControllerApi {
                 finish(job, new Outcome.Unknown("fault while confirming: " + fault));
             } else if (word instanceof Outcome.Unchanged) {
                 finish(job, new Outcome.Unchanged(view.at().index()));
-            } else if (word instanceof Outcome.Refused && job.mayBeJudgedAgain()) {
+            } else if (word instanceof Outcome.Refused && job.retryAfterRefusedRenewal()) {
                 work(job);
             } else if (word instanceof Outcome.Refused) {
                 finish(job, new Outcome.Unknown("it has gone, and this node's view still shows it"));
@@ -420,7 +420,7 @@ public final class Controller implements ControllerApi {
     }
 
     private void propose(RegistrationJob job, List<ReportedTopic> topics, Base base) {
-        List<ReportedTopic> part = topics.subList(0, TopicChunks.fitting(topics, limits.partBytes()));
+        List<ReportedTopic> part = topics.subList(0, EntrySplitter.fitting(topics, limits.partBytes()));
         boolean last = part.size() == topics.size();
         TopicTable whole = job.registration().table();
         Registration reduced =
@@ -438,12 +438,12 @@ public final class Controller implements ControllerApi {
     }
 
     private void decided(RegistrationJob job, Outcome outcome) {
-        job.conflict().ifPresent(conflict -> conflicts.decided(conflict, outcome));
+        job.conflict().ifPresent(conflict -> conflicts.record(conflict, outcome));
     }
 
     private void noteSignOfLife(RegistrationJob job) {
         MemberRecord member =
-                ports.window().view().member(job.registration().broker().key());
+                ports.views().view().member(job.registration().broker().key());
         if (member != null && member.identity().equals(job.registration().broker())) {
             ports.liveness().registered(member.key(), member.epoch(), job.enteredNanos());
         }

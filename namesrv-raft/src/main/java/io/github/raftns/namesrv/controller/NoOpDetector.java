@@ -39,7 +39,7 @@ final class NoOpDetector implements CommandHandler<Boolean> {
         this.view = view;
     }
 
-    static boolean says(RouteView view, Command command) {
+    static boolean isNoOp(RouteView view, Command command) {
         return command.accept(new NoOpDetector(view));
     }
 
@@ -86,7 +86,7 @@ final class NoOpDetector implements CommandHandler<Boolean> {
     public Boolean on(ChangeSettings command) {
         ClusterSettings settings = view.configuration().settings();
         return command.values().entrySet().stream().allMatch(value -> {
-            Boolean said = settings.said().get(value.getKey());
+            Boolean said = settings.explicit().get(value.getKey());
             return said != null && (command.initial() || said.equals(value.getValue()));
         });
     }
@@ -140,7 +140,7 @@ final class NoOpDetector implements CommandHandler<Boolean> {
         return false;
     }
 
-    /** {@link ObsoleteCommands} knows. */
+    /** {@link FinalOutcomes} knows. */
     @Override
     public Boolean on(CloseSession command) {
         return false;

@@ -43,7 +43,7 @@ final class RegistrationDeduplicator {
 
     /** Whether this node was told it too, and has not decided it. */
     synchronized boolean isExpected(ControllerRequest.Offer offer) {
-        return expected.containsKey(new Expected(offer.broker(), offer.wording()));
+        return expected.containsKey(new Expected(offer.broker(), offer.hash()));
     }
 
     /** How many this node reads now, or is about to. */
@@ -54,20 +54,20 @@ final class RegistrationDeduplicator {
     /** Whatever its broker said before is not its last word any more. */
     void heard(ControllerRequest.Register register, Term term, CompletionStage<Outcome> outcome) {
         BrokerIdentity broker = register.registration().broker();
-        Heard heard = new Heard(broker, register.wording(), term, outcome);
+        Heard heard = new Heard(broker, register.hash(), term, outcome);
         synchronized (this) {
             latest.remove(broker.key());
-            if (register.wording() == null) {
+            if (register.hash() == null) {
                 return;
             }
-            expected.remove(new Expected(broker.key(), register.wording())); // it has been read
+            expected.remove(new Expected(broker.key(), register.hash())); // it has been read
             latest.put(broker.key(), heard);
             if (latest.size() > BROKERS_MAX) {
                 latest.remove(latest.keySet().iterator().next());
             }
         }
         outcome.whenComplete((word, fault) -> {
-            if (fault != null || !word.holds()) {
+            if (fault != null || !word.isSuccess()) {
                 forget(heard);
             }
         });
@@ -79,7 +79,7 @@ final class RegistrationDeduplicator {
 
     synchronized Optional<Heard> find(ControllerRequest.Offer offer, Term term) {
         return Optional.ofNullable(latest.get(offer.broker()))
-                .filter(heard -> heard.wording().equals(offer.wording()))
+                .filter(heard -> heard.wording().equals(offer.hash()))
                 .filter(heard -> heard.term().equals(term));
     }
 }

@@ -49,7 +49,7 @@ import java.util.Optional;
  * held by another address with an equal state version
  * </pre>
  *
- * <p>A renewal, which is what {@link #isNone} says, is never refused: whatever was found to add nothing adds nothing
+ * <p>A renewal, which is what {@link #isEmpty} says, is never refused: whatever was found to add nothing adds nothing
  * still when strict names are turned on.
  *
  * @param base what it was computed from
@@ -118,7 +118,7 @@ public record RegistrationDifference(
     }
 
     /** The registration adds nothing: it is a renewal. */
-    public boolean isNone() {
+    public boolean isEmpty() {
         return !record && topics.isEmpty();
     }
 
@@ -126,7 +126,7 @@ public record RegistrationDifference(
     public boolean isSmall() {
         return refusal.isEmpty()
                 && !base.epoch().equals(Epoch.NONE)
-                && TopicChunks.fitting(topics, ControllerLimits.DEFAULT.partBytes()) == topics.size();
+                && EntrySplitter.fitting(topics, ControllerLimits.DEFAULT.partBytes()) == topics.size();
     }
 
     /** The registration with these topics alone. */
@@ -244,7 +244,7 @@ public record RegistrationDifference(
             ReportedTopic known = view.topic(name, topic.name());
             boolean differs = tombstone == null
                     ? !topic.over(known).equals(known)
-                    : tombstone.stoodAt(heardAt) && !tombstone.covers(id, table.version());
+                    : tombstone.existedAt(heardAt) && !tombstone.covers(id, table.version());
             if (differs) {
                 different.add(topic);
             }

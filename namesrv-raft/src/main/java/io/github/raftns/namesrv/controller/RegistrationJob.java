@@ -28,7 +28,7 @@ final class RegistrationJob {
 
     private final Registration registration;
     private final Base base;
-    private final Epoch updated;
+    private final Epoch updatedEpoch;
     private final long enteredNanos;
     private final CompletableFuture<Outcome> result = new CompletableFuture<>();
 
@@ -36,14 +36,14 @@ final class RegistrationJob {
 
     private volatile LogIndex enteredAt;
     private Optional<NameConflict> conflict = Optional.empty();
-    private int moved;
+    private int baseMoves;
     private int refusedRenewals;
-    private TopicName wholeSent; // the last one; null before any
+    private TopicName lastSentTopic; // the last one; null before any
     private LogIndex applied = LogIndex.NONE;
 
     /**
      * @param base null for a whole one; else what is left out is as the state at this base has it
-     * @param updated the registration that this one only updates; {@link Epoch#NONE} for one that stands by itself
+     * @param updatedEpoch the registration that this one only updates; {@link Epoch#NONE} for one that stands by itself
      * @param enteredAt what the leader had applied when it came
      * @param enteredNanos the same on this node's monotonic clock
      */
@@ -52,7 +52,7 @@ final class RegistrationJob {
         this.enteredNanos = enteredNanos;
         this.registration = registration;
         this.base = base;
-        this.updated = updated;
+        this.updatedEpoch = updated;
     }
 
     Registration registration() {
@@ -69,7 +69,7 @@ final class RegistrationJob {
     }
 
     /** It is the very same as one under way, told once more: no newer than that. */
-    void repeats(RegistrationJob earlier) {
+    void inheritArrival(RegistrationJob earlier) {
         enteredAt = earlier.enteredAt;
     }
 
@@ -78,10 +78,10 @@ final class RegistrationJob {
     }
 
     /** Whether this one asks for the very same. */
-    boolean isLike(RegistrationJob other) {
+    boolean isIdenticalTo(RegistrationJob other) {
         return registration.equals(other.registration)
                 && Objects.equals(base, other.base)
-                && updated.equals(other.updated);
+                && updatedEpoch.equals(other.updatedEpoch);
     }
 
     /** Whether it leaves something out, so that only its sender knows the whole. */
@@ -90,7 +90,7 @@ final class RegistrationJob {
     }
 
     /** Whether it leaves out what may not be so any more: then nothing can be concluded from it. */
-    boolean isOutOfDate(RouteView view) {
+    boolean hasStaleBase(RouteView view) {
         return base != null
                 && !base.equals(
                         RegistrationDifference.base(view, registration.broker().key()));
@@ -98,12 +98,12 @@ final class RegistrationJob {
 
     /** Whether there is nothing that it could update: the machine would make a registration of a part. */
     boolean isOrphaned(RouteView view) {
-        if (updated.equals(Epoch.NONE)) {
+        if (updatedEpoch.equals(Epoch.NONE)) {
             return false;
         }
         MemberRecord member = view.member(registration.broker().key());
         return member == null
-                || !member.epoch().equals(updated)
+                || !member.epoch().equals(updatedEpoch)
                 || !member.identity().equals(registration.broker());
     }
 
@@ -111,10 +111,10 @@ final class RegistrationJob {
      * Whether the broker has told something later since, which its node may have read after this one had waited at
      * another. An update holds all that was not acknowledged before it, so a later one leaves nothing of it to say.
      */
-    boolean isOvertaken(RouteView view) {
+    boolean isSuperseded(RouteView view) {
         MemberRecord member = view.member(registration.broker().key());
         DataVersion own = registration.table().version();
-        return !updated.equals(Epoch.NONE)
+        return !updatedEpoch.equals(Epoch.NONE)
                 && member != null
                 && member.dataVersion().isNewerThan(own)
                 && !own.isNewerThan(member.dataVersion());
@@ -122,7 +122,7 @@ final class RegistrationJob {
 
     /** Whether the part it brings must be judged against a base, however often that moves. */
     boolean needsBase() {
-        return !updated.equals(Epoch.NONE);
+        return !updatedEpoch.equals(Epoch.NONE);
     }
 
     CompletableFuture<Outcome> result() {
@@ -135,7 +135,7 @@ final class RegistrationJob {
     }
 
     /** What it met in the state in which it was judged last. */
-    void meets(Optional<NameConflict> met) {
+    void setConflict(Optional<NameConflict> met) {
         conflict = met;
     }
 
@@ -144,28 +144,28 @@ final class RegistrationJob {
     }
 
     void baseMoved() {
-        moved++;
+        baseMoves++;
     }
 
     /** Whether differences were refused so often that the table goes whole, without a base. */
-    boolean goesWhole() {
-        return moved > RECOMPUTED_MAX;
+    boolean proposesFullTable() {
+        return baseMoves > RECOMPUTED_MAX;
     }
 
     /** The registration it renews was found gone; whether another look may show that. */
-    boolean mayBeJudgedAgain() {
+    boolean retryAfterRefusedRenewal() {
         refusedRenewals++;
         return refusedRenewals <= RECOMPUTED_MAX;
     }
 
     /** Of a table that goes whole: what has not gone yet, without topics that were deleted since it came. */
-    List<ReportedTopic> wholeLeft(RouteView view) {
+    List<ReportedTopic> remainingTopics(RouteView view) {
         BrokerName name = registration.broker().name();
         return registration.table().topics().stream()
-                .filter(topic -> wholeSent == null || topic.name().compareTo(wholeSent) > 0)
+                .filter(topic -> lastSentTopic == null || topic.name().compareTo(lastSentTopic) > 0)
                 .filter(topic -> {
                     Tombstone tombstone = view.tombstone(name, topic.name());
-                    return tombstone == null || tombstone.stoodAt(enteredAt);
+                    return tombstone == null || tombstone.existedAt(enteredAt);
                 })
                 .toList();
     }
@@ -173,8 +173,8 @@ final class RegistrationJob {
     /** @param topics that it brought */
     void partApplied(LogIndex index, List<ReportedTopic> topics) {
         applied = index;
-        if (goesWhole() && !topics.isEmpty()) {
-            wholeSent = topics.get(topics.size() - 1).name();
+        if (proposesFullTable() && !topics.isEmpty()) {
+            lastSentTopic = topics.get(topics.size() - 1).name();
         }
     }
 

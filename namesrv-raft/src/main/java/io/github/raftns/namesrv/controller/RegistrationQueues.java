@@ -69,8 +69,8 @@ final class RegistrationQueues {
             if (waiting.size() >= waitingMax || identical(job).isPresent()) {
                 return this;
             }
-            if (running.isLike(job)) {
-                job.repeats(running);
+            if (running.isIdenticalTo(job)) {
+                job.inheritArrival(running);
             }
             List<RegistrationJob> longer = new ArrayList<>(waiting);
             longer.add(job);
@@ -78,7 +78,7 @@ final class RegistrationQueues {
         }
 
         Optional<RegistrationJob> identical(RegistrationJob newcomer) {
-            return waiting.stream().filter(newcomer::isLike).findFirst();
+            return waiting.stream().filter(newcomer::isIdenticalTo).findFirst();
         }
 
         Lane without(RegistrationJob job) {

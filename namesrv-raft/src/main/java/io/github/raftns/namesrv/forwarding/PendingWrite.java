@@ -36,7 +36,7 @@ import java.util.function.BooleanSupplier;
 final class PendingWrite {
     private final WriteSubmitter.Ports ports;
     private final Duration attemptMax;
-    private final PendingWrites held;
+    private final RetryScheduler held;
     private final ControllerRequest request;
     private final Duration hold;
     private final BooleanSupplier wanted;
@@ -59,7 +59,7 @@ final class PendingWrite {
     PendingWrite(
             WriteSubmitter.Ports ports,
             Duration attemptMax,
-            PendingWrites held,
+            RetryScheduler held,
             ControllerRequest request,
             Duration hold,
             BooleanSupplier wanted) {
@@ -70,7 +70,7 @@ final class PendingWrite {
         this.request = request;
         this.hold = hold;
         this.deadlineNanos = ports.clock().nanoTime() + hold.toNanos();
-        this.mayAskAgain = RetryPolicy.areSafe(request);
+        this.mayAskAgain = RetryPolicy.isSafeToRetry(request);
     }
 
     CompletionStage<Outcome> start() {
@@ -93,10 +93,10 @@ final class PendingWrite {
         Optional<Member> leader = belief.leader().filter(member -> !member.id().equals(ports.self()));
         if (belief.isLeader()) {
             await();
-            ports.desk().handle(request).whenComplete((outcome, fault) -> judge(word(outcome, fault), false));
+            ports.controller().handle(request).whenComplete((outcome, fault) -> judge(word(outcome, fault), false));
         } else if (leader.isPresent()) {
             await();
-            ports.meters().forwarded();
+            ports.metrics().forwarded();
             Asked now = new Asked(leader.get().id());
             asked.set(now);
             held.handedOver(this);
@@ -141,7 +141,7 @@ final class PendingWrite {
     }
 
     private void judge(Outcome outcome, boolean remote) {
-        if (outcome.holds()) {
+        if (outcome.isSuccess()) {
             if (remote) {
                 showItHere(outcome);
             } else {

@@ -32,7 +32,7 @@ final class RetryPolicy implements CommandHandler<Boolean> {
 
     private RetryPolicy() {}
 
-    static boolean areSafe(ControllerRequest request) {
+    static boolean isSafeToRetry(ControllerRequest request) {
         return request instanceof ControllerRequest.Direct direct
                 ? direct.command().accept(RULE)
                 : true;

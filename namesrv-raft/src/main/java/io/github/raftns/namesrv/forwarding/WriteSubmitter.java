@@ -32,22 +32,22 @@ public final class WriteSubmitter {
     public record Ports(
             NodeId self,
             LeadershipWatch leadership,
-            ControllerApi desk,
+            ControllerApi controller,
             Forwarder forwarder,
             ReadBarrier barrier,
             MonotonicClock clock,
             Timers timers,
             Executor workers,
-            NodeMetrics meters) {}
+            NodeMetrics metrics) {}
 
     private final Ports ports;
     private final SubmitLimits limits;
-    private final PendingWrites held;
+    private final RetryScheduler held;
 
     public WriteSubmitter(Ports ports, SubmitLimits limits) {
         this.ports = ports;
         this.limits = limits;
-        this.held = new PendingWrites(ports.timers(), ports.workers(), limits.retry(), () -> ports.leadership()
+        this.held = new RetryScheduler(ports.timers(), ports.workers(), limits.retryInterval(), () -> ports.leadership()
                 .current()
                 .leader()
                 .isPresent());
@@ -64,7 +64,7 @@ public final class WriteSubmitter {
      * @param wanted whether it may still come true; what nobody waits for any more is not tried again
      */
     public CompletionStage<Outcome> submit(ControllerRequest request, Duration hold, BooleanSupplier wanted) {
-        return new PendingWrite(ports, limits.attempt(), held, request, hold, wanted).start();
+        return new PendingWrite(ports, limits.attemptTimeout(), held, request, hold, wanted).start();
     }
 
     /** Completes once this node shows whatever was committed at the call; exceptionally when it cannot in that time. */
@@ -74,7 +74,7 @@ public final class WriteSubmitter {
 
     /** See {@link ControllerApi#expect}. */
     public Runnable expect(BrokerKey broker, RegistrationHash hash) {
-        return ports.desk().expect(broker, hash);
+        return ports.controller().expect(broker, hash);
     }
 
     public SubmitLimits limits() {

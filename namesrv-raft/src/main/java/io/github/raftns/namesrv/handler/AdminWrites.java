@@ -6,7 +6,7 @@ import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.SequencedWrite;
 import io.github.raftns.namesrv.command.Write;
-import io.github.raftns.namesrv.controller.ObsoleteCommands;
+import io.github.raftns.namesrv.controller.FinalOutcomes;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.view.RouteView;
@@ -50,7 +50,7 @@ final class AdminWrites {
             return;
         }
         SequencedWrite sequenced = new SequencedWrite(number.get(), write);
-        Optional<Outcome> settled = ObsoleteCommands.outcome(context.view(), sequenced);
+        Optional<Outcome> settled = FinalOutcomes.find(context.view(), sequenced);
         if (settled.isPresent()) {
             context.reply(answer(context, settled.get(), success, OutcomeReply::nativeFailure));
         } else if (handlerContext.leadership().current().hasLeader()) {
@@ -81,7 +81,7 @@ final class AdminWrites {
                 .submitter()
                 .submit(
                         new ControllerRequest.Direct(command),
-                        handlerContext.submitter().limits().controlHold())
+                        handlerContext.submitter().limits().adminTimeout())
                 .thenAccept(outcome -> {
                     context.refreshView();
                     context.reply(answer(context, outcome, success, failure));
@@ -100,6 +100,6 @@ final class AdminWrites {
             Outcome outcome,
             BiFunction<RouteView, Outcome, Response> success,
             Function<Outcome, Response> failure) {
-        return outcome.holds() ? success.apply(context.view(), outcome) : failure.apply(outcome);
+        return outcome.isSuccess() ? success.apply(context.view(), outcome) : failure.apply(outcome);
     }
 }

@@ -156,10 +156,10 @@ final class NativeHandler {
                 .submitter()
                 .submit(
                         new ControllerRequest.Direct(command),
-                        handlerContext.submitter().limits().nativeHold())
+                        handlerContext.submitter().limits().nativeTimeout())
                 .whenComplete((outcome, fault) -> {
                     permit.close();
-                    context.reply(outcome.holds() ? success.apply(outcome) : OutcomeReply.nativeFailure(outcome));
+                    context.reply(outcome.isSuccess() ? success.apply(outcome) : OutcomeReply.nativeFailure(outcome));
                 });
     }
 

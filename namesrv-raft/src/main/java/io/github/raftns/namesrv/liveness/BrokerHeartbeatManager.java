@@ -580,7 +580,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
 
     private void lifted(BrokerDirectory.Registered registered, Outcome outcome) {
         BrokerHeartbeatState known = vitals.get(registered.broker());
-        if (outcome.holds()) {
+        if (outcome.isSuccess()) {
             inDoubt.remove(registered.epoch()); // the verdict would have come first
             if (known != null && known.registered().epoch().equals(registered.epoch())) {
                 ports.directory()
@@ -616,7 +616,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             lift(
                     found.get(),
                     outcome -> word.complete(
-                            outcome.holds()
+                            outcome.isSuccess()
                                     ? new Outcome.Unchanged(ports.directory().at())
                                     : outcome));
         } else {

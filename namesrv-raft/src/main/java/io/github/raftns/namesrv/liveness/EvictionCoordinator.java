@@ -226,7 +226,7 @@ final class EvictionCoordinator {
 
     private void decided(PendingEviction pending, Outcome outcome) {
         Transition transition;
-        if (outcome.holds()) {
+        if (outcome.isSuccess()) {
             transition = pending.cause().transition();
         } else if (outcome instanceof Outcome.Refused) {
             transition = Transition.VERDICT_REFUSED;
@@ -236,7 +236,7 @@ final class EvictionCoordinator {
         ports.metrics().transition(transition);
         if (transition == Transition.VERDICT_UNDECIDED) {
             listener.onOutcomeUnknown(pending);
-        } else if (outcome.holds() && pending.cause() != EvictionCause.SILENT) {
+        } else if (outcome.isSuccess() && pending.cause() != EvictionCause.SILENT) {
             listener.onRemoved(pending);
         }
         LOG.info(

@@ -84,7 +84,7 @@ final class BrokerRegistry {
     static Outcome expire(Entry entry, ExpireBroker command) {
         GroupEdit group = entry.edit(command.broker().name());
         Optional<Outcome> refusal = new EvictionGuard(
-                        command.broker(), command.epoch(), command.term(), command.judged())
+                        command.broker(), command.epoch(), command.term(), command.expectedVersion())
                 .refusal(entry, group);
         if (refusal.isPresent()) {
             return refusal.get();

@@ -18,7 +18,7 @@ final class Fences {
     static Outcome set(Entry entry, FenceBroker command) {
         GroupEdit group = entry.edit(command.broker().name());
         Optional<Outcome> refusal = new EvictionGuard(
-                        command.broker(), command.epoch(), command.term(), command.judged())
+                        command.broker(), command.epoch(), command.term(), command.expectedVersion())
                 .refusal(entry, group);
         if (refusal.isPresent()) {
             return refusal.get();

@@ -12,8 +12,8 @@ import io.github.raftns.namesrv.command.StateDigest;
 import io.github.raftns.namesrv.command.StrictWire;
 import io.github.raftns.namesrv.command.Tombstone;
 import io.github.raftns.namesrv.command.ValueCodec;
-import io.github.raftns.namesrv.wire.NounWire;
 import io.github.raftns.namesrv.wire.RowWire;
+import io.github.raftns.namesrv.wire.ValueWire;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.ClusterName;
@@ -165,15 +165,15 @@ final class RowValues {
         return read(
                 key,
                 value,
-                NounWire.TopicSettings.parser(),
+                ValueWire.TopicSettings.parser(),
                 wire -> ValueCodec.fromWire(RowKeys.brokerTopic(key).topic(), wire));
     }
 
     static byte[] of(Tombstone tombstone) {
         RowWire.TombstoneRow.Builder wire =
                 RowWire.TombstoneRow.newBuilder().setSince(tombstone.since().value());
-        for (Map.Entry<BrokerId, DataVersion> judged : tombstone.judged().entrySet()) {
-            wire.addJudged(RowWire.JudgedMember.newBuilder()
+        for (Map.Entry<BrokerId, DataVersion> judged : tombstone.versions().entrySet()) {
+            wire.addVersions(RowWire.MemberVersion.newBuilder()
                     .setId(judged.getKey().value())
                     .setVersion(ValueCodec.toWire(judged.getValue())));
         }
@@ -224,13 +224,13 @@ final class RowValues {
 
     private static SortedMap<BrokerId, DataVersion> judged(RowWire.TombstoneRow wire) {
         TreeMap<BrokerId, DataVersion> judged = new TreeMap<>();
-        for (RowWire.JudgedMember member : wire.getJudgedList()) {
+        for (RowWire.MemberVersion member : wire.getVersionsList()) {
             StrictWire.known(member);
-            StrictWire.present(member.hasId(), "JudgedMember.id");
-            StrictWire.present(member.hasVersion(), "JudgedMember.version");
+            StrictWire.present(member.hasId(), "MemberVersion.id");
+            StrictWire.present(member.hasVersion(), "MemberVersion.version");
             BrokerId id = new BrokerId(member.getId());
             if (!judged.isEmpty() && judged.lastKey().compareTo(id) >= 0) {
-                throw new CommandFormatException("TombstoneRow.judged is not ascending");
+                throw new CommandFormatException("TombstoneRow.versions is not ascending");
             }
             judged.put(id, ValueCodec.fromWire(member.getVersion()));
         }

@@ -54,7 +54,7 @@ final class InitialSettings {
     private final SortedMap<ClusterSetting, Boolean> open; // said here, and not yet found in the state; timer thread
     private volatile boolean proposing;
 
-    /** @param said what the file says, as far as it says it */
+    /** @param explicit what the file says, as far as it says it */
     InitialSettings(SortedMap<ClusterSetting, Boolean> said, Ports ports) {
         this.ports = ports;
         this.open = new TreeMap<>(said);
@@ -83,7 +83,7 @@ final class InitialSettings {
     }
 
     private boolean isSettled(Map.Entry<ClusterSetting, Boolean> said, ClusterSettings settings) {
-        Boolean set = settings.said().get(said.getKey());
+        Boolean set = settings.explicit().get(said.getKey());
         if (set != null && !set.equals(said.getValue())) {
             String key = said.getKey().key();
             ports.warn()

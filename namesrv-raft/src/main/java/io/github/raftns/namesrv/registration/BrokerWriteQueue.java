@@ -97,7 +97,7 @@ final class BrokerWriteQueue {
      */
     CompletionStage<Outcome> submit(Write errand, RegistrationDifference difference) {
         long now = handlerContext.clock().nanoTime();
-        long hold = handlerContext.submitter().limits().registrationHold().toNanos();
+        long hold = handlerContext.submitter().limits().registrationTimeout().toNanos();
         long left = Math.min(hold, errand.deadlineNanos() - now);
         long deadline = now + Math.max(left, MIN_TIMEOUT.toNanos());
         TimedWrite way = new TimedWrite(errand, deadline);
@@ -160,7 +160,7 @@ final class BrokerWriteQueue {
     private CompletionStage<Outcome> diffAndSend(TimedWrite way, int compared) {
         RouteView view = handlerContext.views().view();
         RegistrationDifference difference = way.write().diff(view);
-        if (difference.isNone() && way.write().canAnswerLocally()) {
+        if (difference.isEmpty() && way.write().canAnswerLocally()) {
             way.write().markApplied(difference.base().revision());
             return CompletableFuture.completedStage(
                     new Outcome.Unchanged(view.at().index()));

@@ -43,7 +43,7 @@ public final class HeartbeatHandler {
         }
         context.releaseView();
         renewals.confirm(context, member).thenAccept(word -> {
-            if (word.holds()) {
+            if (word.isSuccess()) {
                 context.refreshView();
                 context.reply(success(context, member));
             } else if (!(word instanceof Outcome.Refused)) {

@@ -117,7 +117,7 @@ public final class LeaseRenewals {
         unregisters.after(broker, () -> ask(member)
                 .whenComplete((outcome, fault) -> peer.execute(() -> {
                     connection.confirmationFinished(broker);
-                    if (outcome.holds()) {
+                    if (outcome.isSuccess()) {
                         acknowledge(peer, member.identity(), member.epoch());
                     }
                     handlerContext.metrics().confirmation(result(outcome));
@@ -138,12 +138,12 @@ public final class LeaseRenewals {
         return CompletableFuture.completedStage(new ControllerRequest.Confirm(member.key(), member.epoch()))
                 .thenCompose(question -> handlerContext
                         .submitter()
-                        .submit(question, handlerContext.submitter().limits().controlHold()))
+                        .submit(question, handlerContext.submitter().limits().adminTimeout()))
                 .exceptionally(fault -> new Outcome.Unknown("fault: " + fault));
     }
 
     private static ConfirmationResult result(Outcome outcome) {
-        if (outcome.holds()) {
+        if (outcome.isSuccess()) {
             return ConfirmationResult.STANDS;
         }
         return outcome instanceof Outcome.Refused ? ConfirmationResult.GONE : ConfirmationResult.NO_WORD;

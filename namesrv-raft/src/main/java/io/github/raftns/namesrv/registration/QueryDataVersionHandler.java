@@ -50,7 +50,7 @@ public final class QueryDataVersionHandler {
             context.refreshView();
             if (word instanceof Outcome.Refused && context.header().oneway()) {
                 context.closeInstead();
-            } else if (word.holds()) {
+            } else if (word.isSuccess()) {
                 Optional<MemberRecord> now = registered(context, request).filter(found -> !found.isFenced());
                 context.reply(answer(context, now, isChanged(now, request)));
             } else if (context.namedEpoch() == null) {

@@ -9,8 +9,8 @@ import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegistrationHash;
+import io.github.raftns.namesrv.controller.EntrySplitter;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
-import io.github.raftns.namesrv.controller.TopicChunks;
 import io.github.raftns.namesrv.handler.HandlerDependencies;
 import io.github.raftns.namesrv.metrics.RegistrationResult;
 import io.github.raftns.namesrv.request.BrokerConnection;
@@ -300,7 +300,7 @@ public final class RegisterBrokerHandler {
                 RegistrationDifference difference =
                         RegistrationDifference.between(view, changes.get().registration());
                 boolean brings = difference.isSmall() && !difference.topics().isEmpty();
-                if (brings || (difference.isNone() && changes.get().hasAllTopics(view))) {
+                if (brings || (difference.isEmpty() && changes.get().hasAllTopics(view))) {
                     return judge(pending, view, changes.get(), difference);
                 }
             }
@@ -323,13 +323,13 @@ public final class RegisterBrokerHandler {
         boolean onlyMoves = report.isWhole()
                 && !pending.context().header().marked()
                 && moves.recordAndCheckVersionOnly(registration);
-        if (difference.isNone()) {
+        if (difference.isEmpty()) {
             LogIndex revision = difference.base().revision();
             boolean lacksTopics = report.isWhole() && FullTableDetector.lacksTopics(view, registration);
             known.remember(pending.broker(), revision, pending.fingerprint(), lacksTopics);
             tables.markApplied(revision, report);
         }
-        boolean renewal = difference.isNone() || (onlyMoves && difference.versionAlone());
+        boolean renewal = difference.isEmpty() || (onlyMoves && difference.versionAlone());
         if (renewal && isAnswerable(pending, view)) {
             boolean proves =
                     pending.fullTableBase().filter(difference.base()::equals).isPresent();
@@ -363,7 +363,7 @@ public final class RegisterBrokerHandler {
                         .submitter()
                         .submit(
                                 new ControllerRequest.Update(report.registration(), updated),
-                                handlerContext.submitter().limits().registrationHold(),
+                                handlerContext.submitter().limits().registrationTimeout(),
                                 delivery::isWanted);
         return outcome.thenAccept(word -> answer(context, broker, word));
     }
@@ -452,14 +452,14 @@ public final class RegisterBrokerHandler {
     private CompletionStage<Void> drop(RequestContext context, Registration registration, Base base) {
         LogIndex index = context.view().at().index();
         List<TopicName> lacking = FullTableDetector.missingTopics(context.view(), registration);
-        List<TopicName> first = lacking.subList(0, TopicChunks.namesFitting(lacking, DROP_BYTES));
+        List<TopicName> first = lacking.subList(0, EntrySplitter.namesFitting(lacking, DROP_BYTES));
         context.releaseView();
         return handlerContext
                 .submitter()
                 .submit(
                         new ControllerRequest.Direct(
                                 new DropTopics(registration.broker().key(), base, first)),
-                        handlerContext.submitter().limits().registrationHold())
+                        handlerContext.submitter().limits().registrationTimeout())
                 .thenAccept(outcome -> {
                     LOG.info(
                             "event=topics-dropped broker={} topics={} of={} outcome={}",

@@ -31,7 +31,7 @@ import java.util.concurrent.CompletionStage;
  * </pre>
  *
  * <p>Time is up when there has been no word from a leader for the hold of registrations, or before its broker gives up:
- * one of 5.0 or later waits {@linkplain SubmitLimits#queueHold() longer}.
+ * one of 5.0 or later waits {@linkplain SubmitLimits#queueTimeout() longer}.
  */
 final class RegistrationOffers {
     /** Its broker sends it to all nodes at once, but the leader may have much to receive. */
@@ -86,7 +86,8 @@ final class RegistrationOffers {
     long deadlineNanos(PendingRegistration pending) {
         SubmitLimits limits = handlerContext.submitter().limits();
         boolean patient = pending.context().header().version() >= LONG_TIMEOUT_VERSION && shouldOffer(pending);
-        return pending.context().receivedNanos() + (patient ? limits.queueHold() : limits.registrationHold()).toNanos();
+        return pending.context().receivedNanos()
+                + (patient ? limits.queueTimeout() : limits.registrationTimeout()).toNanos();
     }
 
     /** What became of it, unless it {@link #mustBeSent}. Completes by {@link #deadlineNanos}. */
@@ -166,7 +167,7 @@ final class RegistrationOffers {
 
         private long nanosLeft() {
             long silent = laterOfBusyAnd(lastReplyNanos)
-                    + handlerContext.submitter().limits().registrationHold().toNanos();
+                    + handlerContext.submitter().limits().registrationTimeout().toNanos();
             return (silent - deadlineNanos < 0 ? silent : deadlineNanos)
                     - handlerContext.clock().nanoTime();
         }
@@ -186,6 +187,6 @@ final class RegistrationOffers {
 
     /** Whether the leader knows it from nobody. */
     static boolean mustBeSent(Outcome outcome) {
-        return outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.UNHEARD;
+        return outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.BODY_REQUIRED;
     }
 }

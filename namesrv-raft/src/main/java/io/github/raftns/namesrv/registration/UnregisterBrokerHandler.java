@@ -93,7 +93,7 @@ public final class UnregisterBrokerHandler {
      */
     private boolean isWithinTimeout(RequestContext context) {
         return handlerContext.clock().nanoTime() - context.receivedNanos()
-                <= handlerContext.submitter().limits().controlHold().toNanos();
+                <= handlerContext.submitter().limits().adminTimeout().toNanos();
     }
 
     /**
@@ -108,7 +108,7 @@ public final class UnregisterBrokerHandler {
         }
         return handlerContext
                 .submitter()
-                .catchUp(handlerContext.submitter().limits().controlHold().dividedBy(2))
+                .catchUp(handlerContext.submitter().limits().adminTimeout().dividedBy(2))
                 .handle((none, late) -> {
                     permit.get().close();
                     return late == null;
@@ -146,11 +146,11 @@ public final class UnregisterBrokerHandler {
                 .submitter()
                 .submit(
                         new ControllerRequest.Direct(new UnregisterBroker(request.broker(), meant.get())),
-                        handlerContext.submitter().limits().controlHold(),
+                        handlerContext.submitter().limits().adminTimeout(),
                         () -> isWithinTimeout(context))
                 .whenComplete((outcome, fault) -> permit.get().close())
                 .thenApply(outcome -> {
-                    if (outcome.holds()) {
+                    if (outcome.isSuccess()) {
                         return Response.ok();
                     }
                     return isGone(outcome) ? nothingToRemove(context) : context.failure(outcome);

@@ -81,7 +81,7 @@ final class LogProposer implements Proposer {
         line.enter(entry.length, () -> {
             // one whose fate was called unknown while it waited must not come true behind what its caller did since
             if (proposal.outcome().isDone() || !node.call(open -> open.apply(task))) {
-                proposal.turnAway();
+                proposal.reject();
             }
         });
         return outcome;

@@ -30,6 +30,7 @@ import io.github.raftns.namesrv.replication.apply.StateListener;
 import io.github.raftns.namesrv.replication.apply.TakenSnapshot;
 import io.github.raftns.namesrv.replication.apply.WatchedApply;
 import io.github.raftns.namesrv.replication.apply.WatchedStores;
+import io.github.raftns.namesrv.replication.config.JvmSettings;
 import io.github.raftns.namesrv.replication.config.Peers;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.peer.EnvelopeSerializer;
@@ -161,7 +162,7 @@ public final class RaftReplication implements AutoCloseable {
                 closeAll();
             }
         }
-        faults.tellTo(listener);
+        faults.setListener(listener);
     }
 
     private void begin(StateListener listener, ControllerApi controller, LivenessQueryHandler queryHandler)
@@ -255,7 +256,7 @@ public final class RaftReplication implements AutoCloseable {
                 faults,
                 clock,
                 stallWorker,
-                config.timing().stallPatience());
+                config.timing().stallTimeout());
         Timers.Timer looks = stall.watch(timers);
         toClose.push(stallWorker::shutdown);
         toClose.push(looks::cancel);

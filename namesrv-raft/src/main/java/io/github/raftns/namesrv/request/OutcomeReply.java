@@ -95,7 +95,7 @@ public final class OutcomeReply {
             case TABLE_FULL -> "the table is full";
             case SESSION_EXPIRED -> "the session or the write's place in it is gone, and whether it was applied before"
                     + " is not known any more";
-            case UNHEARD -> "the leader wants it sent"; // said between nodes alone
+            case BODY_REQUIRED -> "the leader wants it sent"; // said between nodes alone
         };
     }
 }

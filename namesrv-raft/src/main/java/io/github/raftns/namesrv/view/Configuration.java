@@ -110,6 +110,6 @@ public final class Configuration {
                     .byKey()
                     .forEach((key, value) -> sink.accept(new RouteChange.KvPut(new KvKey(entry.getKey(), key), value)));
         }
-        settings.said().forEach((setting, on) -> sink.accept(new RouteChange.SettingPut(setting, on)));
+        settings.explicit().forEach((setting, on) -> sink.accept(new RouteChange.SettingPut(setting, on)));
     }
 }

@@ -61,7 +61,7 @@ public final class RowWeight {
         return ROW
                 + text(tombstone.broker().value())
                 + text(tombstone.topic().value())
-                + ofJudged(tombstone.judged().size());
+                + ofJudged(tombstone.versions().size());
     }
 
     /** What a tombstone weighs for the data versions of so many members. */

@@ -187,7 +187,7 @@ final class Golden {
         outcomes.put("outcome-1-refused-name-taken", new Outcome.Refused(Refusal.NAME_TAKEN, "taken"));
         outcomes.put("outcome-1-refused-table-full", new Outcome.Refused(Refusal.TABLE_FULL, "full"));
         outcomes.put("outcome-1-refused-session-expired", new Outcome.Refused(Refusal.SESSION_EXPIRED, "gone"));
-        outcomes.put("outcome-1-refused-unheard", new Outcome.Refused(Refusal.UNHEARD, "not told"));
+        outcomes.put("outcome-1-refused-unheard", new Outcome.Refused(Refusal.BODY_REQUIRED, "not told"));
         outcomes.put("outcome-1-not-leader", new Outcome.NotLeader("n2"));
         outcomes.put("outcome-1-overloaded", new Outcome.Overloaded("proposals"));
         outcomes.put("outcome-1-unknown", new Outcome.Unknown("timed out"));

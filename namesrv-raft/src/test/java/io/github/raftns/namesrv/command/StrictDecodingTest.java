@@ -7,9 +7,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.github.raftns.namesrv.wire.CommandWire;
-import io.github.raftns.namesrv.wire.IntentWire;
-import io.github.raftns.namesrv.wire.NounWire;
+import io.github.raftns.namesrv.wire.ControllerRequestWire;
 import io.github.raftns.namesrv.wire.OutcomeWire;
+import io.github.raftns.namesrv.wire.ValueWire;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.SessionId;
@@ -171,9 +171,9 @@ class StrictDecodingTest {
     void topicsOutOfOrderAreRefused() throws InvalidProtocolBufferException {
         CommandWire.CommandEnvelope.Builder envelope =
                 CommandWire.CommandEnvelope.parseFrom(CommandCodec.encode(Golden.fullRegistration())).toBuilder();
-        NounWire.Registration.Builder registration =
+        ValueWire.Registration.Builder registration =
                 envelope.getRegisterBrokerBuilder().getRegistrationBuilder();
-        NounWire.Topic first = registration.getTopics(0);
+        ValueWire.Topic first = registration.getTopics(0);
         registration.addTopics(first);
         byte[] bytes = envelope.build().toByteArray();
 
@@ -196,7 +196,7 @@ class StrictDecodingTest {
     @Test
     void aTopicThatIsPutHasNoMapping() throws InvalidProtocolBufferException {
         CommandWire.CommandEnvelope.Builder envelope = golden("command-1-put-topic");
-        NounWire.TopicMapping mapping = CommandWire.CommandEnvelope.parseFrom(
+        ValueWire.TopicMapping mapping = CommandWire.CommandEnvelope.parseFrom(
                         CommandCodec.encode(Golden.fullRegistration()))
                 .getRegisterBroker()
                 .getRegistration()
@@ -280,19 +280,19 @@ class StrictDecodingTest {
 
     @Test
     void aQuestionForARegistrationNamesItWhole() {
-        IntentWire.Standing whole = IntentWire.Standing.newBuilder()
+        ControllerRequestWire.Confirm whole = ControllerRequestWire.Confirm.newBuilder()
                 .setBrokerName("a")
                 .setBrokerId(0)
                 .setEpoch(1)
                 .build();
-        Map<String, IntentWire.Standing.Builder> broken = Map.of(
+        Map<String, ControllerRequestWire.Confirm.Builder> broken = Map.of(
                 "broker_name", whole.toBuilder().clearBrokerName(),
                 "broker_id", whole.toBuilder().clearBrokerId(),
                 "epoch", whole.toBuilder().clearEpoch(),
                 "is missing or blank", whole.toBuilder().setBrokerName(" "),
                 "Epoch is negative", whole.toBuilder().setEpoch(-1));
-        broken.forEach((word, standing) -> assertThatThrownBy(
-                        () -> ControllerRequestCodec.decode(ByteBuffer.wrap(IntentWire.IntentEnvelope.newBuilder()
+        broken.forEach((word, standing) -> assertThatThrownBy(() -> ControllerRequestCodec.decode(
+                        ByteBuffer.wrap(ControllerRequestWire.ControllerRequestEnvelope.newBuilder()
                                 .setFormat(1)
                                 .setConfirm(standing)
                                 .build()
@@ -304,9 +304,10 @@ class StrictDecodingTest {
 
     @Test
     void anUpdateHasChangesAndNamesWhatItUpdates() throws InvalidProtocolBufferException {
-        IntentWire.IntentEnvelope whole = IntentWire.IntentEnvelope.parseFrom(
-                ControllerRequestCodec.encode(Golden.intents().get("intent-1-update")));
-        Map<String, IntentWire.Update.Builder> broken = Map.of(
+        ControllerRequestWire.ControllerRequestEnvelope whole =
+                ControllerRequestWire.ControllerRequestEnvelope.parseFrom(
+                        ControllerRequestCodec.encode(Golden.intents().get("intent-1-update")));
+        Map<String, ControllerRequestWire.Update.Builder> broken = Map.of(
                 "Update.changes", whole.getUpdate().toBuilder().clearChanges(),
                 "Update.epoch", whole.getUpdate().toBuilder().clearEpoch());
         broken.forEach((word, update) -> assertThatThrownBy(() -> ControllerRequestCodec.decode(ByteBuffer.wrap(
@@ -318,8 +319,10 @@ class StrictDecodingTest {
 
     @Test
     void intentsAndOutcomesOfAnotherFormatAreRefused() {
-        byte[] intent =
-                IntentWire.IntentEnvelope.newBuilder().setFormat(3).build().toByteArray();
+        byte[] intent = ControllerRequestWire.ControllerRequestEnvelope.newBuilder()
+                .setFormat(3)
+                .build()
+                .toByteArray();
         byte[] outcome =
                 OutcomeWire.OutcomeEnvelope.newBuilder().setFormat(3).build().toByteArray();
 
@@ -352,7 +355,7 @@ class StrictDecodingTest {
     }
 
     private static final List<String> OPTIONAL = List.of(
-            "register_broker.judged_base",
+            "register_broker.base",
             "register_broker.registration.ha_server_address",
             "register_broker.registration.zone",
             "register_broker.registration.filter_servers",
@@ -360,8 +363,8 @@ class StrictDecodingTest {
             "register_broker.registration.topics",
             "register_broker.registration.topics.settings.mapping",
             "register_broker.registration.topics.settings.mapping.scope",
-            "expire_broker.judged",
-            "fence_broker.judged",
+            "expire_broker.expected_version",
+            "fence_broker.expected_version",
             "delete_topic.cluster",
             // a list without members is the list of none
             "put_topic.queues",

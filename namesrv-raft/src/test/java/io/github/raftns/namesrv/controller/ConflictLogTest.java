@@ -48,7 +48,7 @@ class ConflictLogTest {
 
     @Test
     void theLineNamesBothBrokersTheirClustersAndAddresses() {
-        conflicts.decided(CLAIM, APPLIED);
+        conflicts.record(CLAIM, APPLIED);
 
         assertThat(lines.list).singleElement().satisfies(line -> {
             assertThat(line.getLevel()).isEqualTo(Level.WARN);
@@ -63,7 +63,7 @@ class ConflictLogTest {
     @Test
     void aConflictIsCountedOnceAndRemindedOfWhileItLasts() {
         for (int heartbeat = 0; heartbeat <= 40; heartbeat++) {
-            conflicts.decided(CLAIM, REFUSED);
+            conflicts.record(CLAIM, REFUSED);
             time.advance(HEARTBEAT);
         }
 
@@ -76,9 +76,9 @@ class ConflictLogTest {
     @Test
     void twoBrokersThatTakeAnIdFromEachOtherAreOneConflict() {
         for (int heartbeat = 0; heartbeat < 10; heartbeat++) {
-            conflicts.decided(CLAIM, APPLIED);
+            conflicts.record(CLAIM, APPLIED);
             time.advance(HEARTBEAT);
-            conflicts.decided(new NameConflict(ONE, OTHER), APPLIED);
+            conflicts.record(new NameConflict(ONE, OTHER), APPLIED);
         }
 
         assertThat(counted("taken_over")).isEqualTo(1);
@@ -87,13 +87,13 @@ class ConflictLogTest {
 
     @Test
     void aConflictThatComesBackAfterAQuietTimeIsANewOne() {
-        conflicts.decided(CLAIM, APPLIED);
+        conflicts.record(CLAIM, APPLIED);
         time.advance(ConflictLog.REMINDER.minusNanos(1));
-        conflicts.decided(CLAIM, APPLIED);
+        conflicts.record(CLAIM, APPLIED);
         assertThat(counted("taken_over")).isEqualTo(1);
 
         time.advance(ConflictLog.REMINDER);
-        conflicts.decided(CLAIM, APPLIED);
+        conflicts.record(CLAIM, APPLIED);
 
         assertThat(counted("taken_over")).isEqualTo(2);
         assertThat(said()).last().asString().contains("seen=1 ");
@@ -101,9 +101,9 @@ class ConflictLogTest {
 
     @Test
     void anotherResultOrAnotherBrokerIsAnotherConflict() {
-        conflicts.decided(CLAIM, APPLIED);
-        conflicts.decided(CLAIM, REFUSED);
-        conflicts.decided(new NameConflict(broker("b").at("h8:1").identity(), ONE), REFUSED);
+        conflicts.record(CLAIM, APPLIED);
+        conflicts.record(CLAIM, REFUSED);
+        conflicts.record(new NameConflict(broker("b").at("h8:1").identity(), ONE), REFUSED);
 
         assertThat(counted("taken_over")).isEqualTo(1);
         assertThat(counted("refused")).isEqualTo(2);
@@ -112,8 +112,8 @@ class ConflictLogTest {
 
     @Test
     void whatWasNotDecidedIsNotToldOf() {
-        conflicts.decided(CLAIM, new Outcome.Overloaded("workers"));
-        conflicts.decided(CLAIM, new Outcome.NotLeader("n2"));
+        conflicts.record(CLAIM, new Outcome.Overloaded("workers"));
+        conflicts.record(CLAIM, new Outcome.NotLeader("n2"));
 
         assertThat(said()).isEmpty();
         assertThat(counted("refused") + counted("taken_over")).isZero();
@@ -121,17 +121,17 @@ class ConflictLogTest {
 
     @Test
     void ofMoreThanItRemembersTheOneNotSeenForLongestIsForgotten() {
-        conflicts.decided(CLAIM, REFUSED);
+        conflicts.record(CLAIM, REFUSED);
         for (int other = 1; other < ConflictLog.REMEMBERED_MAX; other++) {
-            conflicts.decided(claimOf("b" + other), REFUSED);
+            conflicts.record(claimOf("b" + other), REFUSED);
         }
-        conflicts.decided(CLAIM, REFUSED); // seen again: now b1 is the oldest
-        conflicts.decided(claimOf("last"), REFUSED);
+        conflicts.record(CLAIM, REFUSED); // seen again: now b1 is the oldest
+        conflicts.record(claimOf("last"), REFUSED);
         double before = counted("refused");
 
-        conflicts.decided(CLAIM, REFUSED);
+        conflicts.record(CLAIM, REFUSED);
         assertThat(counted("refused")).as("remembered").isEqualTo(before);
-        conflicts.decided(claimOf("b1"), REFUSED);
+        conflicts.record(claimOf("b1"), REFUSED);
         assertThat(counted("refused")).as("forgotten").isEqualTo(before + 1);
     }
 
@@ -139,14 +139,14 @@ class ConflictLogTest {
     void aFloodOfClaimsIsCountedWholeAndWarnedOfInPart() {
         int flood = ConflictLog.LINES_A_MINUTE + 40;
         for (int other = 0; other < flood; other++) {
-            conflicts.decided(claimOf("b" + other), REFUSED);
+            conflicts.record(claimOf("b" + other), REFUSED);
         }
         assertThat(counted("refused")).isEqualTo(flood);
         assertThat(said()).hasSize(ConflictLog.LINES_A_MINUTE);
 
         time.advance(Duration.ofMinutes(1));
-        conflicts.decided(claimOf("later"), REFUSED);
-        conflicts.decided(claimOf("later-still"), REFUSED);
+        conflicts.record(claimOf("later"), REFUSED);
+        conflicts.record(claimOf("later-still"), REFUSED);
 
         assertThat(said()).hasSize(ConflictLog.LINES_A_MINUTE + 2);
         assertThat(said().get(ConflictLog.LINES_A_MINUTE)).endsWith("leftOut=40");

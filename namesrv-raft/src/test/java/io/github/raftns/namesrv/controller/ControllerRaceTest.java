@@ -47,7 +47,7 @@ class ControllerRaceTest {
             for (CompletableFuture<List<CompletableFuture<Outcome>>> words : arriving) {
                 assertThat(words.join())
                         .hasSize(BROKERS * VERSIONS)
-                        .allSatisfy(word -> assertThat(word.join().holds()).isTrue());
+                        .allSatisfy(word -> assertThat(word.join().isSuccess()).isTrue());
             }
 
             assertThat(controller.inFlight()).isZero();

@@ -502,7 +502,7 @@ class ControllerTest {
 
         workers.release();
 
-        assertThat(word.join().holds()).isTrue();
+        assertThat(word.join().isSuccess()).isTrue();
         assertThat(topicsOfB()).containsExactly("t0", "t2", "t3", "t4");
         assertThat(log.window().view().member(B).dataVersion()).isEqualTo(Brokers.version(2));
 
@@ -523,8 +523,8 @@ class ControllerTest {
         CompletableFuture<Outcome> repeated = submit(newer);
         log.release();
 
-        assertThat(first).isCompletedWithValueMatching(Outcome::holds);
-        assertThat(repeated).isCompletedWithValueMatching(Outcome::holds);
+        assertThat(first).isCompletedWithValueMatching(Outcome::isSuccess);
+        assertThat(repeated).isCompletedWithValueMatching(Outcome::isSuccess);
         assertThat(topicsOfB()).containsExactly("t0", "t5");
     }
 
@@ -538,7 +538,7 @@ class ControllerTest {
 
         workers.release();
 
-        assertThat(word.join().holds()).isTrue();
+        assertThat(word.join().isSuccess()).isTrue();
         assertThat(log.window().view().group(B.name()).topicCount()).isEqualTo(3);
         assertThat(log.window().view().member(B).epoch()).isEqualTo(new Epoch(3));
     }
@@ -553,7 +553,7 @@ class ControllerTest {
 
         Outcome outcome = register(broker("b").versioned(2).with("t1", "t2", "t3"));
 
-        assertThat(outcome.holds()).isTrue();
+        assertThat(outcome.isSuccess()).isTrue();
         assertThat(topics(9)).containsExactly("t1", "t2");
         assertThat(topics(10)).containsExactly("t3");
         assertThat(log.entries().subList(9, 11))
@@ -606,7 +606,7 @@ class ControllerTest {
         assertThat(submit(broker("c"))).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
 
         log.release();
-        assertThat(register(broker("c")).holds()).isTrue();
+        assertThat(register(broker("c")).isSuccess()).isTrue();
         assertThat(meters.counter("raftns.sheds", "lane", "desk").count()).isEqualTo(1);
     }
 
@@ -623,7 +623,7 @@ class ControllerTest {
         begin(broker("d").with("t1"));
         assertThat(submit(broker("e").with("t1"))).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
         log.release();
-        assertThat(register(broker("e").with("t1")).holds()).isTrue();
+        assertThat(register(broker("e").with("t1")).isSuccess()).isTrue();
     }
 
     @Test
@@ -644,7 +644,7 @@ class ControllerTest {
         assertThat(register(broker("b"))).isInstanceOf(Outcome.Overloaded.class);
 
         workers.full(false);
-        assertThat(register(broker("b")).holds()).isTrue();
+        assertThat(register(broker("b")).isSuccess()).isTrue();
     }
 
     @Test
@@ -660,7 +660,7 @@ class ControllerTest {
 
         log.release();
 
-        assertThat(started.get(0)).isCompletedWithValueMatching(Outcome::holds);
+        assertThat(started.get(0)).isCompletedWithValueMatching(Outcome::isSuccess);
         assertThat(started.subList(1, started.size())).allSatisfy(word -> assertThat(word)
                 .isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance));
         assertThat(controller.inFlight()).isZero();
@@ -672,7 +672,7 @@ class ControllerTest {
         log.hold();
         begin(broker("b").with("t1"));
         CompletableFuture<Outcome> late = submit(broker("b", 1));
-        time.advance(SubmitLimits.DEFAULT.registrationHold().plusMillis(1));
+        time.advance(SubmitLimits.DEFAULT.registrationTimeout().plusMillis(1));
 
         log.release();
 

@@ -100,7 +100,8 @@ class DifferenceMatchesStateMachineTest {
                     .toCompletableFuture()
                     .join();
             byTables.append(new RegisterBroker(broker.registration(), null, true, TIME));
-            assertThat(outcome.holds() || outcome instanceof Outcome.Refused).isTrue();
+            assertThat(outcome.isSuccess() || outcome instanceof Outcome.Refused)
+                    .isTrue();
             assertThat(withoutIndexes(byDifferences))
                     .as("seed %d, step %d", seed, step)
                     .isEqualTo(withoutIndexes(byTables));
@@ -111,7 +112,7 @@ class DifferenceMatchesStateMachineTest {
         Brokers broker = random(random);
         RegistrationDifference difference =
                 RegistrationDifference.between(byTables.window().view(), broker.registration());
-        boolean none = difference.isNone();
+        boolean none = difference.isEmpty();
         var rowsBefore = byTables.rows();
         Outcome machines = byTables.append(new RegisterBroker(broker.registration(), null, true, TIME));
         assertThat(byTables.rows().equals(rowsBefore) || !none)

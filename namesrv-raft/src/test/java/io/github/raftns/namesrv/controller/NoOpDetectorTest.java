@@ -79,9 +79,9 @@ class NoOpDetectorTest {
                 }
                 int next = random.nextInt(ADMINISTRATION.size());
                 Command command = ADMINISTRATION.get(next);
-                boolean says = NoOpDetector.says(log.window().view(), command);
+                boolean says = NoOpDetector.isNoOp(log.window().view(), command);
                 SortedMap<String, String> before = log.rows();
-                boolean holds = log.append(command).holds();
+                boolean holds = log.append(command).isSuccess();
                 assertThat(says)
                         .as("seed %d, step %d, %s", seed, step, command)
                         .isEqualTo(holds && log.rows().equals(before));

@@ -160,6 +160,6 @@ class RegistrationDeduplicatorTest {
 
     private void assertUnheard(CompletableFuture<Outcome> word) {
         assertThat(said(word)).isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                .isEqualTo(Refusal.UNHEARD));
+                .isEqualTo(Refusal.BODY_REQUIRED));
     }
 }

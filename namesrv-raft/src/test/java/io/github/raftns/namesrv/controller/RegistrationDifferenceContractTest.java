@@ -24,7 +24,7 @@ class RegistrationDifferenceContractTest implements DifferenceContract {
         RouteViewHolder views = new RouteViewHolder();
         views.reset(AppliedPoint.START, rows::forEach);
         RegistrationDifference difference = RegistrationDifference.between(views.view(), registration);
-        if (difference.isNone()) {
+        if (difference.isEmpty()) {
             return Optional.empty();
         }
         TopicTable whole = registration.table();

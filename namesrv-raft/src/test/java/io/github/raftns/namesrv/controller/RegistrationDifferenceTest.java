@@ -54,7 +54,7 @@ class RegistrationDifferenceTest {
     void addsNothing(String what, Brokers said) {
         register(KNOWN);
 
-        assertThat(difference(said).isNone()).isTrue();
+        assertThat(difference(said).isEmpty()).isTrue();
     }
 
     static Stream<Arguments> whatChangesTheRecord() {
@@ -83,7 +83,7 @@ class RegistrationDifferenceTest {
         RegistrationDifference difference = difference(said);
 
         assertThat(difference.record()).isTrue();
-        assertThat(difference.isNone()).isFalse();
+        assertThat(difference.isEmpty()).isFalse();
         assertThat(difference.topics()).isEmpty();
     }
 
@@ -149,7 +149,7 @@ class RegistrationDifferenceTest {
         Brokers slave = broker("b", 1).acting(ActingMaster.ENABLED);
         register(slave);
 
-        assertThat(difference(slave.with("t1", "t9")).isNone()).isTrue();
+        assertThat(difference(slave.with("t1", "t9")).isEmpty()).isTrue();
     }
 
     @Test
@@ -180,7 +180,7 @@ class RegistrationDifferenceTest {
         register(KNOWN);
         log.append(new DeleteTopic(new TopicName("t2"), null));
 
-        assertThat(difference(KNOWN).isNone()).isTrue();
+        assertThat(difference(KNOWN).isEmpty()).isTrue();
         assertThat(difference(KNOWN.versioned(0)).topics()).isEmpty();
         assertThat(difference(KNOWN.versioned(2)).topics())
                 .extracting(ReportedTopic::name)
@@ -193,7 +193,7 @@ class RegistrationDifferenceTest {
 
         RegistrationDifference difference = difference(KNOWN.at("elsewhere:1").versioned(new DataVersion(4, 9, 9)));
 
-        assertThat(difference.isNone()).isFalse();
+        assertThat(difference.isEmpty()).isFalse();
         assertThat(difference.refusal()).map(Outcome.Refused::reason).contains(Refusal.NEWER_STATE_VERSION);
         assertThat(difference(KNOWN.at("elsewhere:1").versioned(new DataVersion(5, 0, 0)))
                         .refusal())
@@ -218,7 +218,7 @@ class RegistrationDifferenceTest {
         strictNames(true);
 
         RegistrationDifference difference = difference(claimant);
-        assertThat(difference.isNone()).as("it is no renewal").isFalse();
+        assertThat(difference.isEmpty()).as("it is no renewal").isFalse();
         assertThat(difference.refusal()).hasValueSatisfying(refused -> {
             assertThat(refused.reason()).isEqualTo(Refusal.NAME_TAKEN);
             assertThat(refused.detail()).contains(why, claimant.address());
@@ -233,8 +233,8 @@ class RegistrationDifferenceTest {
         register(broker("b", 1).in("c2"));
         strictNames(true);
 
-        assertThat(difference(KNOWN).isNone()).isTrue();
-        assertThat(difference(broker("b", 1).in("c2")).isNone())
+        assertThat(difference(KNOWN).isEmpty()).isTrue();
+        assertThat(difference(broker("b", 1).in("c2")).isEmpty())
                 .as("it stood before")
                 .isTrue();
         assertThat(difference(KNOWN.versioned(2).with("t9")).refusal()).isEmpty();

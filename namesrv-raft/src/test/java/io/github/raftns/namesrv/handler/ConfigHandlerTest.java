@@ -80,7 +80,7 @@ class ConfigHandlerTest {
     void aChangeThatDoesNotComeThroughIsAnsweredAsAFailure() {
         node.log.answerNextWith(new Outcome.Unknown("the leader went away"));
         RecordedCall call = update(Map.of("orderMessageEnable", "true"));
-        node.time.advance(SubmitLimits.DEFAULT.controlHold());
+        node.time.advance(SubmitLimits.DEFAULT.adminTimeout());
 
         assertThat(call.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         assertThat(shown()).contains("orderMessageEnable=false");

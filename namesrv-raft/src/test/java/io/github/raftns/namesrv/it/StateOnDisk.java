@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.it;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.github.raftns.namesrv.machine.StateRows;
-import io.github.raftns.namesrv.wire.NounWire;
+import io.github.raftns.namesrv.wire.ValueWire;
 import io.github.raftns.store.KeyValueStore;
 import io.github.raftns.store.WriteBatch;
 import io.github.raftns.store.checkpoint.StateDirectory;
@@ -34,7 +34,7 @@ final class StateOnDisk {
             if (found.get() == null) {
                 throw new IllegalStateException("there is no row " + wanted);
             }
-            NounWire.TopicSettings altered = NounWire.TopicSettings.parseFrom(store.get(found.get())).toBuilder()
+            ValueWire.TopicSettings altered = ValueWire.TopicSettings.parseFrom(store.get(found.get())).toBuilder()
                     .setReadQueues(queues)
                     .setWriteQueues(queues)
                     .build();

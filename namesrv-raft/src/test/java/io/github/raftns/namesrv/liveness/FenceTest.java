@@ -263,7 +263,7 @@ class FenceTest {
                     .confirm(LivenessWorld.of("a").identity().key(), epoch)
                     .toCompletableFuture();
             world.pass(0);
-            assertThat(confirmed.join().holds()).isTrue();
+            assertThat(confirmed.join().isSuccess()).isTrue();
         }
         world.pass(5_000);
 

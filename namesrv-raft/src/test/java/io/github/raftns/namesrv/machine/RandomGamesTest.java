@@ -175,7 +175,8 @@ class RandomGamesTest {
 
         // what is too large or offered never reaches the machine, and a small world fills no table
         assertThat(refusals)
-                .isEqualTo(EnumSet.complementOf(EnumSet.of(Refusal.TOO_LARGE, Refusal.UNHEARD, Refusal.TABLE_FULL)));
+                .isEqualTo(
+                        EnumSet.complementOf(EnumSet.of(Refusal.TOO_LARGE, Refusal.BODY_REQUIRED, Refusal.TABLE_FULL)));
         assertThat(changes).hasSameSizeAs(RouteChange.class.getPermittedSubclasses());
         assertThat(covered[0]).as("a report ignored for its tombstone").isTrue();
         assertThat(covered[1]).as("a group without members").isTrue();

@@ -201,7 +201,7 @@ final class SessionGame {
         }
         reached.expired += isExpired(answer) ? 1 : 0;
         int times = appearances.getOrDefault(mark(message.write()), 0);
-        if (answer.holds() && times != 1) {
+        if (answer.isSuccess() && times != 1) {
             violations.add(number + " was answered " + answer + " and is applied " + times + " times");
         }
         if (answer instanceof Outcome.Refused && !isExpired(answer) && times != 0) {
@@ -233,7 +233,7 @@ final class SessionGame {
     private void judges() {
         if (judged != null) {
             Outcome outcome = append(judged);
-            reached.evicted += outcome.holds() ? 1 : 0;
+            reached.evicted += outcome.isSuccess() ? 1 : 0;
             reached.spared +=
                     outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.BASE_MOVED ? 1 : 0;
             judged = null;

@@ -253,7 +253,7 @@ class SessionsTest {
         Batch batch = new StateMachine(store).begin();
         Term term = new Term(1);
         for (int index = 1; index <= SessionTable.SESSIONS_MAX; index++) {
-            assertThat(batch.apply(new LogIndex(index), term, new OpenSession()).holds())
+            assertThat(batch.apply(new LogIndex(index), term, new OpenSession()).isSuccess())
                     .isTrue();
         }
         LogIndex next = new LogIndex(SessionTable.SESSIONS_MAX + 1);

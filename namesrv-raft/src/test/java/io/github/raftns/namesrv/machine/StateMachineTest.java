@@ -432,7 +432,7 @@ class StateMachineTest {
                                 judged.epoch(),
                                 node.term(),
                                 member(0).dataVersion()))
-                        .holds())
+                        .isSuccess())
                 .isTrue();
         assertThat(node.members()).isEmpty();
     }
@@ -486,7 +486,7 @@ class StateMachineTest {
 
         assertApplied(node.append(new DeleteTopic(T1, null)), 1);
         assertThat(node.topic(name("a"), T1)).isEmpty();
-        assertThat(node.tombstone(name("a"), T1).orElseThrow().judged())
+        assertThat(node.tombstone(name("a"), T1).orElseThrow().versions())
                 .containsExactly(java.util.Map.entry(new BrokerId(0), version(3)));
 
         register(MASTER, 3, topic("t1", 4));
@@ -625,7 +625,7 @@ class StateMachineTest {
         SortedMap<BrokerId, DataVersion> judged = new TreeMap<>();
         judged.put(new BrokerId(0), version(3));
         judged.put(new BrokerId(1), version(5));
-        assertThat(node.tombstone(name("a"), T1).orElseThrow().judged()).isEqualTo(judged);
+        assertThat(node.tombstone(name("a"), T1).orElseThrow().versions()).isEqualTo(judged);
     }
 
     // key-value configuration

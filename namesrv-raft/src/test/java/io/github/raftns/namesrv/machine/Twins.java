@@ -90,7 +90,7 @@ final class Twins {
                 fresh = true;
             } else if (difference.complete()) {
                 Outcome outcome = entry(difference, SmallWorld.whole(registration));
-                if (!outcome.holds()) {
+                if (!outcome.isSuccess()) {
                     return; // refused for its content, as the whole table was
                 }
                 assertThat(differ.difference(rows(), registration, LEADER_TIME))
@@ -148,7 +148,7 @@ final class Twins {
         Outcome outcome = append(byDifference, difference);
         Outcome tableOutcome = append(byTable, table);
         if (difference.getClass() == table.getClass()) {
-            assertThat(outcome.holds()).isEqualTo(tableOutcome.holds());
+            assertThat(outcome.isSuccess()).isEqualTo(tableOutcome.isSuccess());
         }
         if (!byDifference.holdsTheSameAs(byTable)) {
             assertThat(Node.bytes(byDifference))

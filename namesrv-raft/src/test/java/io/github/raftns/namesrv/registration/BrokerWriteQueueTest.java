@@ -144,7 +144,8 @@ class BrokerWriteQueueTest {
         node.register(changed);
         node.register(changedAgain);
 
-        node.time.advance(SubmitLimits.DEFAULT.registrationHold().dividedBy(2).minusMillis(1));
+        node.time.advance(
+                SubmitLimits.DEFAULT.registrationTimeout().dividedBy(2).minusMillis(1));
         assertThat(intents()).containsExactly(differing(1));
         node.time.advance(Duration.ofMillis(1));
         assertThat(intents()).containsExactly(differing(1), bothChanges());

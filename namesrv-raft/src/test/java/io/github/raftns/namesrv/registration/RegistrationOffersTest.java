@@ -32,7 +32,7 @@ class RegistrationOffersTest {
     private static final Brokers BROKER = broker("b")
             .filters(FilterServers.of(List.of()))
             .with(IntStream.range(0, 1_000).mapToObj(i -> "topic-" + i).toArray(String[]::new));
-    private static final Outcome UNHEARD = new Outcome.Refused(Refusal.UNHEARD, "not told");
+    private static final Outcome UNHEARD = new Outcome.Refused(Refusal.BODY_REQUIRED, "not told");
 
     private static final Outcome QUEUED = new Outcome.Overloaded("registrations");
 
@@ -282,7 +282,7 @@ class RegistrationOffersTest {
     }
 
     private RegistrationHash wording() {
-        return ((ControllerRequest.Offer) intents().get(0)).wording();
+        return ((ControllerRequest.Offer) intents().get(0)).hash();
     }
 
     private List<ControllerRequest> intents() {

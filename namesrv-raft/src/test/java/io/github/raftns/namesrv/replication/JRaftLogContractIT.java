@@ -71,7 +71,7 @@ class JRaftLogContractIT extends LogContract {
 
         @Override
         public Outcome word(CompletionStage<Outcome> outcome) {
-            return Replica.word(outcome);
+            return Replica.outcomeOf(outcome);
         }
 
         @Override

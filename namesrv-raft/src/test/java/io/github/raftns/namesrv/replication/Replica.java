@@ -37,7 +37,7 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
     private final RecordingListener listener = new RecordingListener();
     private final SystemTime time;
     private final RaftReplication replication;
-    private final List<LivenessQuery> inquiries = new CopyOnWriteArrayList<>();
+    private final List<LivenessQuery> queries = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> dials = new CompletableFuture<>();
 
     Replica(ReplicationConfig config, FailingStores stores, LinkFilter links) {
@@ -72,7 +72,7 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
 
     /** Proposes and waits for the word. */
     public Outcome propose(Command command) {
-        return word(replication.proposer().propose(command));
+        return outcomeOf(replication.proposer().propose(command));
     }
 
     /** Proposes what the rest of a test stands on: anything but an applied change ends it here, with its reason. */
@@ -83,11 +83,11 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
     }
 
     Outcome forward(Member leader, Command command) {
-        return word(
+        return outcomeOf(
                 replication.forwarder().forward(leader, new ControllerRequest.Direct(command), PATIENCE.dividedBy(4)));
     }
 
-    public static Outcome word(CompletionStage<Outcome> outcome) {
+    public static Outcome outcomeOf(CompletionStage<Outcome> outcome) {
         return outcome.toCompletableFuture()
                 .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
@@ -127,8 +127,8 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
     }
 
     /** What was asked of this node so far. */
-    public List<LivenessQuery> inquiries() {
-        return List.copyOf(inquiries);
+    public List<LivenessQuery> queries() {
+        return List.copyOf(queries);
     }
 
     /** Ends the dials of this node's testimonies: none of those with one is ready before. */
@@ -137,7 +137,7 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
     }
 
     /** Heard each suspect as many milliseconds ago as its epoch says; never, of epoch 1. */
-    LivenessReply testimonyOn(LivenessQuery query) {
+    LivenessReply replyTo(LivenessQuery query) {
         return new LivenessReply(
                 member().id(),
                 query.suspects().stream()
@@ -154,10 +154,10 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
 
     @Override
     public CompletionStage<LivenessReply> handleQuery(LivenessQuery query) {
-        inquiries.add(query);
+        queries.add(query);
         boolean dialling = query.suspects().stream().anyMatch(LivenessQuery.Suspect::dial);
         CompletableFuture<Void> ready = dialling ? dials : CompletableFuture.completedFuture(null);
-        return ready.thenApply(none -> testimonyOn(query));
+        return ready.thenApply(none -> replyTo(query));
     }
 
     CompletableFuture<Optional<LivenessReply>> ask(Member member, LivenessQuery query) {
@@ -165,7 +165,7 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
     }
 
     /** Asks and waits for what is said. */
-    public Optional<LivenessReply> told(Member member, LivenessQuery query) {
+    public Optional<LivenessReply> queryAndWait(Member member, LivenessQuery query) {
         return ask(member, query)
                 .orTimeout(PATIENCE.toMillis() * 2, TimeUnit.MILLISECONDS)
                 .join();

@@ -64,7 +64,7 @@ class ReplicaGroupIT {
             for (int i = 0; i < 1_000; i++) {
                 outcomes.add(leader.replication().proposer().propose(Brokers.register("b" + i)));
             }
-            List<Outcome> words = outcomes.stream().map(Replica::word).toList();
+            List<Outcome> words = outcomes.stream().map(Replica::outcomeOf).toList();
 
             assertThat(words).allMatch(word -> word instanceof Outcome.Applied);
             LogIndex last = ((Outcome.Applied) words.get(words.size() - 1)).index();
@@ -186,16 +186,16 @@ class ReplicaGroupIT {
             for (int i = 0; i < 20; i++) {
                 dialling.add(leader.ask(member.member(), inquiry(leader, true)));
             }
-            await().atMost(ReplicaGroup.STABLE).until(() -> member.inquiries().size() == dialling.size());
-            assertThat(member.inquiries()).containsOnly(inquiry(leader, true));
+            await().atMost(ReplicaGroup.STABLE).until(() -> member.queries().size() == dialling.size());
+            assertThat(member.queries()).containsOnly(inquiry(leader, true));
 
-            assertThat(leader.told(member.member(), inquiry(leader, false)))
-                    .contains(member.testimonyOn(inquiry(leader, false)));
+            assertThat(leader.queryAndWait(member.member(), inquiry(leader, false)))
+                    .contains(member.replyTo(inquiry(leader, false)));
             assertThat(dialling).noneMatch(CompletableFuture::isDone);
 
             member.endDials();
             for (CompletableFuture<Optional<LivenessReply>> asked : dialling) {
-                assertThat(asked.join()).contains(member.testimonyOn(inquiry(leader, true)));
+                assertThat(asked.join()).contains(member.replyTo(inquiry(leader, true)));
             }
         }
     }
@@ -213,23 +213,24 @@ class ReplicaGroupIT {
                 nothing.add(leader.ask(lost, inquiry(leader, false)));
             }
             for (Replica member : members) {
-                assertThat(leader.told(member.member(), inquiry(leader, false)))
-                        .contains(member.testimonyOn(inquiry(leader, false)));
+                assertThat(leader.queryAndWait(member.member(), inquiry(leader, false)))
+                        .contains(member.replyTo(inquiry(leader, false)));
             }
             assertThat(nothing).allMatch(asked -> asked.join().isEmpty());
 
             Replica cut = members.get(0);
             group.isolate(group.indexOf(cut));
-            int before = cut.inquiries().size();
-            assertThat(leader.told(cut.member(), inquiry(leader, false))).isEmpty();
-            assertThat(leader.told(members.get(1).member(), inquiry(leader, false)))
+            int before = cut.queries().size();
+            assertThat(leader.queryAndWait(cut.member(), inquiry(leader, false)))
+                    .isEmpty();
+            assertThat(leader.queryAndWait(members.get(1).member(), inquiry(leader, false)))
                     .isPresent();
-            assertThat(cut.inquiries()).hasSize(before);
+            assertThat(cut.queries()).hasSize(before);
             group.heal();
 
             Member stopped = members.get(1).member();
             group.stop(group.indexOf(members.get(1)));
-            assertThat(leader.told(stopped, inquiry(leader, false))).isEmpty();
+            assertThat(leader.queryAndWait(stopped, inquiry(leader, false))).isEmpty();
         }
     }
 
@@ -240,10 +241,12 @@ class ReplicaGroupIT {
             Replica leader = group.leader();
             Replica node = group.follower();
             Replica stranger = others.leader();
-            assertThat(stranger.told(node.member(), inquiry(stranger, false))).isEmpty();
+            assertThat(stranger.queryAndWait(node.member(), inquiry(stranger, false)))
+                    .isEmpty();
 
-            assertThat(node.inquiries()).isEmpty();
-            assertThat(leader.told(node.member(), inquiry(leader, false))).isPresent();
+            assertThat(node.queries()).isEmpty();
+            assertThat(leader.queryAndWait(node.member(), inquiry(leader, false)))
+                    .isPresent();
         }
     }
 
@@ -271,7 +274,7 @@ class ReplicaGroupIT {
             int index = group.indexOf(first);
             group.stop(index);
             for (int i = 0; i < outcomes.size(); i++) {
-                if (Replica.word(outcomes.get(i)) instanceof Outcome.Applied) {
+                if (Replica.outcomeOf(outcomes.get(i)) instanceof Outcome.Applied) {
                     acknowledged.add("b" + i);
                 }
             }
@@ -414,7 +417,7 @@ class ReplicaGroupIT {
             Replica next = group.leaderAmong(group.others(old));
             Outcome word = next.propose(Brokers.register("kept"));
             assertThat(word).isInstanceOf(Outcome.Applied.class);
-            assertThat(Replica.word(lost)).isInstanceOf(Outcome.Unknown.class);
+            assertThat(Replica.outcomeOf(lost)).isInstanceOf(Outcome.Unknown.class);
             assertThat(old.passes(ReadPolicy.LINEARIZABLE, SHORT)).isFalse();
             assertThat(old.passes(ReadPolicy.LOCAL, SHORT)).isTrue();
             assertThat(old.propose(Brokers.register("lost"))).isInstanceOf(Outcome.NotLeader.class);
@@ -434,14 +437,14 @@ class ReplicaGroupIT {
             Term term = leader.watch().current().term();
             Command verdict = Brokers.register("verdict");
 
-            assertThat(Replica.word(leader.replication().proposer().propose(verdict, new Term(term.number() - 1))))
+            assertThat(Replica.outcomeOf(leader.replication().proposer().propose(verdict, new Term(term.number() - 1))))
                     .isInstanceOf(Outcome.NotLeader.class);
-            assertThat(Replica.word(leader.replication().proposer().propose(verdict, new Term(term.number() + 1))))
+            assertThat(Replica.outcomeOf(leader.replication().proposer().propose(verdict, new Term(term.number() + 1))))
                     .isInstanceOf(Outcome.NotLeader.class);
             assertThat(leader.passes(ReadPolicy.LINEARIZABLE, ReplicaGroup.STABLE))
                     .isTrue();
             assertThat(leader.listener().brokers()).isEmpty();
-            assertThat(Replica.word(leader.replication().proposer().propose(verdict, term)))
+            assertThat(Replica.outcomeOf(leader.replication().proposer().propose(verdict, term)))
                     .isInstanceOf(Outcome.Applied.class);
         }
     }
@@ -459,9 +462,11 @@ class ReplicaGroupIT {
 
             assertThat(outcomes.subList(8, 12))
                     .allMatch(outcome -> outcome.toCompletableFuture().isDone())
-                    .extracting(Replica::word)
+                    .extracting(Replica::outcomeOf)
                     .containsOnly(new Outcome.Overloaded("proposals in flight"));
-            assertThat(outcomes.subList(0, 8)).extracting(Replica::word).allMatch(w -> w instanceof Outcome.Unknown);
+            assertThat(outcomes.subList(0, 8))
+                    .extracting(Replica::outcomeOf)
+                    .allMatch(w -> w instanceof Outcome.Unknown);
 
             group.heal();
             await().atMost(ReplicaGroup.STABLE)
@@ -573,8 +578,8 @@ class ReplicaGroupIT {
                     .mapToObj(i -> failing.replication().proposer().propose(Brokers.register("b" + i)))
                     .toList();
 
-            assertThat(outcomes).extracting(Replica::word).allMatch(word -> !word.holds());
-            assertThat(Replica.word(outcomes.get(0))).isInstanceOf(Outcome.Unknown.class);
+            assertThat(outcomes).extracting(Replica::outcomeOf).allMatch(word -> !word.isSuccess());
+            assertThat(Replica.outcomeOf(outcomes.get(0))).isInstanceOf(Outcome.Unknown.class);
             await().atMost(ReplicaGroup.STABLE)
                     .untilAsserted(() ->
                             assertThat(failing.listener().failure().isPresent()).isTrue());
@@ -603,7 +608,7 @@ class ReplicaGroupIT {
                 CompletionStage<Outcome> lost = hanging.replication().proposer().propose(Brokers.register("b"));
                 Replica next = group.leaderAmong(group.others(hanging));
                 assertThat(next.propose(Brokers.register("later"))).isInstanceOf(Outcome.Applied.class);
-                assertThat(Replica.word(lost)).isInstanceOf(Outcome.Unknown.class);
+                assertThat(Replica.outcomeOf(lost)).isInstanceOf(Outcome.Unknown.class);
                 assertThat(hanging.listener().failure()).isEmpty();
             } finally {
                 disk.goOn();
@@ -722,13 +727,13 @@ class ReplicaGroupIT {
         try (ReplicaGroup group = ReplicaGroup.started(directory)) {
             Replica leader = group.leader();
             Replica follower = group.others(leader).get(0);
-            Outcome word = Replica.word(follower.replication()
+            Outcome word = Replica.outcomeOf(follower.replication()
                     .forwarder()
                     .forward(
                             leader.member(),
                             new ControllerRequest.Direct(new ChangePermission(new BrokerName("nobody"), false, 1)),
                             ReplicaGroup.STABLE));
-            assertThat(word.holds()).isTrue();
+            assertThat(word.isSuccess()).isTrue();
         }
     }
 }

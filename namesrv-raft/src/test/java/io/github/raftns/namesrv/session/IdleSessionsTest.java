@@ -52,7 +52,7 @@ class IdleSessionsTest {
         sequence++;
         PutKv put = new PutKv(new KvKey(new KvNamespace("n"), "k"), new KvValue("v" + sequence));
         assertThat(log.append(new SequencedWrite(new WriteNumber(session, sequence, sequence), put))
-                        .holds())
+                        .isSuccess())
                 .isTrue();
     }
 

@@ -14,7 +14,7 @@ final class GoodbyesAreMeant implements Invariant {
     @Override
     public void committed(Committed entry) {
         if (entry.command() instanceof UnregisterBroker goodbye
-                && entry.outcome().holds()) {
+                && entry.outcome().isSuccess()) {
             BrokerIdentity gone = goodbye.broker();
             if (ground.owner(gone.key()).wasTold(gone)) {
                 throw new Violation("L5", gone + " runs, was told that it is registered, and was removed by a goodbye");

@@ -19,7 +19,7 @@ import io.github.raftns.rpc.model.Term;
 final class OnlyWhatWasJudged implements Invariant {
     @Override
     public void committed(Committed entry) {
-        if (!entry.outcome().holds()) {
+        if (!entry.outcome().isSuccess()) {
             return;
         }
         Command command = entry.command();

@@ -189,7 +189,7 @@ enum Plant {
                     (controller, log, before, request) -> controller
                             .handle(request)
                             .thenCompose(outcome -> {
-                                boolean stands = outcome.holds() && request instanceof ControllerRequest.Register;
+                                boolean stands = outcome.isSuccess() && request instanceof ControllerRequest.Register;
                                 return stands
                                         ? dropOthers(
                                                         ((ControllerRequest.Register) request).registration(),

@@ -72,7 +72,7 @@ final class RemovalsHaveReasons implements Invariant {
 
     @Override
     public void committed(Committed entry) {
-        if (entry.command() instanceof ExpireBroker verdict && entry.outcome().holds()) {
+        if (entry.command() instanceof ExpireBroker verdict && entry.outcome().isSuccess()) {
             String problem = wrong.get(new Judged(verdict.broker(), verdict.epoch()));
             if (problem != null) {
                 throw new Violation("L1/L2", verdict.broker() + " was removed: " + problem);

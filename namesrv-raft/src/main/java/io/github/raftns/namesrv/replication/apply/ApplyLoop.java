@@ -93,7 +93,7 @@ public final class ApplyLoop extends StateMachineAdapter {
             return true;
         } catch (RuntimeException | Error fault) {
             halt(entries, first, fault);
-            publication.lost(taken.outcomes, "the leader failed while applying it");
+            publication.completeAsUnknown(taken.outcomes, "the leader failed while applying it");
             return false;
         }
     }
@@ -134,11 +134,11 @@ public final class ApplyLoop extends StateMachineAdapter {
 
     private void publish(AppliedBatch applied, Taken taken) {
         if (!applied.digests().isEmpty()) {
-            history.follows(applied.applied());
+            history.advanceTo(applied.applied());
             StoreSnapshot marked = taken.mark ? state.snapshot() : null;
             publication.applied(applied, marked);
         }
-        publication.outcomes(taken.outcomes);
+        publication.complete(taken.outcomes);
     }
 
     /** JRaft takes back all entries of the batch, this one included, and lets no further one come. */
@@ -199,7 +199,7 @@ public final class ApplyLoop extends StateMachineAdapter {
 
     /** The entries of one batch so far. */
     private static final class Taken {
-        private final List<ApplyPublisher.Ended> outcomes = new ArrayList<>();
+        private final List<ApplyPublisher.ProposalResult> outcomes = new ArrayList<>();
         private int entries;
         private long bytes;
         private boolean mark;
@@ -214,7 +214,8 @@ public final class ApplyLoop extends StateMachineAdapter {
             entries++;
             bytes += entryBytes;
             if (proposal != null) {
-                outcomes.add(new ApplyPublisher.Ended(proposal, new Outcome.Unknown("the entry was applied before")));
+                outcomes.add(new ApplyPublisher.ProposalResult(
+                        proposal, new Outcome.Unknown("the entry was applied before")));
                 latest = proposal;
             } else {
                 latest = null;
@@ -224,7 +225,7 @@ public final class ApplyLoop extends StateMachineAdapter {
         void applied(Outcome outcome, boolean isMark) {
             mark |= isMark;
             if (latest != null) {
-                outcomes.set(outcomes.size() - 1, new ApplyPublisher.Ended(latest, outcome));
+                outcomes.set(outcomes.size() - 1, new ApplyPublisher.ProposalResult(latest, outcome));
             }
         }
     }

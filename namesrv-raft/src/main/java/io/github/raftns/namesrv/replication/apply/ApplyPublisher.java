@@ -26,7 +26,7 @@ public final class ApplyPublisher {
     }
 
     /** A proposal that an entry brought back, and what became of it. */
-    record Ended(Proposal proposal, Outcome outcome) {}
+    record ProposalResult(Proposal proposal, Outcome outcome) {}
 
     public void reset(AppliedPoint point, Reads rows) {
         listener.reset(point, rows);
@@ -44,15 +44,15 @@ public final class ApplyPublisher {
         indexes.advance(batch.applied().index());
     }
 
-    void outcomes(List<Ended> ended) {
+    void complete(List<ProposalResult> ended) {
         if (!ended.isEmpty()) {
             completion.execute(() -> ended.forEach(one -> one.proposal().end(one.outcome())));
         }
     }
 
-    void lost(List<Ended> ended, String why) {
-        outcomes(ended.stream()
-                .map(one -> new Ended(one.proposal(), new Outcome.Unknown(why)))
+    void completeAsUnknown(List<ProposalResult> ended, String why) {
+        complete(ended.stream()
+                .map(one -> new ProposalResult(one.proposal(), new Outcome.Unknown(why)))
                 .toList());
     }
 }

@@ -32,7 +32,7 @@ public final class FaultReporter {
     }
 
     /** From now on the listener hears of the first fault, even if it was before. */
-    public void tellTo(StateListener listener) {
+    public void setListener(StateListener listener) {
         told.set(listener);
         tell();
     }

@@ -20,7 +20,7 @@ import io.github.raftns.rpc.model.Term;
  */
 public final class HistoryCheck {
     private AppliedPoint state;
-    private boolean agreed;
+    private boolean verified;
 
     public HistoryCheck(AppliedPoint state) {
         opened(state);
@@ -29,17 +29,17 @@ public final class HistoryCheck {
     /** A state found on disk; an empty one agrees with every log. */
     void opened(AppliedPoint found) {
         state = found;
-        agreed = found.index().equals(LogIndex.NONE);
+        verified = found.index().equals(LogIndex.NONE);
     }
 
     /** The state was just made from what the log says. */
-    void follows(AppliedPoint made) {
+    void advanceTo(AppliedPoint made) {
         state = made;
-        agreed = true;
+        verified = true;
     }
 
-    boolean agreed() {
-        return agreed;
+    boolean verified() {
+        return verified;
     }
 
     /** @throws ForeignHistory when state and log cannot be of one history */
@@ -47,7 +47,7 @@ public final class HistoryCheck {
         int order = index.compareTo(state.index());
         if (order == 0) {
             confirm(index, term);
-        } else if (order > 0 && !agreed) {
+        } else if (order > 0 && !verified) {
             throw new ForeignHistory("the log goes from below entry " + state.index() + " to " + index
                     + ", and its entry " + state.index() + " is not the state's");
         }
@@ -60,6 +60,6 @@ public final class HistoryCheck {
             throw new ForeignHistory(
                     "entry " + index + " has term " + term + " in the log, and term " + state.term() + " in the state");
         }
-        agreed = true;
+        verified = true;
     }
 }

@@ -44,7 +44,7 @@ public final class Proposal implements Closure {
     }
 
     /** The node is closed, so JRaft never took it. */
-    public void turnAway() {
+    public void reject() {
         completion.execute(() -> end(new Outcome.NotLeader("")));
     }
 

@@ -50,7 +50,7 @@ public final class Snapshots {
     void save(SnapshotWriter writer, Closure done) {
         AppliedPoint point = state.applied();
         long logIndex = writer.getCurrentMeta().getLastIncludedIndex();
-        if (!history.agreed() || point.index().value() > logIndex) {
+        if (!history.verified() || point.index().value() > logIndex) {
             // after a crash the state may stand ahead of this node's log; a snapshot must not say more than its index
             done.run(new Status(
                     RaftError.EAGAIN,
@@ -136,7 +136,7 @@ public final class Snapshots {
         }
         VerifiedCheckpoint verified = CheckpointVerifier.verify(checkpoint);
         state.replaceWith(verified);
-        history.follows(state.applied());
+        history.advanceTo(state.applied());
         LOG.info("the state went from {} to the snapshot at {}", point, state.applied());
         return true;
     }

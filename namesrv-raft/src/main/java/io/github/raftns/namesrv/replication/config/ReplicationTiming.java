@@ -11,7 +11,7 @@ import java.time.Duration;
  *     election timeout, or one unreachable host delays elections by minutes
  * @param rpcTimeout of a message to a peer
  * @param proposalTimeout after which the fate of a proposal is called unknown
- * @param stallPatience how long one write of the log, or the applying of one entry, may take a leader while proposals wait
+ * @param stallTimeout how long one write of the log, or the applying of one entry, may take a leader while proposals wait
  * @param snapshotInterval between snapshots taken by the clock
  */
 public record ReplicationTiming(
@@ -20,7 +20,7 @@ public record ReplicationTiming(
         Duration connectTimeout,
         Duration rpcTimeout,
         Duration proposalTimeout,
-        Duration stallPatience,
+        Duration stallTimeout,
         Duration snapshotInterval) {
     public static final ReplicationTiming DEFAULT = electing(Duration.ofSeconds(1));
 
@@ -31,7 +31,7 @@ public record ReplicationTiming(
         positive("connectTimeout", connectTimeout);
         positive("rpcTimeout", rpcTimeout);
         positive("proposalTimeout", proposalTimeout);
-        positive("stallPatience", stallPatience);
+        positive("stallTimeout", stallTimeout);
         positive("snapshotInterval", snapshotInterval);
         if (connectTimeout.multipliedBy(5).compareTo(electionTimeout) > 0) {
             throw new IllegalArgumentException(
@@ -56,13 +56,7 @@ public record ReplicationTiming(
 
     public ReplicationTiming withSnapshotInterval(Duration interval) {
         return new ReplicationTiming(
-                electionTimeout,
-                electionDelayMax,
-                connectTimeout,
-                rpcTimeout,
-                proposalTimeout,
-                stallPatience,
-                interval);
+                electionTimeout, electionDelayMax, connectTimeout, rpcTimeout, proposalTimeout, stallTimeout, interval);
     }
 
     private static void positive(String name, Duration value) {

@@ -17,35 +17,35 @@ final class HeartbeatReportCodec {
     private HeartbeatReportCodec() {}
 
     static byte[] encode(HeartbeatReport report) {
-        PeerMessages.Signs.Builder message =
-                PeerMessages.Signs.newBuilder().setFrom(report.from().value());
-        for (HeartbeatReport.Contact heard : report.contacts()) {
-            message.addHeard(sign(heard.broker(), heard.epoch(), heard.ageMillis()));
+        PeerMessages.HeartbeatReport.Builder message =
+                PeerMessages.HeartbeatReport.newBuilder().setFrom(report.from().value());
+        for (HeartbeatReport.Contact contact : report.contacts()) {
+            message.addContacts(entry(contact.broker(), contact.epoch(), contact.ageMillis()));
         }
-        for (HeartbeatReport.Disconnected hungUp : report.disconnects()) {
-            message.addHungUp(sign(hungUp.broker(), hungUp.epoch(), hungUp.ageMillis()));
+        for (HeartbeatReport.Disconnected disconnect : report.disconnects()) {
+            message.addDisconnects(entry(disconnect.broker(), disconnect.epoch(), disconnect.ageMillis()));
         }
         return message.build().toByteArray();
     }
 
-    static HeartbeatReport decodeSigns(byte[] bytes) {
+    static HeartbeatReport decodeReport(byte[] bytes) {
         try {
-            PeerMessages.Signs message = PeerMessages.Signs.parseFrom(bytes);
+            PeerMessages.HeartbeatReport message = PeerMessages.HeartbeatReport.parseFrom(bytes);
             return new HeartbeatReport(
                     new NodeId(message.getFrom()),
-                    message.getHeardList().stream()
-                            .map(HeartbeatReportCodec::heard)
+                    message.getContactsList().stream()
+                            .map(HeartbeatReportCodec::contact)
                             .toList(),
-                    message.getHungUpList().stream()
-                            .map(HeartbeatReportCodec::hungUp)
+                    message.getDisconnectsList().stream()
+                            .map(HeartbeatReportCodec::disconnect)
                             .toList());
         } catch (InvalidProtocolBufferException broken) {
-            throw new IllegalArgumentException("not a report of signs of life", broken);
+            throw new IllegalArgumentException("not a heartbeat report", broken);
         }
     }
 
-    private static PeerMessages.Signs.Sign sign(BrokerKey broker, Epoch epoch, long ageMillis) {
-        return PeerMessages.Signs.Sign.newBuilder()
+    private static PeerMessages.HeartbeatReport.Entry entry(BrokerKey broker, Epoch epoch, long ageMillis) {
+        return PeerMessages.HeartbeatReport.Entry.newBuilder()
                 .setBrokerName(broker.name().value())
                 .setBrokerId(broker.id().value())
                 .setEpoch(epoch.index())
@@ -53,22 +53,22 @@ final class HeartbeatReportCodec {
                 .build();
     }
 
-    private static PeerRegistration registration(PeerMessages.Signs.Sign message) {
+    private static PeerRegistration registration(PeerMessages.HeartbeatReport.Entry message) {
         return PeerRegistration.of(message.getBrokerName(), message.getBrokerId(), message.getEpoch());
     }
 
-    private static HeartbeatReport.Contact heard(PeerMessages.Signs.Sign message) {
+    private static HeartbeatReport.Contact contact(PeerMessages.HeartbeatReport.Entry message) {
         PeerRegistration registration = registration(message);
         return new HeartbeatReport.Contact(registration.broker(), registration.epoch(), message.getAgeMillis());
     }
 
-    private static HeartbeatReport.Disconnected hungUp(PeerMessages.Signs.Sign message) {
+    private static HeartbeatReport.Disconnected disconnect(PeerMessages.HeartbeatReport.Entry message) {
         PeerRegistration registration = registration(message);
         return new HeartbeatReport.Disconnected(registration.broker(), registration.epoch(), message.getAgeMillis());
     }
 
     static byte[] encode(HeartbeatReportResult reply) {
-        return PeerMessages.SignsNoted.newBuilder()
+        return PeerMessages.HeartbeatReportResult.newBuilder()
                 .setAccepted(reply.accepted())
                 .setTerm(reply.term().number())
                 .setLeaderIndex(reply.leaderIndex().value())
@@ -78,7 +78,7 @@ final class HeartbeatReportCodec {
 
     static HeartbeatReportResult decodeReply(byte[] bytes) {
         try {
-            PeerMessages.SignsNoted message = PeerMessages.SignsNoted.parseFrom(bytes);
+            PeerMessages.HeartbeatReportResult message = PeerMessages.HeartbeatReportResult.parseFrom(bytes);
             return new HeartbeatReportResult(
                     message.getAccepted(), new Term(message.getTerm()), new LogIndex(message.getLeaderIndex()));
         } catch (InvalidProtocolBufferException broken) {

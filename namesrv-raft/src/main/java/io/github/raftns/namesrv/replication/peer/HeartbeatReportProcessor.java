@@ -18,6 +18,6 @@ final class HeartbeatReportProcessor extends PeerProcessor<HeartbeatReportReques
     @Override
     CompletionStage<byte[]> answer(byte[] content) {
         return CompletableFuture.completedStage(
-                HeartbeatReportCodec.encode(controller.handleReport(HeartbeatReportCodec.decodeSigns(content))));
+                HeartbeatReportCodec.encode(controller.handleReport(HeartbeatReportCodec.decodeReport(content))));
     }
 }

@@ -12,20 +12,20 @@ final class LivenessQueryCodec {
     private LivenessQueryCodec() {}
 
     static byte[] encode(LivenessQuery query) {
-        PeerMessages.Inquiry.Builder message = PeerMessages.Inquiry.newBuilder()
+        PeerMessages.LivenessQuery.Builder message = PeerMessages.LivenessQuery.newBuilder()
                 .setFrom(query.from().value())
                 .setTerm(query.term().number());
         for (LivenessQuery.Suspect suspect : query.suspects()) {
-            message.addSuspect(PeerMessages.Inquiry.Suspect.newBuilder()
+            message.addSuspect(PeerMessages.LivenessQuery.Suspect.newBuilder()
                     .setRegistration(new PeerRegistration(suspect.broker(), suspect.epoch()).message())
                     .setDial(suspect.dial()));
         }
         return message.build().toByteArray();
     }
 
-    static LivenessQuery decodeInquiry(byte[] bytes) {
+    static LivenessQuery decodeQuery(byte[] bytes) {
         try {
-            PeerMessages.Inquiry message = PeerMessages.Inquiry.parseFrom(bytes);
+            PeerMessages.LivenessQuery message = PeerMessages.LivenessQuery.parseFrom(bytes);
             return new LivenessQuery(
                     new NodeId(message.getFrom()),
                     new Term(message.getTerm()),
@@ -33,57 +33,57 @@ final class LivenessQueryCodec {
                             .map(LivenessQueryCodec::suspect)
                             .toList());
         } catch (InvalidProtocolBufferException broken) {
-            throw new IllegalArgumentException("not an inquiry", broken);
+            throw new IllegalArgumentException("not a liveness query", broken);
         }
     }
 
-    private static LivenessQuery.Suspect suspect(PeerMessages.Inquiry.Suspect message) {
+    private static LivenessQuery.Suspect suspect(PeerMessages.LivenessQuery.Suspect message) {
         PeerRegistration registration = PeerRegistration.of(message.getRegistration());
         return new LivenessQuery.Suspect(registration.broker(), registration.epoch(), message.getDial());
     }
 
     static byte[] encode(LivenessReply reply) {
-        PeerMessages.Testimony.Builder message =
-                PeerMessages.Testimony.newBuilder().setFrom(reply.from().value());
-        for (LivenessReply.Observation statement : reply.observations()) {
-            PeerMessages.Testimony.Statement.Builder said = PeerMessages.Testimony.Statement.newBuilder()
-                    .setRegistration(new PeerRegistration(statement.broker(), statement.epoch()).message())
-                    .setChannels(statement.channels())
-                    .setAnswers(statement.answers());
-            if (statement.contactAgeMillis() >= 0) {
-                said.setHeardAgeMillis(statement.contactAgeMillis())
-                        .setHeardOldestMillis(statement.contactAgeMaxMillis());
+        PeerMessages.LivenessReply.Builder message =
+                PeerMessages.LivenessReply.newBuilder().setFrom(reply.from().value());
+        for (LivenessReply.Observation observation : reply.observations()) {
+            PeerMessages.LivenessReply.Observation.Builder wire = PeerMessages.LivenessReply.Observation.newBuilder()
+                    .setRegistration(new PeerRegistration(observation.broker(), observation.epoch()).message())
+                    .setChannels(observation.channels())
+                    .setReachable(observation.answers());
+            if (observation.contactAgeMillis() >= 0) {
+                wire.setContactAgeMillis(observation.contactAgeMillis())
+                        .setContactAgeMaxMillis(observation.contactAgeMaxMillis());
             }
-            message.addStatement(said);
+            message.addObservations(wire);
         }
         return message.build().toByteArray();
     }
 
-    static LivenessReply decodeTestimony(byte[] bytes) {
+    static LivenessReply decodeReply(byte[] bytes) {
         try {
-            PeerMessages.Testimony message = PeerMessages.Testimony.parseFrom(bytes);
+            PeerMessages.LivenessReply message = PeerMessages.LivenessReply.parseFrom(bytes);
             return new LivenessReply(
                     new NodeId(message.getFrom()),
-                    message.getStatementList().stream()
-                            .map(LivenessQueryCodec::statement)
+                    message.getObservationsList().stream()
+                            .map(LivenessQueryCodec::observation)
                             .toList());
         } catch (InvalidProtocolBufferException broken) {
-            throw new IllegalArgumentException("not a testimony", broken);
+            throw new IllegalArgumentException("not a liveness reply", broken);
         }
     }
 
-    private static LivenessReply.Observation statement(PeerMessages.Testimony.Statement message) {
+    private static LivenessReply.Observation observation(PeerMessages.LivenessReply.Observation message) {
         PeerRegistration registration = PeerRegistration.of(message.getRegistration());
-        if (message.getHeardAgeMillis() < 0 || message.getHeardOldestMillis() < 0 || message.getChannels() < 0) {
-            throw new IllegalArgumentException("a testimony with a number that is out of range");
+        if (message.getContactAgeMillis() < 0 || message.getContactAgeMaxMillis() < 0 || message.getChannels() < 0) {
+            throw new IllegalArgumentException("a liveness reply with a number that is out of range");
         }
-        long heardAge = message.hasHeardAgeMillis() ? message.getHeardAgeMillis() : -1;
+        long contactAge = message.hasContactAgeMillis() ? message.getContactAgeMillis() : -1;
         return new LivenessReply.Observation(
                 registration.broker(),
                 registration.epoch(),
-                heardAge,
-                message.hasHeardOldestMillis() ? message.getHeardOldestMillis() : heardAge,
+                contactAge,
+                message.hasContactAgeMaxMillis() ? message.getContactAgeMaxMillis() : contactAge,
                 message.getChannels(),
-                message.getAnswers());
+                message.getReachable());
     }
 }

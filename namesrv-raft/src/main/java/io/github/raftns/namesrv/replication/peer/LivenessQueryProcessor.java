@@ -16,8 +16,6 @@ final class LivenessQueryProcessor extends PeerProcessor<LivenessQueryRequest> {
 
     @Override
     CompletionStage<byte[]> answer(byte[] content) {
-        return queryHandler
-                .handleQuery(LivenessQueryCodec.decodeInquiry(content))
-                .thenApply(LivenessQueryCodec::encode);
+        return queryHandler.handleQuery(LivenessQueryCodec.decodeQuery(content)).thenApply(LivenessQueryCodec::encode);
     }
 }

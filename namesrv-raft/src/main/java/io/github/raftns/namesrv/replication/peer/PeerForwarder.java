@@ -141,7 +141,7 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
                         Optional.empty()) {
                     @Override
                     Optional<LivenessReply> wordIn(PeerReply reply) {
-                        LivenessReply livenessReply = LivenessQueryCodec.decodeTestimony(reply.content());
+                        LivenessReply livenessReply = LivenessQueryCodec.decodeReply(reply.content());
                         if (!livenessReply.from().equals(member.id())) {
                             throw new IllegalArgumentException(
                                     "it is of " + livenessReply.from() + ", not of " + member.id());

@@ -22,7 +22,7 @@ class HistoryCheckTest {
     @Test
     void anEmptyStateAgreesWithEveryLog() {
         HistoryCheck check = new HistoryCheck(AppliedPoint.START);
-        assertThat(check.agreed()).isTrue();
+        assertThat(check.verified()).isTrue();
         assertThat(isNew(check, 2, 1)).isTrue();
     }
 
@@ -30,9 +30,9 @@ class HistoryCheckTest {
     void entriesUpToTheStateAreHeldAndLaterOnesAreNew() {
         HistoryCheck check = new HistoryCheck(at(10, 3));
         assertThat(isNew(check, 4, 1)).isFalse();
-        assertThat(check.agreed()).isFalse();
+        assertThat(check.verified()).isFalse();
         assertThat(isNew(check, 10, 3)).isFalse();
-        assertThat(check.agreed()).isTrue();
+        assertThat(check.verified()).isTrue();
         assertThat(isNew(check, 11, 3)).isTrue();
         assertThat(isNew(check, 14, 4)).isTrue();
     }
@@ -60,8 +60,8 @@ class HistoryCheckTest {
     @Test
     void aStateMadeFromTheLogAgreesWithIt() {
         HistoryCheck check = new HistoryCheck(at(10, 3));
-        check.follows(at(20, 5));
-        assertThat(check.agreed()).isTrue();
+        check.advanceTo(at(20, 5));
+        assertThat(check.verified()).isTrue();
         assertThat(isNew(check, 20, 5)).isFalse();
         assertThat(isNew(check, 22, 5)).isTrue();
     }

@@ -111,7 +111,7 @@ class HostilePeerIT {
             assertThat(words.get(1)).contains("this is cluster");
             assertThat(words.get(2)).contains("missing");
             assertThat(words.subList(3, 5)).doesNotContain("").doesNotContain("the node failed at it");
-            assertThat(group.leader().inquiries()).isEmpty();
+            assertThat(group.leader().queries()).isEmpty();
             assertThat(group.leader().propose(Brokers.register("after"))).isInstanceOf(Outcome.Applied.class);
         }
     }
@@ -144,7 +144,7 @@ class HostilePeerIT {
                     for (int status : new int[] {0, 1, 2, 3, 5, 7, 8, 17}) {
                         rogue.answerWith(status, declared, hostile.getValue());
                         Outcome word =
-                                Replica.word(node.replication().forwarder().forward(liar, request, TIMEOUT));
+                                Replica.outcomeOf(node.replication().forwarder().forward(liar, request, TIMEOUT));
                         assertThat(word)
                                 .as("%s as %s with status %d", hostile.getKey(), declared, status)
                                 .matches(it -> it instanceof Outcome.Unknown || it instanceof Outcome.Overloaded);
@@ -159,19 +159,19 @@ class HostilePeerIT {
                             .join())
                     .isEqualTo(HeartbeatReportResult.NOT_ACCEPTED);
             LivenessQuery query = new LivenessQuery(node.member().id(), new Term(1), List.of());
-            assertThat(node.told(liar, query)).isEmpty();
+            assertThat(node.queryAndWait(liar, query)).isEmpty();
             for (byte[] lie : List.of(
                     HostileBytes.object(LivenessQueryReply.class.getName()),
                     HostileBytes.object(ForwardReply.class.getName()),
                     HostileBytes.object(LivenessQueryReply.class.getName(), "content"),
                     HostileBytes.inField(LivenessQueryReply.class.getName(), new byte[] {0x23, 1, 2, 3}))) {
                 rogue.answerWith(0, LivenessQueryReply.class.getName(), lie);
-                assertThat(node.told(liar, query)).isEmpty();
+                assertThat(node.queryAndWait(liar, query)).isEmpty();
                 rogue.answerWith(0, ForwardReply.class.getName(), lie);
-                assertThat(node.told(liar, query)).isEmpty();
+                assertThat(node.queryAndWait(liar, query)).isEmpty();
             }
             rogue.answerWith(0, LivenessQueryReply.class.getName(), trueReply(liar));
-            assertThat(node.told(liar, query)).contains(new LivenessReply(liar.id(), List.of()));
+            assertThat(node.queryAndWait(liar, query)).contains(new LivenessReply(liar.id(), List.of()));
             assertThat(GadgetLog.touches("Gadget")).isZero();
         }
     }

@@ -12,7 +12,7 @@ import com.alipay.remoting.util.RunStateRecordedFutureTask;
 import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.github.raftns.namesrv.replication.JvmSettings;
+import io.github.raftns.namesrv.replication.config.JvmSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

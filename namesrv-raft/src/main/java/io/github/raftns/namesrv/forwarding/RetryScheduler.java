@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
  * Submissions waiting for their next try, and those that wait for the word of another node. One timer serves the former,
  * however many an election holds up. Any thread: a submission is woken by whoever takes it out of the set.
  */
-final class PendingWrites {
+final class RetryScheduler {
     /** Between the first two tries with a new leader. */
     private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
 
@@ -30,7 +30,7 @@ final class PendingWrites {
 
     private final AtomicBoolean armed = new AtomicBoolean();
 
-    PendingWrites(Timers timers, Executor workers, Duration retry, BooleanSupplier somebodyLeads) {
+    RetryScheduler(Timers timers, Executor workers, Duration retry, BooleanSupplier somebodyLeads) {
         this.timers = timers;
         this.workers = workers;
         this.retry = retry;

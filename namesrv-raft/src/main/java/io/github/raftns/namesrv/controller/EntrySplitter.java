@@ -6,7 +6,7 @@ import io.github.raftns.rpc.model.TopicName;
 import java.util.List;
 
 /** Cuts a list of topics to what fits one log entry. */
-public final class TopicChunks {
+public final class EntrySplitter {
     /** More than tags, lengths and numbers of a topic take in an entry. */
     private static final int TOPIC_BYTES = 48;
     /** Likewise of a mapping, and of one queue in it. */
@@ -18,7 +18,7 @@ public final class TopicChunks {
 
     private static final char ASCII_MAX = 0x7F;
 
-    private TopicChunks() {}
+    private EntrySplitter() {}
 
     /** How many topics from the first on fit; at least one, so that every part gets on. */
     static int fitting(List<ReportedTopic> topics, int bytesMax) {

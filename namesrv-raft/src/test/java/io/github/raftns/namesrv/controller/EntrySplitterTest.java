@@ -21,14 +21,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TopicChunksTest {
+class EntrySplitterTest {
     /** What an entry has beside its topics, generously. */
     private static final int FRAME_BYTES = 1_024;
 
     @Test
     void whatFitsGoesInOnePart() {
-        assertThat(TopicChunks.fitting(topics("t1", "t2"), 1_000)).isEqualTo(2);
-        assertThat(TopicChunks.fitting(List.of(), 1)).isZero();
+        assertThat(EntrySplitter.fitting(topics("t1", "t2"), 1_000)).isEqualTo(2);
+        assertThat(EntrySplitter.fitting(List.of(), 1)).isZero();
     }
 
     /** Each part more is another entry, and has the rows of its topics read first. */
@@ -36,13 +36,13 @@ class TopicChunksTest {
     void threeThousandUsualNamesAreOnePart() {
         String[] names =
                 IntStream.range(0, 3_000).mapToObj(i -> "orders-of-region-" + i).toArray(String[]::new);
-        assertThat(TopicChunks.fitting(topics(names), ControllerLimits.DEFAULT.partBytes()))
+        assertThat(EntrySplitter.fitting(topics(names), ControllerLimits.DEFAULT.partBytes()))
                 .isEqualTo(names.length);
     }
 
     @Test
     void aPartHasAtLeastOneTopic() {
-        assertThat(TopicChunks.fitting(topics("t1", "t2"), 1)).isEqualTo(1);
+        assertThat(EntrySplitter.fitting(topics("t1", "t2"), 1)).isEqualTo(1);
     }
 
     @ParameterizedTest
@@ -52,7 +52,7 @@ class TopicChunksTest {
         List<ReportedTopic> left = worstTopics(character);
         int parts = 0;
         while (!left.isEmpty()) {
-            int part = TopicChunks.fitting(left, allowed);
+            int part = EntrySplitter.fitting(left, allowed);
             byte[] entry = CommandCodec.encode(new RegisterBroker(
                     broker("b").with(left.subList(0, part)).registration(), null, false, Long.MAX_VALUE));
             assertThat(entry.length).isLessThanOrEqualTo(allowed + FRAME_BYTES);

@@ -27,11 +27,11 @@ import java.util.Optional;
  *   <li>The close of a session that was here and is gone.
  * </ul>
  */
-public final class ObsoleteCommands {
-    private ObsoleteCommands() {}
+public final class FinalOutcomes {
+    private FinalOutcomes() {}
 
     /** Empty when the log must say. */
-    public static Optional<Outcome> outcome(RouteView view, Command command) {
+    public static Optional<Outcome> find(RouteView view, Command command) {
         if (command instanceof UnregisterBroker goodbye) {
             return goodbye(view, goodbye);
         }

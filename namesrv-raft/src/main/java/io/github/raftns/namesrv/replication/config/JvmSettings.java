@@ -1,4 +1,4 @@
-package io.github.raftns.namesrv.replication;
+package io.github.raftns.namesrv.replication.config;
 
 import java.nio.file.Path;
 import java.util.Map;
