@@ -39,47 +39,48 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * The same as {@link NameServer}, with a future in place of every answer. Each method returns at once; its future fails
- * with {@link NameServerException} and nothing else. Cancelling a future gives the call up. Any thread.
+ * Offers the operations of {@link NameServer} with futures. Each method returns at once, and its future fails only with
+ * {@link NameServerException}. Cancelling a future cancels the call. Any thread.
  */
 public final class AsyncNameServer {
-    /** What all questions of one client go through. */
-    record Ways(Caller reads, Caller changes, Routes routes) {}
+    /** Holds the components that all requests of one client go through. */
+    record Backends(Caller reads, Caller changes, Routes routes) {}
 
-    private final Ways ways;
+    private final Backends backends;
     private final Freshness freshness;
     private final Duration timeout;
     private final Executor callbacks;
 
-    AsyncNameServer(Ways ways, Freshness freshness, Duration timeout, Executor callbacks) {
-        this.ways = ways;
+    AsyncNameServer(Backends backends, Freshness freshness, Duration timeout, Executor callbacks) {
+        this.backends = backends;
         this.freshness = freshness;
         this.timeout = timeout;
         this.callbacks = callbacks;
     }
 
     AsyncNameServer with(Freshness other) {
-        return new AsyncNameServer(ways, other, timeout, callbacks);
+        return new AsyncNameServer(backends, other, timeout, callbacks);
     }
 
     AsyncNameServer within(Duration other) {
-        return new AsyncNameServer(ways, freshness, other, callbacks);
+        return new AsyncNameServer(backends, freshness, other, callbacks);
     }
 
     AsyncNameServer on(Executor other) {
-        return new AsyncNameServer(ways, freshness, timeout, other);
+        return new AsyncNameServer(backends, freshness, timeout, other);
     }
 
     // --- reads
 
     /** See {@link NameServer#lookup(String)}. */
     public CompletableFuture<Answer<Optional<Route>>> lookup(String topic) {
-        return given(ways.routes().lookUp(new TopicName(topic), freshness, timeout));
+        return onCallbackExecutor(backends.routes().lookUp(new TopicName(topic), freshness, timeout));
     }
 
     /** See {@link NameServer#lookup(Collection)}. */
     public CompletableFuture<Answer<SortedMap<String, Route>>> lookup(Collection<String> topics) {
-        return given(ways.routes().lookUp(topics.stream().map(TopicName::new).toList(), freshness, timeout));
+        return onCallbackExecutor(
+                backends.routes().lookUp(topics.stream().map(TopicName::new).toList(), freshness, timeout));
     }
 
     /** See {@link NameServer#topics}. */
@@ -96,7 +97,7 @@ public final class AsyncNameServer {
     /** See {@link NameServer#kv(String, String)}. */
     public CompletableFuture<Answer<Optional<String>>> kv(String namespace, String key) {
         Call call = Call.read(RequestCode.GET_KV, freshness, timeout).with(fields(item(namespace, key)));
-        return given(ways.reads().ask(call, reply -> {
+        return onCallbackExecutor(backends.reads().ask(call, reply -> {
             if (reply.code() == ResponseCode.QUERY_NOT_FOUND) {
                 return new Answer<>(Optional.empty(), reply.stamp());
             }
@@ -109,7 +110,7 @@ public final class AsyncNameServer {
     public CompletableFuture<Answer<SortedMap<String, String>>> kv(String namespace) {
         Call call = Call.read(RequestCode.LIST_KV, freshness, timeout)
                 .with("namespace", new KvNamespace(namespace).value());
-        return given(ways.reads().ask(call, reply -> {
+        return onCallbackExecutor(backends.reads().ask(call, reply -> {
             if (reply.code() == ResponseCode.QUERY_NOT_FOUND) {
                 return new Answer<>(Collections.emptySortedMap(), reply.stamp());
             }
@@ -166,7 +167,7 @@ public final class AsyncNameServer {
 
     private CompletableFuture<Answer<Integer>> permission(int code, String broker, String count) {
         Call call = Call.write(code, timeout).with("brokerName", new BrokerName(broker).value());
-        return given(ways.changes().ask(call, reply -> {
+        return onCallbackExecutor(backends.changes().ask(call, reply -> {
             require(call, reply);
             try {
                 return new Answer<>(Integer.valueOf(reply.field(count).orElse("0")), reply.stamp());
@@ -177,7 +178,7 @@ public final class AsyncNameServer {
     }
 
     private CompletableFuture<Stamp> change(Call call) {
-        return given(ways.changes().ask(call, reply -> {
+        return onCallbackExecutor(backends.changes().ask(call, reply -> {
             require(call, reply);
             return reply.stamp();
         }));
@@ -190,7 +191,7 @@ public final class AsyncNameServer {
     }
 
     private <T> CompletableFuture<Answer<T>> read(Call call, Content<T> content) {
-        return given(ways.reads().ask(call, reply -> {
+        return onCallbackExecutor(backends.reads().ask(call, reply -> {
             require(call, reply);
             return new Answer<>(content.of(reply), reply.stamp());
         }));
@@ -214,7 +215,7 @@ public final class AsyncNameServer {
     }
 
     /** The same future for the caller, whose code must not hold the threads that serve the connections. */
-    private <T> CompletableFuture<T> given(CompletableFuture<T> answer) {
+    private <T> CompletableFuture<T> onCallbackExecutor(CompletableFuture<T> answer) {
         if (callbacks == NameServer.HERE) {
             return answer;
         }

@@ -11,19 +11,20 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 
 /**
- * How a client is made: {@code ClientOptions.of("ns-1:9876;ns-2:9876").withTimeout(Duration.ofSeconds(1))}. Immutable.
+ * Holds the immutable settings of a client, as in {@code
+ * ClientOptions.of("ns-1:9876;ns-2:9876").withTimeout(Duration.ofSeconds(1))}.
  *
- * @param addresses where the cluster is: {@code host:port;host:port}, {@code dns:///name:port} or {@code
- *     http://host:port/path} of a page with such a list. Empty when there is a source
- * @param source the same as a look-up of one's own; null when there are addresses
+ * @param addresses where the cluster is: {@code host:port;host:port}, {@code dns:///name:port} or
+ *     {@code http://host:port/path} of a page with such a list. Empty when there is a source
+ * @param source a custom source of addresses; null when there are addresses
  * @param timeout of a call, from its beginning to its end, whatever has to be tried
- * @param ageMax a node that has not heard a leader for longer is asked only when no other is better
+ * @param ageMax a node without leader contact for longer is asked only when no other is better
  * @param callsMax calls that may be unanswered at once; one more fails
  * @param cacheBytesMax heap that known routes may take, about
  * @param callbacks runs what depends on the futures of {@link NameServer#async}; with {@code Runnable::run} it runs on
- *     the threads that serve the connections, which is the quickest and must never block. The same holds for a pool that
- *     has its callers run what it has no room for
- * @param listeners are told what happens with nodes; see there
+ *     the threads that serve the connections, which is the quickest and must never block. The same holds for a pool
+ *     with a caller-runs policy
+ * @param listeners receive changes of leader and node health
  */
 public record ClientOptions(
         String addresses,
@@ -67,7 +68,7 @@ public record ClientOptions(
                 addresses, null, TIMEOUT, AGE_MAX, CALLS_MAX, CACHE_BYTES_MAX, ForkJoinPool.commonPool(), List.of());
     }
 
-    /** The same with a look-up of one's own, which the client closes. */
+    /** Returns the defaults with a custom address source, which the client closes. */
     public static ClientOptions of(AddressSource source) {
         return new ClientOptions(
                 "", source, TIMEOUT, AGE_MAX, CALLS_MAX, CACHE_BYTES_MAX, ForkJoinPool.commonPool(), List.of());
@@ -93,7 +94,7 @@ public record ClientOptions(
         return new ClientOptions(addresses, source, timeout, ageMax, callsMax, cacheBytesMax, other, listeners);
     }
 
-    /** One more. */
+    /** Adds a listener. */
     public ClientOptions withListener(ClusterListener another) {
         List<ClusterListener> all = new ArrayList<>(listeners);
         all.add(another);

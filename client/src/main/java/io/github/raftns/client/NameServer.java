@@ -20,15 +20,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 
 /**
- * Questions to the cluster and changes of it, as if it were one server that never fails. Each method waits for its answer,
- * within the timeout; {@link #async} has the same with futures. {@link #with} and {@link #within} give the same cluster
- * with another freshness or timeout, and cost nothing.
+ * Reads and writes the cluster's metadata as if the cluster were one server. Each method blocks until it has an answer
+ * or its timeout has passed; {@link #async} offers the same with futures. {@link #with} and {@link #within} cheaply
+ * return a view of the same client with another freshness or timeout.
  *
- * <p>Every method throws {@link NameServerException} when there is no answer, or the cluster refuses what is wanted, and
- * {@link IllegalArgumentException} for names that none can have. Any thread.
+ * <p>Every method throws {@link NameServerException} if no node answers or the cluster refuses the request, and
+ * {@link IllegalArgumentException} for an invalid name. Any thread.
  */
 public class NameServer {
-    /** Whoever waits needs nobody else to wake him. */
+    /** Completes on the calling thread: a blocked caller needs no executor to wake it. */
     static final Executor HERE = Runnable::run;
 
     private final AsyncNameServer async;
@@ -39,17 +39,17 @@ public class NameServer {
         this.here = async.on(HERE);
     }
 
-    /** The same with futures. */
+    /** Returns the same operations with futures. */
     public final AsyncNameServer async() {
         return async;
     }
 
-    /** The same cluster with other reads; {@link Freshness#seen} is what there is without. */
+    /** Returns a view whose reads have this freshness. The default is {@link Freshness#seen}. */
     public final NameServer with(Freshness freshness) {
         return new NameServer(async.with(freshness));
     }
 
-    /** The same cluster with another timeout, which counts for each call from its beginning to its end. */
+    /** Returns a view with this timeout, which covers each call with all its retries. */
     public final NameServer within(Duration timeout) {
         return new NameServer(async.within(timeout));
     }
@@ -57,8 +57,8 @@ public class NameServer {
     // --- reads
 
     /**
-     * Where a topic lives. When no node answers within a third of the timeout, the last known route is the answer, and says
-     * how old it is.
+     * Looks up a topic's route. If the route is cached and no node answers within a third of the timeout, the cached
+     * route is returned with its age.
      *
      * @return empty when there surely is no such topic
      */
@@ -67,7 +67,7 @@ public class NameServer {
     }
 
     /**
-     * Where many topics live, in one round trip.
+     * Looks up the routes of many topics in one round trip.
      *
      * @param topics at least one
      * @return the routes of those that exist, by topic; unmodifiable
@@ -101,7 +101,7 @@ public class NameServer {
     /**
      * Sets one item of the key-value configuration.
      *
-     * @return where in the cluster's history it is in force: any client that reads at least at this index sees it
+     * @return a stamp whose log index includes the write: any client that reads at that index or later sees it
      */
     public final Stamp putKv(String namespace, String key, String value) {
         return change(here.putKv(namespace, key, value));
@@ -122,13 +122,14 @@ public class NameServer {
         return change(here.deleteTopic(topic));
     }
 
-    /** The same in one cluster of brokers. */
+    /** Removes a topic from the brokers of one broker cluster. */
     public final Stamp deleteTopic(String topic, String cluster) {
         return change(here.deleteTopic(topic, cluster));
     }
 
     /**
-     * Shows all topics of a broker group without write permission, whatever it reports, until that is taken back.
+     * Removes the write permission from all routes of a broker group, whatever its brokers report, until
+     * {@link #addWritePermission} is called.
      *
      * @return how many topics the group has
      */
@@ -136,7 +137,7 @@ public class NameServer {
         return change(here.wipeWritePermission(broker));
     }
 
-    /** Takes that back. */
+    /** Undoes {@link #wipeWritePermission}. */
     public final Answer<Integer> addWritePermission(String broker) {
         return change(here.addWritePermission(broker));
     }

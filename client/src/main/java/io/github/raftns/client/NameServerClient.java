@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * A client of one cluster. Make one for a process and share it; any thread.
+ * Connects an application to one raftns cluster. Create one for a process and share it between threads.
  *
  * <pre>{@code
  * try (NameServerClient client = NameServerClient.connect("ns-1:9876;ns-2:9876;ns-3:9876")) {
@@ -30,15 +30,16 @@ import java.util.function.Consumer;
  * }
  * }</pre>
  *
- * <p>Owns its connections, one thread that serves them, one timer, and a few threads that look host names up.
+ * <p>The client owns its connections, one event loop thread, one timer thread, and a few threads that resolve host
+ * names.
  */
 public final class NameServerClient extends NameServer implements AutoCloseable {
-    private final Parts parts;
+    private final ClientComponents components;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private NameServerClient(Parts parts) {
-        super(parts.async());
-        this.parts = parts;
+    NameServerClient(ClientComponents components) {
+        super(components.async());
+        this.components = components;
     }
 
     /**
@@ -51,16 +52,16 @@ public final class NameServerClient extends NameServer implements AutoCloseable 
         return start(ClientOptions.of(addresses));
     }
 
-    /** The same with options. */
+    /** Starts a client with these options, and returns at once. */
     public static NameServerClient start(ClientOptions options) {
-        return new NameServerClient(Parts.started(options));
+        return new NameServerClient(ClientComponents.started(options));
     }
 
     /**
      * Registers a broker and keeps it registered until the registration or this client is closed; returns at once.
      *
      * @param topics all that the broker holds
-     * @param listener hears how the registration stands whenever that changes, on the executor of the client's callbacks
+     * @param listener receives each change of the registration's status, on the executor of the client's callbacks
      * @throws IllegalStateException when this client has registered that broker already
      * @throws NameServerException when the client was closed, as with all that is begun here
      */
@@ -70,29 +71,29 @@ public final class NameServerClient extends NameServer implements AutoCloseable 
     }
 
     /**
-     * Answers the stock clients of this machine, whatever their language, from now on: a program that names this address
-     * as its NameServer is told what the cluster says, and is spared whatever happens to its nodes.
+     * Starts a proxy for stock RocketMQ clients in any language. A program that uses this address as its NameServer
+     * gets the cluster's answers, and the proxy handles node failures for it.
      *
      * @return to be closed before this client
-     * @throws IOException when the address cannot be had
+     * @throws IOException when the address cannot be bound
      */
     public NameServerProxy serveStockClients(InetSocketAddress address) throws IOException {
         return serveStockClients(List.of(address));
     }
 
-    /** The same on several addresses, or on none when one of them cannot be had. */
+    /** Starts one proxy on several addresses. If one of them cannot be bound, it listens on none. */
     public NameServerProxy serveStockClients(List<InetSocketAddress> addresses) throws IOException {
         return open().serveStockClients(addresses);
     }
 
-    /** What the client knows of the cluster now: its nodes, who leads, how far each is. */
+    /** Returns what the client knows of the cluster now: its nodes, their health and progress, and the leader. */
     public ClusterView cluster() {
-        return parts.cluster().picture();
+        return components.cluster().view();
     }
 
     /**
-     * Tells the listener where these topics live, and from then on whenever that changes, in the order of the changes. All
-     * watches of a client share one connection.
+     * Delivers the routes of these topics to the listener, and then every change of them in order. All watches of a
+     * client share one connection.
      *
      * @param topics at least one; they need not exist
      * @return close it to end the watch; nothing else ends it but the end of the client
@@ -101,27 +102,27 @@ public final class NameServerClient extends NameServer implements AutoCloseable 
         return open().watches().watch(named(topics), listener);
     }
 
-    /** The same with a listener that runs where the caller says, and not on a thread of its own. */
+    /** Starts the same watch, but calls the listener on this executor instead of a thread of its own. */
     public RouteWatch watch(Collection<String> topics, RouteListener listener, Executor executor) {
         return open().watches().watch(named(topics), listener, executor);
     }
 
-    /** The same of every topic there is or will be. */
+    /** Watches all topics, including those created later. */
     public RouteWatch watchAll(RouteListener listener) {
         return open().watches().watch(null, listener);
     }
 
-    /** The same with a listener that runs where the caller says, and not on a thread of its own. */
+    /** Starts the same watch, but calls the listener on this executor instead of a thread of its own. */
     public RouteWatch watchAll(RouteListener listener, Executor executor) {
         return open().watches().watch(null, listener, executor);
     }
 
-    /** What is begun with a closed client would never be heard of again. */
-    private Parts open() {
+    /** Rejects a closed client, on which a watch, a registration or a proxy would silently do nothing. */
+    private ClientComponents open() {
         if (closed.get()) {
             throw new NameServerException(NameServerException.Reason.CLOSED, "the client was closed", false, List.of());
         }
-        return parts;
+        return components;
     }
 
     private static Set<TopicName> named(Collection<String> topics) {
@@ -135,18 +136,18 @@ public final class NameServerClient extends NameServer implements AutoCloseable 
 
     /** What the client has done so far; for Micrometer see {@code ClientMeters}. */
     public ClientStatistics statistics() {
-        return parts.statistics();
+        return components.statistics();
     }
 
     /**
-     * Brokers that are still registered say goodbye, all at once, for up to {@link BrokerRegistration#GOODBYE_MAX}. Then
-     * calls that are unanswered fail, which takes up to a second. Not on a thread of the client.
+     * Unregisters all brokers of this client in parallel, waiting up to {@link BrokerRegistration#GOODBYE_MAX}. Then it
+     * fails the calls in flight, which takes up to a second. It must not be called on a thread of the client.
      */
     @Override
     public void close() {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
-        parts.close();
+        components.close();
     }
 }

@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Logs what the client thinks of nodes: as a warning that one was left, else as information. Of one node and kind that is
- * one line in ten seconds; what comes between goes to the debug log and is counted in the next line. Any thread.
+ * Logs changes of node health: at WARN if a node is marked down, otherwise at INFO. Each node and level gets one line
+ * in ten seconds; changes in between go to DEBUG and are counted in the next line. Any thread.
  */
 final class NodeLog {
     static final Duration BETWEEN_LINES = Duration.ofSeconds(10);
@@ -21,8 +21,8 @@ final class NodeLog {
 
     private record Kind(HostPort node, Level level) {}
 
-    /** @param untold changes since then */
-    private record Line(long atNanos, int untold) {}
+    /** @param suppressed changes since then */
+    private record Line(long atNanos, int suppressed) {}
 
     private final MonotonicClock clock;
     private final Map<Kind, Line> last = new ConcurrentHashMap<>();
@@ -31,24 +31,24 @@ final class NodeLog {
         this.clock = clock;
     }
 
-    void judged(HostPort node, Standing before, Standing now, String reason) {
+    void healthChanged(HostPort node, Standing before, Standing now, String reason) {
         Kind kind = new Kind(node, now == Standing.LEFT ? Level.WARN : Level.INFO);
         long nanos = clock.nanoTime();
-        int[] untold = {0};
-        Line line = last.compute(kind, (same, told) -> {
-            if (told != null && nanos - told.atNanos() < BETWEEN_LINES.toNanos()) {
-                return new Line(told.atNanos(), told.untold() + 1);
+        int[] suppressed = {0};
+        Line line = last.compute(kind, (same, previous) -> {
+            if (previous != null && nanos - previous.atNanos() < BETWEEN_LINES.toNanos()) {
+                return new Line(previous.atNanos(), previous.suppressed() + 1);
             }
-            untold[0] = told == null ? 0 : told.untold();
+            suppressed[0] = previous == null ? 0 : previous.suppressed();
             return new Line(nanos, 0);
         });
-        LOG.atLevel(line.untold() == 0 ? kind.level() : Level.DEBUG)
+        LOG.atLevel(line.suppressed() == 0 ? kind.level() : Level.DEBUG)
                 .log(
                         "event=node-judged node={} before={} now={} untold-before={}: {}",
                         node,
                         before,
                         now,
-                        untold[0],
+                        suppressed[0],
                         reason);
     }
 }

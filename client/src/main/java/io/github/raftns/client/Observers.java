@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs and counts what happens with nodes, and tells everybody else who wants to hear of it. Any thread. */
+/** Logs and counts the cluster's events, and passes them to the application's listeners. Any thread. */
 final class Observers implements ClusterListener {
     private static final Logger LOG = LoggerFactory.getLogger(NameServerClient.class);
 
@@ -41,7 +41,7 @@ final class Observers implements ClusterListener {
     public void leaderChanged(Member leader, Term term) {
         leaderChanges.increment();
         safely(() -> LOG.info("event=leader-changed leader={} term={}", leader, term));
-        tell(other -> other.leaderChanged(leader, term));
+        notifyListeners(other -> other.leaderChanged(leader, term));
     }
 
     @Override
@@ -49,8 +49,8 @@ final class Observers implements ClusterListener {
         if (now == Standing.LEFT) {
             nodesLeft.increment();
         }
-        safely(() -> nodes.judged(node, before, now, reason));
-        tell(other -> other.standingChanged(node, before, now, reason));
+        safely(() -> nodes.healthChanged(node, before, now, reason));
+        notifyListeners(other -> other.standingChanged(node, before, now, reason));
     }
 
     @Override
@@ -60,14 +60,14 @@ final class Observers implements ClusterListener {
                 "event=cluster-replaced former={} now={}: what was known of the former one is forgotten",
                 formerId,
                 id));
-        tell(other -> other.clusterReplaced(formerId, id));
+        notifyListeners(other -> other.clusterReplaced(formerId, id));
     }
 
     @SuppressWarnings("IllegalCatch") // a listener is its author's code: it must cost nobody else anything
-    private void tell(Consumer<ClusterListener> news) {
+    private void notifyListeners(Consumer<ClusterListener> event) {
         for (ClusterListener other : others) {
             try {
-                news.accept(other);
+                event.accept(other);
             } catch (Throwable fault) {
                 safely(() -> LOG.error("event=listener-failed listener={}", other, fault));
             }
@@ -80,7 +80,7 @@ final class Observers implements ClusterListener {
         try {
             line.run();
         } catch (Throwable unlogged) {
-            // nobody is left to be told
+            // there is nowhere left to report it
         }
     }
 }

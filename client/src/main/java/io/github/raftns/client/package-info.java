@@ -1,5 +1,5 @@
 /**
- * The native client: one cluster of NameServers as if it were one server that never fails.
+ * Provides the native Java client, which makes a raftns cluster look like one highly available NameServer.
  *
  * <p>Find the cluster, and ask it:
  *
@@ -24,7 +24,7 @@
  * client.within(Duration.ofMillis(200)).lookup("TopicTest");
  * }</pre>
  *
- * <p>Hear of changes, from what there is now on, whatever becomes of nodes meanwhile:
+ * <p>Watch routes: first their current state, then every change, across node failures:
  *
  * <pre>{@code
  * RouteWatch watch = client.watch(List.of("TopicTest"), update -> update.routes().forEach(table::put)); // close it
@@ -42,7 +42,7 @@
  * <pre>{@code
  * BrokerRegistration registration = client.register(BrokerProfile.of(identity), topics, status -> {});
  * registration.update(allTopics);     // sends what has changed
- * registration.close();               // says goodbye
+ * registration.close();               // unregisters the broker
  * }</pre>
  *
  * <p>Give stock clients of this machine the same, whatever their language; they name that address:
@@ -76,9 +76,11 @@
  *         .withTimeout(Duration.ofSeconds(1))
  *         .withListener(listener));
  * new ClientMeters(client::statistics).bindTo(registry);
- * client.cluster();                   // members, leader, how far each node is and what the client thinks of it
+ * client.cluster();                   // members, leader, how far each node is and its health
  * }</pre>
  *
- * <p>Any thread. This room builds the others and may know them; {@code docs/client.md} says what happens when.
+ * <p>A request passes from {@code NameServerClient} through {@code NameServer} and {@code AsyncNameServer} to the
+ * packages {@code route} and {@code call}. {@code ClientComponents} builds them all and owns the client's threads: one
+ * event loop and one timer. Any thread may use a client. {@code docs/client.md} describes its behaviour under failures.
  */
 package io.github.raftns.client;

@@ -1,8 +1,8 @@
 package io.github.raftns.client;
 
+import static io.github.raftns.client.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.client.api.Answer;
 import io.github.raftns.client.api.ClusterListener;
@@ -12,10 +12,12 @@ import io.github.raftns.client.api.Route;
 import io.github.raftns.client.api.Standing;
 import io.github.raftns.client.leader.AddressSource;
 import io.github.raftns.client.registration.BrokerProfile;
+import io.github.raftns.client.testing.ManualTime;
 import io.github.raftns.client.testing.ScriptedNode;
 import io.github.raftns.client.testing.ScriptedRoutes;
 import io.github.raftns.client.testing.ScriptedSessions;
 import io.github.raftns.client.testing.SocketNode;
+import io.github.raftns.client.testing.Waits;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -23,6 +25,7 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.SystemTime;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -33,14 +36,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The whole client over real sockets; what it does in each case is tested without them. */
+@Timeout(2 * Waits.LIMIT_SECONDS)
 class NameServerClientIT {
+    /** So long that a call which waits for any share of it fails the test: none may depend on it. */
+    private static final Duration NEVER_REACHED = Duration.ofHours(1);
+
     private final List<SocketNode> nodes = List.of(new SocketNode("1"), new SocketNode("2"), new SocketNode("3"));
     private final ScriptedRoutes routes = new ScriptedRoutes();
     private final ScriptedSessions sessions = new ScriptedSessions();
@@ -64,7 +73,8 @@ class NameServerClientIT {
 
     @Test
     void asksAndChangesWithAndWithoutFutures() throws Exception {
-        try (NameServerClient client = NameServerClient.connect(addresses())) {
+        try (NameServerClient connected = NameServerClient.connect(addresses())) {
+            NameServer client = connected.within(NEVER_REACHED);
             assertThat(client.lookup("T").value().orElseThrow().groups()).hasSize(1);
             assertThat(client.lookup("no-such-topic").value()).isEmpty();
             assertThat(client.lookup(List.of("T", "U")).value()).containsOnlyKeys("T");
@@ -77,14 +87,14 @@ class NameServerClientIT {
                     .get(0)
                     .broker()
                     .value());
-            assertThat(broker.get(10, TimeUnit.SECONDS)).isEqualTo("broker-a");
+            assertThat(broker.get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS)).isEqualTo("broker-a");
         }
         await().untilAsserted(() -> assertThat(sessions.open).isEmpty());
     }
 
     @Test
     void survivesTheEndOfOneNodeAfterTheOther() {
-        try (NameServerClient client = NameServerClient.connect(addresses())) {
+        try (NameServerClient client = NameServerClient.start(options())) {
             for (SocketNode ill : nodes) {
                 client.lookup("T");
                 ill.kill();
@@ -98,8 +108,8 @@ class NameServerClientIT {
     }
 
     @Test
-    void frozenNodeCostsMillisecondsAndIsFoundOut() {
-        try (NameServerClient client = NameServerClient.connect(addresses())) {
+    void readsDoNotWaitForAFrozenNodeAndItIsMarkedDown() {
+        try (NameServerClient client = NameServerClient.start(options())) {
             for (int i = 0; i < 100; i++) {
                 client.lookup("T");
             }
@@ -124,7 +134,7 @@ class NameServerClientIT {
     void lastKnownRouteServesWhileAllAreGone() {
         ClientOptions options = ClientOptions.of(addresses()).withTimeout(Duration.ofMillis(300));
         try (NameServerClient client = NameServerClient.start(options)) {
-            client.within(Duration.ofSeconds(30)).lookup("T");
+            client.within(Waits.LIMIT).lookup("T");
             nodes.forEach(SocketNode::kill);
             Answer<Optional<Route>> answer = client.lookup("T");
             assertThat(answer.isKept()).isTrue();
@@ -137,42 +147,47 @@ class NameServerClientIT {
         }
     }
 
-    /** Its nodes are gone, and others answer at their addresses. */
+    /**
+     * Its nodes are gone, and others answer at their addresses. The client believes that after 40 s of the test's
+     * clock.
+     */
     @Test
     void routesOfAClusterThatWasReplacedAreNoAnswerAnyMore() {
         AtomicBoolean replaced = new AtomicBoolean();
-        ClientOptions options = ClientOptions.of(addresses())
-                .withTimeout(Duration.ofMillis(300))
-                .withListener(new ClusterListener() {
-                    @Override
-                    public void clusterReplaced(String formerId, String id) {
-                        replaced.set(true);
-                    }
-                });
-        try (NameServerClient client = NameServerClient.start(options)) {
-            client.within(Duration.ofSeconds(30)).lookup("T");
-            await().until(() -> client.cluster().id().equals("cluster-a"));
+        ClientOptions options = options().withListener(new ClusterListener() {
+            @Override
+            public void clusterReplaced(String formerId, String id) {
+                replaced.set(true);
+            }
+        });
+        ManualTime time = new ManualTime();
+        try (NameServerClient client = new NameServerClient(
+                ClientComponents.started(options, new SystemTime("raftns-client-timer"), time, time))) {
+            CompletableFuture<?> cached = client.async().lookup("T");
+            advanceUntil(time, () -> cached.isDone() && client.cluster().id().equals("cluster-a"));
+            assertThat(cached).isCompleted();
             nodes.forEach(SocketNode::kill);
             for (SocketNode each : nodes) {
                 each.node.clusterId = "cluster-b";
                 each.node.index = 1;
                 each.restart();
             }
-            await().atMost(Duration.ofSeconds(60)).until(replaced::get);
+            advanceUntil(time, replaced::get);
             nodes.forEach(SocketNode::kill);
-            assertThatThrownBy(() -> client.lookup("T")).hasMessageContaining("no answer");
+            assertThatThrownBy(() -> client.within(Duration.ofMillis(300)).lookup("T"))
+                    .hasMessageContaining("no answer");
         }
     }
 
     @Test
-    void closingFailsWhatIsUnderWay() {
-        NameServerClient client = NameServerClient.connect(addresses());
+    void closingFailsCallsInFlight() {
+        NameServerClient client = NameServerClient.start(options());
         client.lookup("T");
         nodes.forEach(node -> node.node.silent = true);
         CompletableFuture<?> lookup = client.async().lookup("U");
         client.close();
         client.close();
-        assertThatThrownBy(() -> lookup.get(10, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> lookup.get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS))
                 .cause()
                 .isInstanceOfSatisfying(NameServerException.class, failure -> assertThat(failure.reason())
                         .isEqualTo(Reason.CLOSED));
@@ -194,7 +209,7 @@ class NameServerClientIT {
                 throw new IllegalStateException("planted");
             }
         }));
-        client.within(Duration.ofSeconds(30)).lookup("T");
+        client.within(Waits.LIMIT).lookup("T");
 
         assertThatThrownBy(client::close).hasMessage("planted");
         await().until(() -> Thread.getAllStackTraces().keySet().stream()
@@ -204,7 +219,7 @@ class NameServerClientIT {
 
     @Test
     void nothingIsBegunWithAClosedClient() {
-        NameServerClient client = NameServerClient.connect(addresses());
+        NameServerClient client = NameServerClient.start(options());
         client.close();
         BrokerProfile broker = BrokerProfile.of(new BrokerIdentity(
                 new ClusterName("C"), new BrokerName("b"), BrokerId.MASTER, new BrokerAddress("10.0.0.1:10911")));
@@ -222,11 +237,11 @@ class NameServerClientIT {
     @Test
     void whoWaitsCanBeInterrupted() throws Exception {
         nodes.forEach(node -> node.node.silent = true);
-        try (NameServerClient client = NameServerClient.connect(addresses())) {
+        try (NameServerClient client = NameServerClient.start(options())) {
             CompletableFuture<NameServerException> outcome = new CompletableFuture<>();
             Thread waiting = new Thread(() -> {
                 try {
-                    client.within(Duration.ofMinutes(1)).lookup("T");
+                    client.lookup("T");
                 } catch (NameServerException failure) {
                     assertThat(Thread.currentThread().isInterrupted()).isTrue();
                     outcome.complete(failure);
@@ -234,14 +249,15 @@ class NameServerClientIT {
             });
             waiting.start();
             waiting.interrupt();
-            assertThat(outcome.get(10, TimeUnit.SECONDS).reason()).isEqualTo(Reason.INTERRUPTED);
+            assertThat(outcome.get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS).reason())
+                    .isEqualTo(Reason.INTERRUPTED);
         }
     }
 
     @Test
     void listenerThatThrowsCostsNobodyAnything() {
         ConcurrentLinkedQueue<String> heard = new ConcurrentLinkedQueue<>();
-        ClientOptions options = ClientOptions.of(addresses())
+        ClientOptions options = options()
                 .withListener(new ClusterListener() {
                     @Override
                     public void standingChanged(HostPort node, Standing before, Standing now, String reason) {
@@ -262,13 +278,13 @@ class NameServerClientIT {
 
     @Test
     void callbacksDoNotHoldTheConnections() throws Exception {
-        try (NameServerClient client = NameServerClient.connect(addresses())) {
+        try (NameServerClient client = NameServerClient.start(options())) {
             nodes.forEach(node -> node.node.delay = Duration.ofMillis(50));
             CompletableFuture<Boolean> inside = client.async().lookup("T").thenApply(answer -> {
                 client.lookup("T"); // would wait for itself on the thread that reads answers
                 return true;
             });
-            assertThat(inside.get(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(inside.get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
         }
     }
 
@@ -276,6 +292,18 @@ class NameServerClientIT {
     void addressesInAnotherFormAreRefused() {
         assertThatThrownBy(() -> NameServerClient.connect("ns-1")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> NameServerClient.connect(" ")).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    private ClientOptions options() {
+        return ClientOptions.of(addresses()).withTimeout(NEVER_REACHED);
+    }
+
+    /** Moves in small steps, so that the probes of each step can cross the real sockets. */
+    private static void advanceUntil(ManualTime time, BooleanSupplier condition) {
+        await().until(() -> {
+            time.advance(Duration.ofMillis(500));
+            return condition.getAsBoolean();
+        });
     }
 
     private static Standing standing(NameServerClient client, SocketNode node) {

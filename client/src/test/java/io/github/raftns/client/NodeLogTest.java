@@ -37,24 +37,24 @@ class NodeLogTest {
     @Test
     void nodeThatIsNowQuickAndNowSlowTakesALineInTenSeconds() {
         for (int i = 0; i < 600; i++) { // a minute
-            log.judged(NODE, Standing.WELL, Standing.SLOW, "late");
-            log.judged(NODE, Standing.SLOW, Standing.WELL, "quick");
+            log.healthChanged(NODE, Standing.WELL, Standing.SLOW, "late");
+            log.healthChanged(NODE, Standing.SLOW, Standing.WELL, "quick");
             time.advance(NodeLog.BETWEEN_LINES.dividedBy(100));
         }
-        assertThat(told(Level.INFO)).hasSize(6);
-        assertThat(told(Level.INFO).get(1)).contains("untold-before=199");
-        assertThat(told(Level.WARN)).isEmpty();
+        assertThat(previous(Level.INFO)).hasSize(6);
+        assertThat(previous(Level.INFO).get(1)).contains("untold-before=199");
+        assertThat(previous(Level.WARN)).isEmpty();
     }
 
     @Test
-    void nodeThatIsLeftIsAWarningWhateverWasToldBefore() {
-        log.judged(NODE, Standing.WELL, Standing.SILENT, "late");
-        log.judged(NODE, Standing.SILENT, Standing.LEFT, "silent");
-        log.judged(new HostPort("ns-2", 9876), Standing.WELL, Standing.LEFT, "gone");
-        assertThat(told(Level.WARN)).hasSize(2);
+    void nodeThatIsMarkedDownIsAWarningWhateverWasLoggedBefore() {
+        log.healthChanged(NODE, Standing.WELL, Standing.SILENT, "late");
+        log.healthChanged(NODE, Standing.SILENT, Standing.LEFT, "silent");
+        log.healthChanged(new HostPort("ns-2", 9876), Standing.WELL, Standing.LEFT, "gone");
+        assertThat(previous(Level.WARN)).hasSize(2);
     }
 
-    private List<String> told(Level level) {
+    private List<String> previous(Level level) {
         return lines.list.stream()
                 .filter(line -> line.getLevel() == level)
                 .map(ILoggingEvent::getFormattedMessage)

@@ -5,10 +5,11 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * What was asked for, and how far it can be relied on.
+ * Holds the result of a read, with what is needed to judge how fresh it is.
  *
- * @param stamp where in the cluster's history the value was read, and by which node
- * @param kept how long ago this client got it; zero unless no node answered and the last known value was taken instead
+ * @param stamp the node that answered, and the log index at which it read the value
+ * @param kept how long the value has been in the client's cache; zero unless no node answered and the cached value was
+ *     used
  */
 public record Answer<T>(T value, Stamp stamp, Duration kept) {
     public Answer {
@@ -17,25 +18,25 @@ public record Answer<T>(T value, Stamp stamp, Duration kept) {
         Objects.requireNonNull(kept, "kept");
     }
 
-    /** Of a node, just now. */
+    /** Creates an answer that a node has just given. */
     public Answer(T value, Stamp stamp) {
         this(value, stamp, Duration.ZERO);
     }
 
-    /** Whether this is the last known value, because no node answered. */
+    /** Whether the value comes from the client's cache, because no node answered. */
     public boolean isKept() {
         return !kept.isZero();
     }
 
     /**
-     * The value showed all that a leader had committed so long ago, and may miss what came since; {@link Stamp#NEVER}
-     * when the node had never heard a leader.
+     * Returns how stale the value may be: it includes everything that a leader had committed this long ago. The age is
+     * {@link Stamp#NEVER} if the node had never had contact with a leader.
      */
     public Duration age() {
         return stamp.age().equals(Stamp.NEVER) ? Stamp.NEVER : stamp.age().plus(kept);
     }
 
-    /** The same about another value, made of this one. */
+    /** Returns an answer with a converted value and the same stamp and age. */
     public <R> Answer<R> map(Function<? super T, ? extends R> change) {
         return new Answer<>(change.apply(value), stamp, kept);
     }

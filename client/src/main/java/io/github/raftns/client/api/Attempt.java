@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * One node that was asked, and what came of it.
+ * Describes one request of a call to one node, and its outcome.
  *
  * @param after from the start of the call to this outcome
- * @param outcome in words, such as {@code no answer within 1000 ms}
+ * @param outcome a text for people, such as {@code no answer within 1000 ms}
  */
 public record Attempt(HostPort node, Duration after, String outcome) {
     public Attempt {

@@ -4,24 +4,24 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Term;
 
 /**
- * Hears what happens between the client and the cluster, for logs, alerts and tests. Called on the client's own threads:
- * it must return at once. What it throws is logged and costs nobody anything.
+ * Receives changes of leader, node health and cluster identity, for logs, alerts and tests. It is called on the
+ * client's own threads and must not block. An exception that it throws is logged and otherwise ignored.
  */
 public interface ClusterListener {
     /** A leader is known in a term newer than all before. */
     default void leaderChanged(Member leader, Term term) {}
 
     /**
-     * The client thinks otherwise of a node. From {@link Standing#LEFT} on it asks it in the background alone.
+     * The health of a node has changed. A node that is {@link Standing#LEFT} gets only probes.
      *
-     * @param reason in words
+     * @param reason a text for people
      */
     default void standingChanged(HostPort node, Standing before, Standing now, String reason) {}
 
     /**
-     * Every node that answers belongs to another cluster than before; or, where both are the same, its state was set back,
-     * as by a restored copy, and its leaders have been behind what this client had seen for forty seconds. What was known,
-     * such as how far this client has read, is forgotten.
+     * All responding nodes belong to another cluster than before. If both ids are equal, the cluster's state was rolled
+     * back, as by a restored backup, and its leaders have been behind what this client had seen for forty seconds. The
+     * client forgets what it knew, such as the highest index that it has read.
      */
     default void clusterReplaced(String formerId, String id) {}
 }

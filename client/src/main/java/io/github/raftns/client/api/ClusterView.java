@@ -6,12 +6,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The cluster as this client knows it at one moment, from answers and from questions in the background.
+ * Describes the cluster as this client knows it at one moment, from responses and probes.
  *
- * @param id of the cluster; empty until a node has told it
- * @param term the newest that any node spoke of
+ * @param id of the cluster; empty until a node has reported it
+ * @param term the newest that any node has reported
  * @param leader of that term, when one is known
- * @param members as the cluster itself names them; unmodifiable, empty until a node has told them
+ * @param members as the cluster itself names them; unmodifiable, empty until a node has reported them
  * @param nodes the addresses that are asked; unmodifiable
  */
 public record ClusterView(String id, Term term, Optional<Member> leader, List<Member> members, List<NodeView> nodes) {

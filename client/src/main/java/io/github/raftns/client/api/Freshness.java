@@ -4,7 +4,7 @@ import io.github.raftns.rpc.model.LogIndex;
 import java.util.Objects;
 
 /**
- * How fresh the answer to a read must be. The fresher, the more nodes have to work for it to be given at all.
+ * Says how fresh the answer to a read must be. The stronger the level, the more nodes must be working to answer it.
  *
  * @param index the least index of {@link Level#AT_LEAST}; {@link LogIndex#NONE} of the others
  */
@@ -14,13 +14,13 @@ public record Freshness(Level level, LogIndex index) {
         /** Whatever the node that is asked has applied; two reads may go back in time when they reach two nodes. */
         LOCAL,
         /**
-         * Never older than what this client has returned before: its own writes and earlier reads included. That a known route
-         * has not changed may be said by a node that is behind, whose stamp says so.
+         * Never older than what this client has returned before: its own writes and earlier reads included. That a
+         * known route has not changed may be said by a node that is behind, whose stamp says so.
          */
         SEEN,
         /** Not before the change of a given index is applied. */
         AT_LEAST,
-        /** Everything that anybody was told is done when the read began. Needs a leader and a majority. */
+        /** Includes every write that was acknowledged before the read began. Needs a leader and a quorum. */
         LINEARIZABLE
     }
 
@@ -28,7 +28,9 @@ public record Freshness(Level level, LogIndex index) {
     private static final Freshness SEEN = new Freshness(Level.SEEN, LogIndex.NONE);
     private static final Freshness LINEARIZABLE = new Freshness(Level.LINEARIZABLE, LogIndex.NONE);
 
-    /** @throws IllegalArgumentException when an index comes with a level that has none, or does not with one that has */
+    /**
+     * @throws IllegalArgumentException when an index comes with a level that has none, or does not with one that has
+     */
     public Freshness {
         Objects.requireNonNull(level, "level");
         if ((level == Level.AT_LEAST) == index.equals(LogIndex.NONE)) {

@@ -4,7 +4,7 @@ import io.github.raftns.rpc.model.HostPort;
 import java.util.Objects;
 
 /**
- * One node of the cluster as the others name it.
+ * Identifies one member of the cluster by its id and its advertised address.
  *
  * @param id unique in the cluster, never reused for another machine
  * @param address where it says that clients reach it

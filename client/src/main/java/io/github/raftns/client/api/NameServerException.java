@@ -5,21 +5,21 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * A call that did not do what it was asked for. Says why, whether the change may have been made all the same, and what
- * each node that was asked had to say.
+ * Reports a call that has failed. It gives the reason, whether a write may have been applied nevertheless, and the
+ * outcome at each node that was tried.
  */
 public final class NameServerException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /** Why, and with it what the caller can do next. */
     public enum Reason {
-        /** No node gave a usable answer within the deadline. Asking again is right once the cluster is well. */
+        /** No node gave a usable answer within the deadline. Retry once the cluster is healthy. */
         NO_ANSWER,
-        /** A node judged the request and refused it; it would be refused again. */
+        /** A node refused the request; it would be refused again. */
         REFUSED,
         /**
-         * The session of a write has ended, so nobody knows any more whether an earlier attempt was applied. Read before
-         * writing again.
+         * The session of a write has ended, so nobody knows any more whether an earlier attempt was applied. Read
+         * before writing again.
          */
         SESSION_EXPIRED,
         /** Too many calls of this client are unanswered; nothing was sent. */
@@ -69,10 +69,10 @@ public final class NameServerException extends RuntimeException {
     }
 
     private static String text(String problem, boolean mayHaveBeenApplied, List<Attempt> attempts) {
-        String doubt = mayHaveBeenApplied ? "; it may have been applied" : "";
+        String applied = mayHaveBeenApplied ? "; it may have been applied" : "";
         String asked = attempts.isEmpty()
                 ? ""
                 : " [" + attempts.stream().map(Attempt::toString).collect(Collectors.joining("; ")) + "]";
-        return problem + doubt + asked;
+        return problem + applied + asked;
     }
 }

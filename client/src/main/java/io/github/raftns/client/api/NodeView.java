@@ -4,10 +4,11 @@ import io.github.raftns.rpc.model.HostPort;
 import java.util.Objects;
 
 /**
- * One node as this client knows it.
+ * Describes one node as this client knows it.
  *
- * @param last of its latest answer: who it is, how far it was, and how long ago it had heard a leader; {@link Stamp#NONE}
- *     before the first one
+ * @param standing its health
+ * @param last the stamp of its latest response: its id, its applied index and the age of its leader contact;
+ *     {@link Stamp#NONE} before the first response
  */
 public record NodeView(HostPort address, Standing standing, Stamp last) {
     public NodeView {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Where one topic lives.
+ * Holds the route of one topic: the broker groups and queues that serve it.
  *
  * @param details all that nodes say of it
  * @param json the same as they said it ({@code TopicRouteData} as standard JSON), for whoever hands it on

@@ -8,13 +8,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a watch tells. Whoever puts and removes routes as each update says has those of the cluster, complete or not; a
- * route may be told twice, and one that changes often is told as it was at the end.
+ * Holds the route changes that a watch delivers at once. A listener that applies every update, complete or not, to its
+ * own table has the cluster's routes. A route may be delivered twice, and one that changes quickly is delivered in its
+ * latest state.
  *
- * @param index every change up to it is told, by this update and those before; never less than before, unless it is
- *     complete
- * @param complete these are all there is: the watch has begun, or fell so far behind that nobody knows what happened
- *     meanwhile. Of the topics that the watch names, none is missing
+ * @param index every change up to it is delivered, by this update and those before; never less than before, unless it
+ *     is complete
+ * @param complete whether this is a full snapshot: the watch has just begun, or fell too far behind to resume. Of the
+ *     topics that the watch names, none is missing
  * @param routes by topic; empty for a topic that has no route (any more). Sorted, unmodifiable
  */
 public record RouteUpdate(LogIndex index, boolean complete, SortedMap<String, Optional<Route>> routes) {

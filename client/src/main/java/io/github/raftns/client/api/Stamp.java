@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Where in the cluster's history an answer was given. Two answers of equal index come from equal states, whichever nodes
- * gave them.
+ * Holds the header of a response: the node that answered, its applied log index, its term and its leader. Two answers
+ * with the same index come from the same state, whichever nodes gave them.
  *
  * @param index of the last change that the answering node had applied
  * @param term the node was in
@@ -33,7 +33,7 @@ public record Stamp(LogIndex index, Term term, String node, Optional<Member> lea
         Objects.requireNonNull(age, "age");
     }
 
-    /** False of {@link #NONE}. */
+    /** Whether the response had a header; false for {@link #NONE}. */
     public boolean isGiven() {
         return !node.isEmpty();
     }

@@ -1,19 +1,19 @@
 package io.github.raftns.client.api;
 
 /**
- * What the client thinks of one node, from best to worst. Calls go to the best there is; every node that is not {@link
- * #WELL} is asked again in the background, until an answer makes it so.
+ * Describes the health of one node as the client sees it, from best to worst. Calls go to the best node there is. Every
+ * node that is not {@link #WELL} is probed in the background until it is.
  *
  * <pre>
- *          meaning                                              left behind by
- * WELL     answers, has a leader, keeps up
- * NEW      has not been asked yet                               its first answer
- * SLOW     answers later than others                            a quick answer
- * ADRIFT   has no leader, or heard none for too long            an answer that shows one
- * SILENT   owes answers, and nobody is known to do better, or   any answer
- *          others were quicker twice in a row
- * LEFT     owes answers while others give theirs, broke off,    any answer
- *          cannot be reached, or is no node of this cluster
+ *          meaning                                                ended by
+ * WELL     healthy: responds, has a leader and keeps up
+ * NEW      has not responded yet                                  its first response
+ * SLOW     responds later than the others                         a quick response
+ * ADRIFT   has no leader, or no leader contact for too long       a response that shows a leader
+ * SILENT   unresponsive while no node is known to do better, or   any response
+ *          lost two hedged reads in a row
+ * LEFT     down: unresponsive while others respond, disconnected, any response
+ *          unreachable, or not a node of this cluster
  * </pre>
  */
 public enum Standing {

@@ -6,24 +6,27 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What each node said to one call that it did not answer. Guarded by its owner; most calls never write into it. */
+/**
+ * Records the outcomes of a call's failed attempts, for its error message. It is guarded by the call, and most calls
+ * never write to it.
+ */
 final class AttemptLog {
-    /** The first ones say most. */
-    private static final int TOLD_MAX = 32;
+    /** Later outcomes are dropped; the first ones explain most. */
+    private static final int ENTRIES_MAX = 32;
 
     private List<Attempt> attempts = List.of();
 
-    /** What a node says again and again is told once. */
+    /** Records an outcome, unless the same node has had it before. */
     void note(HostPort node, Duration after, String outcome) {
-        for (Attempt told : attempts) {
-            if (told.node().equals(node) && told.outcome().equals(outcome)) {
+        for (Attempt known : attempts) {
+            if (known.node().equals(node) && known.outcome().equals(outcome)) {
                 return;
             }
         }
         if (attempts.isEmpty()) {
             attempts = new ArrayList<>(4);
         }
-        if (attempts.size() < TOLD_MAX) {
+        if (attempts.size() < ENTRIES_MAX) {
             attempts.add(new Attempt(node, after, outcome));
         }
     }

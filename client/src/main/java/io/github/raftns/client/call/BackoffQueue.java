@@ -8,23 +8,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Calls that found nobody to ask, or were turned away everywhere. Each tries again after a rest that doubles and is never
- * the same for two; all of them as soon as a node is better than it was. Any thread.
+ * Delays calls that found no usable node or were rejected by all of them. Each retries after a jittered backoff that
+ * doubles, and all retry as soon as a node's health improves. Any thread.
  */
 final class BackoffQueue {
     private static final long FIRST_MILLIS = 5;
     private static final int DOUBLINGS_MAX = 5;
 
     private final Timers timers;
-    private final Set<CallExecution> resting = ConcurrentHashMap.newKeySet();
+    private final Set<CallExecution> waiting = ConcurrentHashMap.newKeySet();
 
     BackoffQueue(Timers timers) {
         this.timers = timers;
     }
 
-    /** @param round how often this call has rested before */
-    void rest(CallExecution execution, int round) {
-        if (!resting.add(execution)) {
+    /** @param round how often this call has backed off before */
+    void backOff(CallExecution execution, int round) {
+        if (!waiting.add(execution)) {
             return; // it will be woken
         }
         long most = FIRST_MILLIS << Math.min(round, DOUBLINGS_MAX);
@@ -32,13 +32,13 @@ final class BackoffQueue {
         timers.after(Duration.ofNanos((long) (most * part * 1_000_000)), () -> wake(execution));
     }
 
-    /** Each once: those that find nobody again rest again while the others are woken. */
+    /** Wakes each call once, even if it backs off again while the others are being woken. */
     void wakeAll() {
-        List.copyOf(resting).forEach(this::wake);
+        List.copyOf(waiting).forEach(this::wake);
     }
 
     private void wake(CallExecution execution) {
-        if (resting.remove(execution)) {
+        if (waiting.remove(execution)) {
             execution.next();
         }
     }

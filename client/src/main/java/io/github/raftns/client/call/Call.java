@@ -13,14 +13,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One request to the cluster, whichever node will answer it.
+ * Describes one request to the cluster, whichever node will answer it.
  *
  * @param code of {@code RequestCode}
- * @param fields ext-fields of the request; the marker, freshness and patience are added to them. Sorted, unmodifiable
+ * @param fields ext-fields of the request; the marker, freshness and wait limit are added to them. Sorted, unmodifiable
  * @param freshness of the answer to a read; writes have {@link Freshness#local()}
  * @param timeout from the moment of the call to its end, all attempts, connects and waits included
- * @param touched of a change that makes no other routes than those of some topics, these; empty for all, unless code and
- *     fields say better
+ * @param touched the only topics whose routes a write can change; empty for all topics, unless the code and the fields
+ *     name one
  */
 public record Call(
         int code,
@@ -30,18 +30,18 @@ public record Call(
         Freshness freshness,
         Duration timeout,
         List<String> touched) {
-    private static final int LEAST_PART = 10;
+    private static final int MIN_TIME_DIVISOR = 10;
 
-    /** Who may answer, and what may be tried again. */
+    /** Says which nodes may answer the call, and when it may be retried. */
     public enum Kind {
         /** Any node that is fresh enough; may be asked of several at once. */
         READ,
         /**
-         * The leader, or whoever reaches it. Twice does no harm (a sequence number or its nature sees to that), so it is
-         * tried again after an unknown outcome.
+         * Goes to the leader, or to a node that forwards it. It is idempotent, by nature or by a sequence number, so it
+         * is retried after an unknown outcome.
          */
         WRITE,
-        /** The same, but tried again only where certainly nothing was done. */
+        /** Like {@link #WRITE}, but retried only if it was certainly not executed. */
         WRITE_ONCE
     }
 
@@ -83,12 +83,12 @@ public record Call(
                 code, Collections.emptySortedMap(), EncodedBody.EMPTY, Kind.WRITE_ONCE, Freshness.local(), timeout);
     }
 
-    /** With less time than this left a change is not sent for the first time: nobody would hear what became of it. */
-    Duration leastForAnAttempt() {
-        return timeout.dividedBy(LEAST_PART);
+    /** With less time left, a write is not sent for the first time: its response would come too late. */
+    Duration minTimeToSend() {
+        return timeout.dividedBy(MIN_TIME_DIVISOR);
     }
 
-    /** Whether routes may be others after it. */
+    /** Whether the call may change any route. */
     boolean mayChangeRoutes() {
         return switch (code) {
             case RequestCode.OPEN_SESSION, RequestCode.CLOSE_SESSION, RequestCode.QUERY_DATA_VERSION -> false;
@@ -99,8 +99,8 @@ public record Call(
         };
     }
 
-    /** What is wanted, for messages: the code and the fields. */
-    String words() {
+    /** Returns the code and the fields, for messages. */
+    String describe() {
         return "request " + code + (fields.isEmpty() ? "" : " " + Printable.excerpt(fields.toString()));
     }
 

@@ -2,7 +2,7 @@ package io.github.raftns.client.call;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts what calls cost. Any thread. */
+/** Counts calls, attempts, hedges and failures for the client's statistics. Any thread. */
 public final class CallCounters {
     final LongAdder calls = new LongAdder();
     final LongAdder attempts = new LongAdder();

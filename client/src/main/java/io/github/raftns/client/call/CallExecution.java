@@ -3,15 +3,14 @@ package io.github.raftns.client.call;
 import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.api.NameServerException.Reason;
 import io.github.raftns.client.api.Stamp;
-import io.github.raftns.client.api.Standing;
 import io.github.raftns.client.cluster.History;
 import io.github.raftns.client.cluster.Node;
 import io.github.raftns.client.cluster.Transport;
 import io.github.raftns.rpc.client.RpcException;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.Marker;
-import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,117 +22,150 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One call on its way: which nodes it was put to, and what comes next.
+ * Takes one call from node to node until it has an answer or its deadline has passed. This class holds what reads and
+ * writes share; {@link HedgedRead} and {@link RetriedWrite} decide which node comes next, and what follows when it is
+ * slow.
  *
  * <pre>
- * what happens                          read                            write
- * no connection yet                     the next node is connected to as well; the first connection takes it
- * no answer for longer than usual       put to another node too         waits
- * no answer within its part of the time the same; the node is doubted   put to another if that is safe
- * connection ends                       put to another; node left       put to another if that is safe; node left
- * busy, behind, does not lead           put to another
- * all were asked                        a short rest and a new round; late answers are welcome
+ * event                          reaction
+ * no connection yet              connect to the next node as well; the first connection takes the call
+ * the connection ends            mark the node down; try another, if the subclass finds that safe
+ * busy, behind, not the leader   try another node
+ * all nodes were tried           back off and start a new round; late responses are still accepted
  * </pre>
  *
- * <p>Any thread; the lock is held to decide, never while anything is sent or completed.
+ * <p>Any thread. The object's own lock is held to decide, never while anything is sent or completed.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
-final class CallExecution {
+abstract sealed class CallExecution permits HedgedRead, RetriedWrite {
     private static final Logger LOG = LoggerFactory.getLogger(CallExecution.class);
 
-    /** Of the deadline, what one node may use up while others could be asked. */
-    private static final int ATTEMPT_PART = 3;
-    /** Of an attempt, what a node may wait for the freshness asked of it: it must answer before it counts as hung. */
-    private static final int PATIENCE_PART = 2;
-    /** Times what is usual: a node that takes longer is worse than the others, and not only as slow as they are. */
-    private static final int SLOWNESS_MAX = 3;
-    /**
-     * After which a node that has not answered a change is asked whether it is well. A change may take long and is never
-     * put to two nodes at once, but nobody should wait for a node that hangs.
-     */
-    private static final Duration WRITE_DOUBT = Duration.ofMillis(300);
+    /** One node may use a third of the call's timeout while others could be tried. */
+    private static final int ATTEMPT_DIVISOR = 3;
 
-    private final Calls calls;
-    private final Call call;
+    final Calls calls;
+    final Call call;
+
+    /** The nodes tried in this round. Guarded by this. */
+    final List<Node> tried = new ArrayList<>(4);
+
+    /** Guarded by this. */
+    final InFlightAttempts inFlight = new InFlightAttempts();
+
     private final CompletableFuture<Reply> result = new CompletableFuture<>();
     private final long startNanos;
     private final long deadlineNanos;
 
-    // of the cluster that answers; guarded by this
-    private History history;
-    private ReadRequirement requirement;
-
-    /** Of {@link HedgeTimer}. */
-    private volatile long waitsSince;
-
     // guarded by this
-    private final List<Node> tried = new ArrayList<>(4);
-    private final InFlightAttempts unanswered = new InFlightAttempts();
+    private final AttemptLog log = new AttemptLog();
+    private History history;
     private int connecting;
     private int rounds;
     private boolean over;
-    private boolean watched;
-    /** For the parts of a call that have no deadline of their own; null until there was one. */
+
+    /** Bounds connecting and backing off, which have no deadline of their own; null until the call does either. */
     private Timers.Timer deadline;
 
-    /** It was sent at least once without any word of what became of it. */
-    private boolean doubt;
-    /** An answer to fall back on when no node has a better one soon; null when there is none. */
-    private Reply spare;
+    /** The reply to use if no node has a better one soon; null if there is none. */
+    private Reply fallback;
 
-    private final AttemptLog log = new AttemptLog();
-
-    CallExecution(Calls calls, Call call) {
+    /** @param history of the cluster that the call starts in */
+    CallExecution(Calls calls, Call call, History history) {
         this.calls = calls;
         this.call = call;
         this.startNanos = calls.clock().nanoTime();
         this.deadlineNanos = startNanos + call.timeout().toNanos();
-        this.history = calls.cluster().history();
-        this.requirement = new ReadRequirement(call, history);
+        this.history = history;
     }
 
-    CompletableFuture<Reply> result() {
+    final CompletableFuture<Reply> result() {
         return result;
     }
 
-    // --- whom to ask
+    // --- where reads and writes differ
 
-    /** Puts the call to the best node that was not tried in this round. */
-    void next() {
+    /** Returns the best node that is not in {@link #tried}, or null. Called with the lock held. */
+    abstract Node selectNode();
+
+    /** Whether another attempt is pointless although some time is left. */
+    abstract boolean isTooLate(long leftNanos);
+
+    /** Whether the call may continue in a cluster that has replaced the one it started in. */
+    abstract boolean survivesClusterReplacement();
+
+    /** Sends one attempt, if {@link #admit} allows it, and passes its outcome to {@link #onOutcome}. */
+    abstract void send(Node node, Transport transport, boolean hedge);
+
+    /** Returns the index that a node must have applied for this response to count. */
+    abstract LogIndex requiredIndex(IncomingResponse response);
+
+    /** Handles a response that answers the call, as a rule by {@link #accept}. */
+    abstract void onAnswer(PendingAttempt attempt, IncomingResponse response, Stamp stamp);
+
+    /**
+     * Records what the accepted attempt shows about the speed of nodes.
+     *
+     * @param slower the attempts that were sent before it and are still unanswered
+     */
+    void onAccepted(PendingAttempt attempt, List<PendingAttempt> slower) {
+        if (slower.isEmpty()) {
+            attempt.node.answeredFirst();
+        }
+    }
+
+    /** The node has not applied the required index; another attempt follows. */
+    void onBehind(Node node) {}
+
+    /** Reports a node that let an attempt time out to the health tracker. */
+    void onTimeout(PendingAttempt attempt, String outcome) {
+        calls.health().timedOut(attempt.node, attempt.sentNanos, attempt.timeout, outcome);
+    }
+
+    /** Handles an attempt that may have been executed, or may still be. */
+    abstract void onUnknownOutcome(PendingAttempt attempt, String outcome);
+
+    /** Whether an attempt that was given up may have changed the cluster's state. Called with the lock held. */
+    abstract boolean earlierAttemptMayHaveApplied();
+
+    /** Whether the call may have changed the cluster's state if it fails now. Called with the lock held. */
+    abstract boolean mayHaveBeenApplied();
+
+    // --- choosing a node
+
+    /** Sends the call to the best node that was not tried in this round. */
+    final void next() {
         next(false);
     }
 
-    /** @param hedge another node has it already */
-    private void next(boolean hedge) {
-        long left = deadlineNanos - calls.clock().nanoTime();
+    /** @param hedge whether to send although another node still has time to answer */
+    final void next(boolean hedge) {
+        long left = leftNanos();
         if (left <= 0 || isTooLate(left) || calls.isClosed()) {
-            timeIsUp();
+            expire();
             return;
         }
-        if (!isOfThisCluster() && call.kind() != Call.Kind.READ) {
+        if (!survivesClusterReplacement() && !isSameCluster()) {
             fail(Reason.NO_ANSWER, "the cluster was replaced by another one");
             return;
         }
         Node node;
         synchronized (this) {
-            if (isOver() || (!hedge && unanswered.isAwaited())) {
+            if (isOver() || (!hedge && inFlight.isAwaited())) {
                 return;
             }
-            node = call.kind() == Call.Kind.READ
-                    ? calls.choice().forRead(tried, demand().index())
-                    : calls.choice().forWrite(tried);
+            node = selectNode();
             if (node != null) {
                 tried.add(node);
                 connecting++;
-            } else if (connecting > 0 || unanswered.isAwaited()) {
-                return; // theirs is the next move
+            } else if (connecting > 0 || inFlight.isAwaited()) {
+                return; // their outcome continues the call
             }
         }
         if (node == null) {
-            rest(left);
+            backOff(left);
             return;
         }
-        Transport open = node.wire();
+        Transport open = node.transport();
         if (open != null) {
             send(node, open, hedge);
             return;
@@ -142,405 +174,252 @@ final class CallExecution {
             if (problem == null) {
                 send(node, made, hedge);
             } else {
-                unreachable(node, problem);
+                onUnreachable(node, problem);
             }
         });
-        setTimer(left);
-        calls.timers().after(Calls.HEAD_START, () -> stillConnecting(hedge));
-    }
-
-    /** Whether to send it now would only make its outcome unknown. */
-    private synchronized boolean isTooLate(long leftNanos) {
-        return call.kind() != Call.Kind.READ
-                && !doubt
-                && unanswered.isEmpty()
-                && leftNanos < call.leastForAnAttempt().toNanos();
+        armDeadline(left);
+        calls.timers().after(Calls.HEAD_START, () -> onSlowConnect(hedge));
     }
 
     /** A connection that takes longer than its head start races with the next node's. */
-    private void stillConnecting(boolean hedge) {
+    private void onSlowConnect(boolean hedge) {
         boolean waits;
         synchronized (this) {
-            waits = connecting > 0 && (hedge || !unanswered.isAwaited());
+            waits = connecting > 0 && (hedge || !inFlight.isAwaited());
         }
-        if (waits && !fallBack()) {
+        if (waits && !useFallback()) {
             next(hedge);
         }
     }
 
-    private void unreachable(Node node, Throwable problem) {
+    private void onUnreachable(Node node, Throwable problem) {
         synchronized (this) {
             connecting--;
             note(node, problem.getMessage());
         }
-        calls.cluster().leave(node, problem.getMessage());
-        next(false);
+        calls.health().markDown(node, problem.getMessage());
+        next();
     }
 
-    /** All were tried, or there is nobody to ask. */
-    private void rest(long leftNanos) {
-        if (fallBack()) {
+    /** Ends the round: all nodes were tried, or none is usable. */
+    private void backOff(long leftNanos) {
+        if (useFallback()) {
             return;
         }
         int round;
         synchronized (this) {
             tried.clear();
-            unanswered.forEach(late -> tried.add(late.node)); // it has the call already
+            inFlight.forEach(late -> tried.add(late.node)); // it has the call already
             round = rounds++;
         }
-        setTimer(leftNanos);
-        calls.waiting().rest(this, round);
+        armDeadline(leftNanos);
+        calls.backoff().backOff(this, round);
     }
 
-    private void setTimer(long leftNanos) {
+    private void armDeadline(long leftNanos) {
         synchronized (this) {
             if (deadline != null || isOver()) {
                 return;
             }
-            deadline = calls.timers().after(Duration.ofNanos(leftNanos), this::timeIsUp);
+            deadline = calls.timers().after(Duration.ofNanos(leftNanos), this::expire);
         }
-        calls.depend(this);
+        calls.track(this);
         if (isOver()) {
-            calls.forget(this);
+            calls.untrack(this);
         }
     }
 
-    // --- asking
-
-    private void send(Node node, Transport transport, boolean hedge) {
-        long left = Math.max(1, deadlineNanos - calls.clock().nanoTime());
-        if (isTooLate(left)) {
-            timeIsUp();
-            return;
+    /** Switches to the history of the cluster that answers now, and returns whether that is another one. */
+    final synchronized boolean followCluster() {
+        if (isSameCluster()) {
+            return false;
         }
-        Duration patience = Duration.ofNanos(Math.min(left, patienceNanos(node)));
-        PendingAttempt mine = new PendingAttempt(node, calls.cluster().awake().nanoTime(), patience);
-        boolean watch;
-        synchronized (this) {
-            connecting--;
-            if (isOver()) {
-                return;
-            }
-            if (!hedge && unanswered.isAwaited()) {
-                tried.remove(node); // another one was connected first; this one is as good as before
-                return;
-            }
-            unanswered.add(mine);
-            watch = call.kind() == Call.Kind.READ && !watched;
-            watched |= watch;
-        }
-        calls.tally().attempts.increment();
-        Timers.Timer doubtTimer = call.kind() == Call.Kind.READ
-                ? () -> {}
-                : calls.timers().after(shorter(WRITE_DOUBT, patience), () -> waitLong(mine));
-        transport.send(request(node, patience), Duration.ofNanos(left)).whenComplete((answer, fault) -> {
-            doubtTimer.cancel();
-            settle(mine, answer, fault);
-        });
-        if (watch) {
-            calls.impatience().watch(this);
-        }
+        history = calls.cluster().history();
+        return true;
     }
 
-    private long patienceNanos(Node node) {
-        long part = call.timeout().toNanos() / ATTEMPT_PART;
-        return switch (call.kind()) {
-                // when all nodes are slow, asking another one makes them slower
-            case READ -> Math.max(part, SLOWNESS_MAX * calls.cluster().pace().usualNanos());
-            case WRITE -> calls.choice().isAlone(node) ? Long.MAX_VALUE : part;
-            case WRITE_ONCE -> Long.MAX_VALUE; // nobody else may be asked
-        };
+    final synchronized History history() {
+        return history;
     }
 
-    private static Duration shorter(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? one : other;
-    }
-
-    /** The node is asked whether it is well, and the change put to another one if that takes too long. */
-    private void waitLong(PendingAttempt mine) {
-        calls.cluster().doubt(mine.node);
-        if (call.kind() == Call.Kind.WRITE) {
-            Duration more = mine.patience.minus(shorter(WRITE_DOUBT, mine.patience));
-            calls.timers().after(more, () -> passOver(mine));
-        }
-    }
-
-    /** The change has had its part of the time here. A late answer is welcome: where all take long, none is sooner. */
-    private void passOver(PendingAttempt mine) {
-        synchronized (this) {
-            if (isOver() || !unanswered.passOver(mine)) {
-                return;
-            }
-            doubt = true;
-            note(mine.node, mine.silence());
-        }
-        silent(mine, mine.silence());
-        next(false);
-    }
-
-    /** A follower that waits for the leader is silent for a reason that is not its own. */
-    private void silent(PendingAttempt mine, String outcome) {
-        if (call.kind() == Call.Kind.READ || calls.cluster().leads(mine.node)) {
-            calls.cluster().silent(mine.node, mine.sentNanos, mine.patience, outcome);
-        } else {
-            calls.cluster().doubt(mine.node);
-        }
-    }
-
-    /** What was seen of a cluster asks for nothing of the one that has replaced it. */
-    private synchronized ReadRequirement demand() {
-        if (!isOfThisCluster()) {
-            history = calls.cluster().history();
-            requirement = new ReadRequirement(call, history);
-        }
-        return requirement;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // each is one of its kind
-    private synchronized boolean isOfThisCluster() {
+    @SuppressWarnings("ReferenceEquality") // each cluster has its own instance
+    private synchronized boolean isSameCluster() {
         return history == calls.cluster().history();
     }
 
-    private OutgoingRequest request(Node node, Duration patience) {
+    // --- sending
+
+    final long leftNanos() {
+        return deadlineNanos - calls.clock().nanoTime();
+    }
+
+    /** The time that one node gets while others could be tried. */
+    final long attemptShareNanos() {
+        return call.timeout().toNanos() / ATTEMPT_DIVISOR;
+    }
+
+    /** Records the attempt as in flight, or returns false if it must not be sent. The caller holds the lock. */
+    final boolean admit(PendingAttempt attempt, boolean hedge) {
+        connecting--;
+        if (isOver()) {
+            return false;
+        }
+        if (!hedge && inFlight.isAwaited()) {
+            tried.remove(attempt.node); // another node connected first; this one may still be tried
+            return false;
+        }
+        inFlight.add(attempt);
+        return true;
+    }
+
+    /** Returns a copy of the call's ext-fields, marked as those of a native client. */
+    final SortedMap<String, String> requestFields() {
         SortedMap<String, String> fields = new TreeMap<>(call.fields());
         fields.put(Marker.REQUEST, "1");
-        if (call.kind() == Call.Kind.READ) {
-            demand().addTo(fields, node.lastStamp().index(), patience.dividedBy(PATIENCE_PART));
-        }
-        return OutgoingRequest.of(call.code(), fields, call.body());
+        return fields;
     }
 
-    /**
-     * It has waited longer than reads usually do. Comes again and again until every node that was asked has answered or was
-     * found to be silent, also when somebody else has answered long ago.
-     */
-    void impatient() {
-        List<PendingAttempt> overdue;
-        boolean again;
-        synchronized (this) {
-            watched = false;
-            if (unanswered.isEmpty()) {
-                return;
-            }
-            overdue = unanswered.overdue(calls.cluster().awake().nanoTime());
-            overdue.forEach(late -> note(late.node, late.silence()));
-            again = !isOver() && spare == null && mayAskAnother(!overdue.isEmpty());
-            watched = !isSettled();
-        }
-        fallBack();
-        if (!isSettled()) {
-            calls.impatience().watch(this);
-        }
-        if (again) {
-            calls.tally().hedges.increment();
-            next(true);
-        }
-        for (PendingAttempt late : overdue) {
-            calls.cluster().silent(late.node, late.sentNanos, late.patience, late.silence());
-        }
-        if (!overdue.isEmpty()) {
-            next(false); // when nobody else is left it goes round once more
-        }
-    }
+    // --- outcomes of attempts
 
-    /**
-     * To leave a node that is known to owe answers costs nothing: it is none the busier for it. Unless thousands wait for
-     * theirs: then it may be this side that does not keep up, and would have twice as many answers to read.
-     *
-     * @param hung whether somebody has had his time
-     */
-    private boolean mayAskAnother(boolean hung) {
-        Node other = calls.choice().best(tried);
-        return other != null
-                && (hung
-                        || (unanswered.isStuck()
-                                && other.standing().isBetterThan(Standing.SILENT)
-                                && !calls.isCrowded())
-                        || calls.budget().take());
-    }
-
-    /** Whether nobody waits for it, and nothing can be learnt of it any more. */
-    synchronized boolean isSettled() {
-        return isOver() && !unanswered.isAwaited();
-    }
-
-    // --- outcomes
-
-    @SuppressWarnings("IllegalCatch") // a fault of ours ends the call that met it: nobody else would ever do so
-    private void settle(PendingAttempt mine, IncomingResponse answer, Throwable fault) {
+    @SuppressWarnings("IllegalCatch") // a bug here must end the call, or its caller would wait for ever
+    final void onOutcome(PendingAttempt attempt, IncomingResponse response, Throwable fault) {
         try {
             if (fault == null) {
-                answered(mine, answer);
+                onResponse(attempt, response);
             } else {
-                broken(mine, fault);
+                onTransportFailure(attempt, fault);
             }
-        } catch (Throwable ours) {
-            fail(Reason.NO_ANSWER, "a fault of the client: " + ours);
-            LOG.error("event=call-failed {}", call.words(), ours);
+        } catch (Throwable bug) {
+            fail(Reason.NO_ANSWER, "internal error in the client: " + bug);
+            LOG.error("event=call-failed {}", call.describe(), bug);
         }
     }
 
-    private void answered(PendingAttempt mine, IncomingResponse answer) {
-        Node node = mine.node;
-        Stamp stamp = calls.cluster().answered(node, answer);
-        ReplyKind verdict = ReplyKind.of(call.kind(), answer, stamp, demand().of(answer));
-        switch (verdict) {
-            case ANSWER -> take(mine, answer, stamp);
-            case UNABLE -> keep(mine, answer, stamp, "code " + answer.code() + ": " + answer.remark());
+    private void onResponse(PendingAttempt attempt, IncomingResponse response) {
+        Node node = attempt.node;
+        Stamp stamp = calls.cluster().onResponse(node, response);
+        switch (ReplyKind.of(call.kind(), response, stamp, requiredIndex(response))) {
+            case ANSWER -> onAnswer(attempt, response, stamp);
+            case UNABLE -> keepAsFallback(
+                    attempt, response, stamp, "code " + response.code() + ": " + response.remark());
             case BEHIND -> {
-                askToCatchUp(node);
-                elsewhere(mine, "behind, at index " + stamp.index());
+                onBehind(node);
+                tryAnother(attempt, "behind, at index " + stamp.index());
             }
-            case NOT_LEADER -> elsewhere(mine, "no leader: " + answer.remark());
+            case NOT_LEADER -> tryAnother(attempt, "no leader: " + response.remark());
             case BUSY -> {
-                calls.choice().busy(node);
-                elsewhere(mine, "busy: " + answer.remark());
+                calls.selector().busy(node);
+                tryAnother(attempt, "busy: " + response.remark());
             }
-            case UNKNOWN -> unknown(mine, "outcome unknown: " + answer.remark());
+            case UNKNOWN -> onUnknownOutcome(attempt, "outcome unknown: " + response.remark());
             case FOREIGN -> {
-                String what = answer.code() == ResponseCode.OTHER_CLUSTER
+                String what = response.code() == ResponseCode.OTHER_CLUSTER
                         ? "belongs to another cluster"
-                        : "answers as no node of raftns does";
-                calls.cluster().leave(node, "it " + what);
-                elsewhere(mine, what);
+                        : "is not a raftns node";
+                calls.health().markDown(node, "it " + what);
+                tryAnother(attempt, what);
             }
         }
     }
 
-    /** It was not told how far it must be, and may be there in a moment. */
-    private synchronized void askToCatchUp(Node node) {
-        if (demand().insist()) {
-            tried.remove(node);
+    private void onTransportFailure(PendingAttempt attempt, Throwable fault) {
+        Node node = attempt.node;
+        String outcome = String.valueOf(fault.getMessage());
+        RpcException.Kind kind = fault instanceof RpcException problem ? problem.kind() : RpcException.Kind.CLOSED;
+        switch (kind) {
+            case TIMED_OUT -> onTimeout(attempt, outcome);
+            case CLOSED, NOT_CONNECTED -> calls.health().disconnected(node, outcome);
+            case BACKLOGGED -> calls.selector().busy(node);
+            case ALREADY_CLOSED -> {} // an idle connection that ended just now
+        }
+        if (fault instanceof RpcException problem && !problem.mayHaveBeenExecuted()) {
+            tryAnother(attempt, outcome);
+        } else {
+            onUnknownOutcome(attempt, outcome);
         }
     }
 
-    private void take(PendingAttempt mine, IncomingResponse answer, Stamp stamp) {
-        boolean read = call.kind() == Call.Kind.READ;
-        if (read && calls.cluster().isAdrift(stamp) && hasBetterThan(Standing.ADRIFT)) {
-            keep(mine, answer, stamp, "has no leader");
-            return;
-        }
+    /** Completes the call with this response, unless it is over. */
+    final void accept(PendingAttempt attempt, IncomingResponse response, Stamp stamp) {
         List<PendingAttempt> slower;
         Reply reply;
         synchronized (this) {
-            slower = unanswered.before(mine);
+            slower = inFlight.before(attempt);
             if (isOver()) {
                 return;
             }
             end();
-            reply = reply(mine, answer, stamp);
+            reply = reply(attempt, response, stamp);
         }
         try {
-            learnFrom(mine, slower);
+            onAccepted(attempt, slower);
         } finally {
-            conclude(reply); // nobody else would: it is over
+            complete(reply); // the call is over, so nothing else would complete it
         }
     }
 
-    /** @param slower nodes that were asked before, and have not answered */
-    private void learnFrom(PendingAttempt mine, List<PendingAttempt> slower) {
-        boolean read = call.kind() == Call.Kind.READ;
-        if (read) {
-            calls.cluster().pace().answered(calls.cluster().awake().nanoTime() - mine.sentNanos);
-        }
-        if (slower.isEmpty()) {
-            mine.node.keptUp();
-        } else if (read) {
-            calls.tally().hedgesWon.increment();
-            slower.forEach(outrun -> calls.cluster().outrun(outrun.node, outrun.sentNanos));
-        }
-    }
-
-    /** Guarded by this. */
-    private Reply reply(PendingAttempt mine, IncomingResponse answer, Stamp stamp) {
-        long after = calls.clock().nanoTime() - startNanos;
-        return new Reply(answer, stamp, mine.node.address(), doubt, after, log.attempts());
-    }
-
-    private synchronized boolean hasBetterThan(Standing standing) {
-        Node other = calls.choice().best(tried);
-        return other != null && other.standing().isBetterThan(standing);
-    }
-
-    /** Good enough if no other node has a better one soon. */
-    private void keep(PendingAttempt mine, IncomingResponse answer, Stamp stamp, String outcome) {
+    /** Tries another node, and keeps this response in case none has a better one soon. */
+    final void keepAsFallback(PendingAttempt attempt, IncomingResponse response, Stamp stamp, String outcome) {
         synchronized (this) {
-            if (spare == null || answer.isSuccess()) {
-                spare = reply(mine, answer, stamp);
+            if (fallback == null || response.isSuccess()) {
+                fallback = reply(attempt, response, stamp);
             }
         }
-        elsewhere(mine, outcome);
+        tryAnother(attempt, outcome);
     }
 
-    /** It may have been executed, or may be yet. */
-    private void unknown(PendingAttempt mine, String outcome) {
-        synchronized (this) {
-            doubt = call.kind() != Call.Kind.READ;
-        }
-        if (call.kind() == Call.Kind.WRITE_ONCE) {
-            drop(mine, outcome);
-            fail(Reason.NO_ANSWER, "the outcome is unknown");
-        } else {
-            elsewhere(mine, outcome);
-        }
+    /** The caller holds the lock. */
+    final boolean hasFallback() {
+        return fallback != null;
     }
 
-    private void broken(PendingAttempt mine, Throwable fault) {
-        Node node = mine.node;
-        String outcome = String.valueOf(fault.getMessage());
-        RpcException.Kind kind = fault instanceof RpcException problem ? problem.kind() : RpcException.Kind.CLOSED;
-        switch (kind) {
-            case TIMED_OUT -> silent(mine, outcome);
-            case CLOSED, NOT_CONNECTED -> calls.cluster().disconnected(node, outcome);
-            case BACKLOGGED -> calls.choice().busy(node);
-            case ALREADY_CLOSED -> {} // an idle connection that ended just now
-        }
-        if (fault instanceof RpcException problem && !problem.mayHaveBeenExecuted()) {
-            elsewhere(mine, outcome);
-        } else {
-            unknown(mine, outcome);
+    /** The caller holds the lock. */
+    private Reply reply(PendingAttempt attempt, IncomingResponse response, Stamp stamp) {
+        long after = calls.clock().nanoTime() - startNanos;
+        return new Reply(
+                response, stamp, attempt.node.address(), earlierAttemptMayHaveApplied(), after, log.attempts());
+    }
+
+    final void tryAnother(PendingAttempt attempt, String outcome) {
+        drop(attempt, outcome);
+        next();
+    }
+
+    final synchronized void drop(PendingAttempt attempt, String outcome) {
+        inFlight.remove(attempt);
+        if (!attempt.isOverdue()) {
+            note(attempt.node, outcome);
         }
     }
 
-    private void elsewhere(PendingAttempt mine, String outcome) {
-        drop(mine, outcome);
-        next(false);
-    }
-
-    private synchronized void drop(PendingAttempt mine, String outcome) {
-        unanswered.remove(mine);
-        if (!mine.isOverdue()) {
-            note(mine.node, outcome);
-        }
-    }
-
-    /** Guarded by this. */
-    private void note(Node node, String outcome) {
+    /** Records an outcome for the call's error message. The caller holds the lock. */
+    final void note(Node node, String outcome) {
         log.note(node.address(), Duration.ofNanos(calls.clock().nanoTime() - startNanos), outcome);
     }
 
-    // --- the end
+    // --- completion
 
     /** Whether nobody waits for the call any more. */
-    synchronized boolean isOver() {
+    final synchronized boolean isOver() {
         if (!over && result.isDone()) {
             end(); // its caller cancelled it
         }
         return over;
     }
 
-    /** Guarded by this. */
+    /** The caller holds the lock. */
     private void end() {
         over = true;
         calls.ended();
         if (deadline != null) {
             deadline.cancel();
-            calls.forget(this);
+            calls.untrack(this);
         }
     }
 
-    private void timeIsUp() {
-        if (fallBack()) {
+    /** Ends a call that has run out of time, or whose client was closed. */
+    final void expire() {
+        if (useFallback()) {
             return;
         }
         if (calls.isClosed()) {
@@ -550,59 +429,48 @@ final class CallExecution {
         }
     }
 
-    /** @return false when there is no answer to fall back on */
-    private boolean fallBack() {
+    /** Completes the call with the fallback reply, or returns false if there is none. */
+    final boolean useFallback() {
         Reply reply;
         synchronized (this) {
-            if (spare == null) {
+            if (fallback == null) {
                 return false;
             }
             if (isOver()) {
                 return true;
             }
             end();
-            reply = spare;
+            reply = fallback;
         }
-        conclude(reply);
+        complete(reply);
         return true;
     }
 
-    private void conclude(Reply reply) {
-        History shown;
-        synchronized (this) {
-            shown = history;
-        }
-        shown.sawUpTo(reply.stamp().index());
+    private void complete(Reply reply) {
+        History current = history();
+        current.sawUpTo(reply.stamp().index());
         if (call.mayChangeRoutes()) {
-            shown.changedRoutes(call.touched(), reply.stamp().index());
+            current.changedRoutes(call.touched(), reply.stamp().index());
         }
         result.complete(reply);
     }
 
-    void fail(Reason reason, String problem) {
+    final void fail(Reason reason, String problem) {
         NameServerException failure;
         synchronized (this) {
             if (isOver()) {
                 return;
             }
             end();
-            unanswered.forEach(silent -> note(silent.node, "no answer"));
-            String plight = calls.cluster().plight();
+            inFlight.forEach(unanswered -> note(unanswered.node, "no answer"));
+            String cause = calls.cluster().whyUnavailable();
             failure = new NameServerException(
                     reason,
-                    call.words() + ": " + problem + (plight.isEmpty() ? "" : ", " + plight),
-                    doubt || (call.kind() != Call.Kind.READ && !unanswered.isEmpty()),
+                    call.describe() + ": " + problem + (cause.isEmpty() ? "" : ", " + cause),
+                    mayHaveBeenApplied(),
                     log.attempts());
         }
-        calls.tally().failures.increment();
+        calls.counters().failures.increment();
         result.completeExceptionally(failure);
-    }
-
-    long waitsSince() {
-        return waitsSince;
-    }
-
-    void waitsSince(long nanos) {
-        waitsSince = nanos;
     }
 }

@@ -4,11 +4,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 
-/** Gives results to users, whose code must hold none of the client's threads. Any thread. */
+/**
+ * Delivers results on the application's executor, so that application code never blocks a thread of the client. Any
+ * thread.
+ */
 public final class CallbackDispatcher {
     private CallbackDispatcher() {}
 
-    /** The same result, completed on the executor, or on the common pool when that takes nothing more. */
+    /** The same result, completed on the executor, or on the common pool if the executor rejects the task. */
     @SuppressWarnings("FutureReturnValueIgnored") // its outcome goes to the user's
     public static <T> CompletableFuture<T> on(Executor executor, CompletableFuture<T> result) {
         CompletableFuture<T> theirs = new CompletableFuture<>();
@@ -25,7 +28,7 @@ public final class CallbackDispatcher {
         return theirs;
     }
 
-    /** On the executor, or on the common pool when that takes nothing more. */
+    /** On the executor, or on the common pool if the executor rejects the task. */
     @SuppressWarnings("IllegalCatch") // the executor is the user's, and its faults too
     public static void run(Executor executor, Runnable task) {
         try {

@@ -7,23 +7,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Puts one request to the cluster and finds whoever can answer it. Returns at once; any thread.
+ * Sends one request to whichever node of the cluster can answer it. Calls return at once, on any thread.
  *
- * <p>Changes of leader, overload, nodes that are behind, slow, hung or gone are dealt with below this port, as far as the
- * call's {@link Call.Kind} and its deadline allow.
+ * <p>An implementation handles leader changes, overload, and nodes that are behind, slow, hung or down, as far as the
+ * call's {@link Call.Kind} and deadline allow.
  */
 @FunctionalInterface
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
 public interface Caller {
     /**
-     * @return the answer of a node that could judge the request, its refusals included (any code but {@code
-     *     SYSTEM_BUSY}, {@code NOT_LEADER} and {@code BEHIND}); fails with {@link NameServerException} and nothing else.
-     *     Completes on an event loop or a timer: what depends on it must not block. Cancelling it ends the call as far
-     *     as it has not been sent
+     * @return the answer of a node that could process the request, its refusals included (any code but
+     *     {@code SYSTEM_BUSY}, {@code NOT_LEADER} and {@code BEHIND}); fails with {@link NameServerException} and
+     *     nothing else. Completes on an event loop or a timer: what depends on it must not block. Cancelling it ends
+     *     the call as far as it has not been sent
      */
     CompletableFuture<Reply> call(Call call);
 
-    /** From which index on the route of this topic shows all that callers were told they had changed of it. */
+    /** Returns the index from which the topic's route includes all acknowledged writes of this client. */
     default LogIndex routeChanged(String topic) {
         return LogIndex.NONE;
     }

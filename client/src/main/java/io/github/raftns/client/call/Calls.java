@@ -3,6 +3,7 @@ package io.github.raftns.client.call;
 import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.api.NameServerException.Reason;
 import io.github.raftns.client.cluster.Cluster;
+import io.github.raftns.client.cluster.NodeHealthTracker;
 import io.github.raftns.client.cluster.NodeSelector;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -14,13 +15,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Runs calls, and holds what all of them share. Any thread. */
+/**
+ * Starts a {@link HedgedRead} or a {@link RetriedWrite} for each call, limits the calls in flight, and holds what they
+ * share. Any thread.
+ */
 public final class Calls implements Caller, AutoCloseable {
-    /** What one node gets to be connected to before the next is tried as well. */
+    /** How long a connection attempt may take before the next node is tried as well. */
     static final Duration HEAD_START = Duration.ofMillis(25);
 
-    /** Of all calls that may be unanswered. */
-    private static final int CROWD_PART = 4;
+    /** The client is under pressure once a quarter of the allowed calls are in flight. */
+    private static final int PRESSURE_DIVISOR = 4;
 
     private final Cluster cluster;
     private final Timers timers;
@@ -29,11 +33,11 @@ public final class Calls implements Caller, AutoCloseable {
 
     private final HedgeBudget budget = new HedgeBudget();
     private final HedgeTimer hedgeTimer;
-    private final BackoffQueue waiting;
+    private final BackoffQueue backoff;
     private final CallCounters counters = new CallCounters();
-    private final AtomicInteger underWay = new AtomicInteger();
-    /** Runs that wait for something else than an answer. */
-    private final Set<CallExecution> dependent = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger inFlight = new AtomicInteger();
+    /** The calls that have waited for a connection or a backoff. */
+    private final Set<CallExecution> waitingCalls = ConcurrentHashMap.newKeySet();
 
     private volatile boolean closed;
 
@@ -43,8 +47,8 @@ public final class Calls implements Caller, AutoCloseable {
         this.timers = timers;
         this.clock = clock;
         this.callsMax = callsMax;
-        this.hedgeTimer = new HedgeTimer(timers, clock, cluster.pace());
-        this.waiting = new BackoffQueue(timers);
+        this.hedgeTimer = new HedgeTimer(timers, clock, cluster.latencies());
+        this.backoff = new BackoffQueue(timers);
     }
 
     @Override
@@ -52,7 +56,7 @@ public final class Calls implements Caller, AutoCloseable {
         if (closed) {
             return refused(call, Reason.CLOSED, "the client was closed");
         }
-        if (underWay.get() >= callsMax) {
+        if (inFlight.get() >= callsMax) {
             return refused(call, Reason.OVERLOADED, callsMax + " calls of this client are unanswered");
         }
         return begin(call);
@@ -63,70 +67,80 @@ public final class Calls implements Caller, AutoCloseable {
         return cluster.history().routeChanged(topic);
     }
 
-    /** For the few calls that keep something alive: they go out however many others wait. */
-    public Caller vital() {
+    /** Returns a caller that ignores the limit, for the few calls that keep a broker registered. */
+    public Caller unlimited() {
         return call -> closed ? refused(call, Reason.CLOSED, "the client was closed") : begin(call);
     }
 
     private CompletableFuture<Reply> begin(Call call) {
-        underWay.incrementAndGet();
+        inFlight.incrementAndGet();
         counters.calls.increment();
+        CallExecution execution;
         if (call.kind() == Call.Kind.READ) {
             budget.read();
+            execution = new HedgedRead(this, call, cluster.history());
+        } else {
+            execution = new RetriedWrite(this, call, cluster.history());
         }
-        CallExecution execution = new CallExecution(this, call);
         execution.next();
         return execution.result();
     }
 
     private static CompletableFuture<Reply> refused(Call call, Reason reason, String problem) {
         return CompletableFuture.failedFuture(
-                new NameServerException(reason, call.words() + ": " + problem, false, List.of()));
+                new NameServerException(reason, call.describe() + ": " + problem, false, List.of()));
     }
 
-    /** A node is better than it was: whoever waits may look again. */
-    public void lookAgain() {
-        waiting.wakeAll();
+    /** Retries the calls that are backing off, because a node has become usable. */
+    public void wakeWaiting() {
+        backoff.wakeAll();
     }
 
-    public CallCounters tally() {
+    public CallCounters counters() {
         return counters;
     }
 
-    /** New calls fail, and so do those that wait for a node; what was sent ends with its connection, which is its owner's to close. */
+    /**
+     * New calls fail, and so do those that wait for a node; what was sent ends with its connection, which is its
+     * owner's to close.
+     */
     @Override
     public void close() {
         closed = true;
-        dependent.forEach(execution -> execution.fail(Reason.CLOSED, "the client was closed"));
+        waitingCalls.forEach(execution -> execution.fail(Reason.CLOSED, "the client was closed"));
     }
 
     /** Whether unusually many calls are unanswered. */
-    boolean isCrowded() {
-        return underWay.get() > callsMax / CROWD_PART;
+    boolean isUnderPressure() {
+        return inFlight.get() > callsMax / PRESSURE_DIVISOR;
     }
 
     boolean isClosed() {
         return closed;
     }
 
-    /** The run has a timer: it would not notice by itself that the client was closed. */
-    void depend(CallExecution execution) {
-        dependent.add(execution);
+    /** Tracks a call that waits on a timer, and so would not notice that the client was closed. */
+    void track(CallExecution execution) {
+        waitingCalls.add(execution);
         if (closed) {
             execution.next();
         }
     }
 
-    void forget(CallExecution execution) {
-        dependent.remove(execution);
+    void untrack(CallExecution execution) {
+        waitingCalls.remove(execution);
     }
 
     void ended() {
-        underWay.decrementAndGet();
+        inFlight.decrementAndGet();
     }
 
-    NodeSelector choice() {
-        return cluster.choice();
+    NodeSelector selector() {
+        return cluster.selector();
+    }
+
+    NodeHealthTracker health() {
+        return cluster.health();
     }
 
     Cluster cluster() {
@@ -145,11 +159,11 @@ public final class Calls implements Caller, AutoCloseable {
         return budget;
     }
 
-    HedgeTimer impatience() {
+    HedgeTimer hedgeTimer() {
         return hedgeTimer;
     }
 
-    BackoffQueue waiting() {
-        return waiting;
+    BackoffQueue backoff() {
+        return backoff;
     }
 }

@@ -3,9 +3,8 @@ package io.github.raftns.client.call;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * How many reads may be put to a second node before the first has answered: one for every ten reads, and up to 100 at
- * once after a quiet time. So hedging never adds more than a tenth to the load of a cluster that is slow because it is
- * loaded. Any thread.
+ * Limits hedged reads to one for every ten reads, with a burst of up to 100 after a quiet time. Hedging thus adds at
+ * most a tenth to the load of a cluster that is slow because it is loaded. Any thread.
  */
 final class HedgeBudget {
     static final int BURST = 100;

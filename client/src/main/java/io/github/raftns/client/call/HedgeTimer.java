@@ -8,28 +8,28 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Tells reads that they have waited longer than is usual. All wait equally long, so they stand in a queue in the order in
- * which they were sent, with one timer for its head: a read that is answered in time costs no timer of its own. Any
- * thread; reads are told on the timer thread.
+ * Notifies reads that have waited longer than the hedge delay. All reads have the same delay, so they form one FIFO
+ * queue with one timer for its head, and a read that is answered in time needs no timer of its own. Any thread; reads
+ * are notified on the timer thread.
  */
 final class HedgeTimer {
     private final Timers timers;
     private final MonotonicClock clock;
     private final LatencyTracker latencies;
-    private final Queue<CallExecution> waiting = new ConcurrentLinkedQueue<>();
+    private final Queue<HedgedRead> waiting = new ConcurrentLinkedQueue<>();
 
-    /** Whether a look is to come, and when. Unset before the queue is looked at, so that no read is forgotten. */
+    /** Whether a check is scheduled, and when. Cleared before the queue is checked, so that no read is missed. */
     private volatile boolean armed;
 
-    private volatile long lookAtNanos;
-    /** The look that is to come; guarded by this. */
+    private volatile long checkAtNanos;
+    /** The scheduled check. Guarded by this. */
     private Timers.Timer next = () -> {};
 
-    /** Of the latest; an earlier one that could not be cancelled any more does nothing. Guarded by this. */
-    private long looks;
+    /** Numbers the latest check; an earlier one that could not be cancelled does nothing. Guarded by this. */
+    private long checks;
 
     /** Timer thread. */
-    private boolean excused;
+    private boolean pauseSkipped;
 
     HedgeTimer(Timers timers, MonotonicClock clock, LatencyTracker latencies) {
         this.timers = timers;
@@ -37,57 +37,57 @@ final class HedgeTimer {
         this.latencies = latencies;
     }
 
-    void watch(CallExecution execution) {
+    void watch(HedgedRead read) {
         long now = clock.nanoTime();
-        execution.waitsSince(now);
-        waiting.add(execution);
-        arm(now, now + latencies.impatienceNanos());
+        read.waitsSince(now);
+        waiting.add(read);
+        arm(now, now + latencies.hedgeDelayNanos());
     }
 
-    /** Sees to it that there is a look by then. One that is to come later gives way: nodes have become quicker since. */
+    /** Schedules a check by that time. It replaces a later one, since the hedge delay has shrunk. */
     private void arm(long now, long byNanos) {
-        if (armed && byNanos - lookAtNanos >= 0) {
+        if (armed && byNanos - checkAtNanos >= 0) {
             return;
         }
         synchronized (this) {
-            if (armed && byNanos - lookAtNanos >= 0) {
+            if (armed && byNanos - checkAtNanos >= 0) {
                 return;
             }
             next.cancel();
-            looks++;
-            long number = looks;
-            lookAtNanos = byNanos;
+            checks++;
+            long number = checks;
+            checkAtNanos = byNanos;
             armed = true;
-            next = timers.after(Duration.ofNanos(Math.max(0, byNanos - now)), () -> look(number));
+            next = timers.after(Duration.ofNanos(Math.max(0, byNanos - now)), () -> check(number));
         }
     }
 
-    private void look(long number) {
+    private void check(long number) {
         long due;
         synchronized (this) {
-            if (number != looks) {
+            if (number != checks) {
                 return;
             }
-            due = lookAtNanos;
+            due = checkAtNanos;
             armed = false;
         }
         long now = clock.nanoTime();
-        if (!excused && now - due > LatencyTracker.IMPATIENCE_MIN.toNanos()) {
-            // this process had no turn: answers may have come that nobody has read yet
-            excused = true;
-            arm(now, now + LatencyTracker.IMPATIENCE_MIN.toNanos());
+        if (!pauseSkipped && now - due > LatencyTracker.HEDGE_DELAY_MIN.toNanos()) {
+            // this process was paused: responses may have come that nobody has read yet
+            pauseSkipped = true;
+            arm(now, now + LatencyTracker.HEDGE_DELAY_MIN.toNanos());
             return;
         }
-        excused = false;
-        long patience = latencies.impatienceNanos();
-        for (CallExecution head = waiting.peek(); head != null; head = waiting.peek()) {
-            long impatientAt = head.waitsSince() + patience;
-            if (impatientAt - now > 0 && !head.isSettled()) {
-                arm(now, impatientAt);
+        pauseSkipped = false;
+        long delay = latencies.hedgeDelayNanos();
+        for (HedgedRead head = waiting.peek(); head != null; head = waiting.peek()) {
+            long hedgeAt = head.waitsSince() + delay;
+            if (hedgeAt - now > 0 && !head.isSettled()) {
+                arm(now, hedgeAt);
                 return;
             }
             waiting.poll();
-            head.impatient();
+            head.onHedgeDelay();
         }
     }
 }

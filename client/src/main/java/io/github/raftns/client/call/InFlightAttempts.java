@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The requests of one call that have no outcome yet, in the order in which they were sent. Guarded by the call. */
+/** Holds the attempts of one call that have no outcome yet, in the order of sending. Guarded by the call. */
 final class InFlightAttempts {
     private final List<PendingAttempt> all = new ArrayList<>(2);
 
@@ -17,7 +17,7 @@ final class InFlightAttempts {
         all.remove(ended);
     }
 
-    /** Removes it as well. @return those that were sent before it */
+    /** Removes the answered attempt, and returns those that were sent before it. */
     List<PendingAttempt> before(PendingAttempt answered) {
         int place = all.indexOf(answered);
         all.remove(place);
@@ -38,7 +38,7 @@ final class InFlightAttempts {
         return false;
     }
 
-    /** Whether every node that has it is known to owe answers. */
+    /** Whether all attempts are on nodes that are known to be unresponsive. */
     boolean isStuck() {
         for (PendingAttempt each : all) {
             if (each.node.standing().isBetterThan(Standing.SILENT)) {
@@ -48,12 +48,12 @@ final class InFlightAttempts {
         return true;
     }
 
-    /** It has had its time. @return false when it had before, or has ended */
-    boolean passOver(PendingAttempt late) {
-        return all.contains(late) && late.passOver();
+    /** Marks the attempt as overdue. Returns false if it already was, or has ended. */
+    boolean markOverdue(PendingAttempt late) {
+        return all.contains(late) && late.markOverdue();
     }
 
-    /** Those that have become overdue since the last look. */
+    /** Those that have become overdue since the last check. */
     List<PendingAttempt> overdue(long now) {
         List<PendingAttempt> late = List.of();
         for (PendingAttempt each : all) {
@@ -65,7 +65,7 @@ final class InFlightAttempts {
         return late;
     }
 
-    void forEach(Consumer<PendingAttempt> look) {
-        all.forEach(look);
+    void forEach(Consumer<PendingAttempt> action) {
+        all.forEach(action);
     }
 }

@@ -3,20 +3,20 @@ package io.github.raftns.client.call;
 import io.github.raftns.client.cluster.Node;
 import java.time.Duration;
 
-/** One request that was sent to one node for a call. Guarded by the call. */
+/** Tracks one request that was sent to one node for a call. Guarded by the call. */
 final class PendingAttempt {
     final Node node;
-    /** By the clock that stands still when this process does. */
+    /** By the clock that stops while this process is paused. */
     final long sentNanos;
-    /** After which it goes elsewhere and the node is asked what is wrong; a late answer is welcome all the same. */
-    final Duration patience;
+    /** After this time another node is tried and this one is probed. A late response is still accepted. */
+    final Duration timeout;
 
     private boolean overdue;
 
-    PendingAttempt(Node node, long sentNanos, Duration patience) {
+    PendingAttempt(Node node, long sentNanos, Duration timeout) {
         this.node = node;
         this.sentNanos = sentNanos;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     boolean isOverdue() {
@@ -25,19 +25,19 @@ final class PendingAttempt {
 
     /** Whether it has become overdue by now, and was not before. */
     boolean becomesOverdue(long now) {
-        boolean becomes = !overdue && now - sentNanos >= patience.toNanos();
+        boolean becomes = !overdue && now - sentNanos >= timeout.toNanos();
         overdue |= becomes;
         return becomes;
     }
 
-    /** The same whatever the time. */
-    boolean passOver() {
+    /** Marks it as overdue whatever the time, and returns false if it already was. */
+    boolean markOverdue() {
         boolean becomes = !overdue;
         overdue = true;
         return becomes;
     }
 
-    String silence() {
-        return "no answer within " + patience.toMillis() + " ms";
+    String timeoutText() {
+        return "no answer within " + timeout.toMillis() + " ms";
     }
 }

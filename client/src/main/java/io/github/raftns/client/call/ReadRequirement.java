@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.SortedMap;
 
 /**
- * How far a node must be for its answer to one read.
+ * Computes the log index that a node must have applied to answer one read.
  *
- * <p>Where the caller has been told something before, and wants nothing older than that, any node may tell it once more:
- * it is no older for the node's being behind. So lookups of known routes wait for no node to catch up, which none can
- * during an election. A node that tells something else has to show that it is not behind. Any thread.
+ * <p>If the caller already has a route and wants nothing older, any node may confirm that it is unchanged: the route is
+ * no older because that node is behind. Lookups of known routes therefore wait for no node to catch up, which none can
+ * do during an election. A node that returns anything else must show that it is not behind. Any thread.
  */
 final class ReadRequirement {
     private final Level level;
@@ -37,7 +37,7 @@ final class ReadRequirement {
                 : least;
     }
 
-    /** The index from which on a node is asked without further ado. */
+    /** The index that is sent to nodes as the requirement. */
     LogIndex index() {
         return strict ? least : leastUnchanged;
     }
@@ -47,7 +47,7 @@ final class ReadRequirement {
         return answer.code() == ResponseCode.NOT_CHANGED ? leastUnchanged : least;
     }
 
-    /** From now on nodes are told how far they must be. @return false when they were told already */
+    /** Sends the full requirement from now on. Returns false if it was being sent already. */
     boolean insist() {
         boolean more = !strict && !leastUnchanged.equals(least);
         strict |= more;
@@ -58,13 +58,13 @@ final class ReadRequirement {
      * Says nothing where the node is known to be that far: its view never goes back.
      *
      * @param reached by the node when it answered last
-     * @param patience that the node may have
+     * @param timeout how long the node may wait to catch up
      */
-    void addTo(SortedMap<String, String> fields, LogIndex reached, Duration patience) {
+    void addTo(SortedMap<String, String> fields, LogIndex reached, Duration timeout) {
         if (level == Level.LINEARIZABLE) {
-            Freshness.linearizable(patience).addTo(fields);
+            Freshness.linearizable(timeout).addTo(fields);
         } else if (index().compareTo(reached) > 0) {
-            Freshness.atLeast(index().value(), patience).addTo(fields);
+            Freshness.atLeast(index().value(), timeout).addTo(fields);
         }
     }
 }

@@ -15,11 +15,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a node answered.
+ * Holds the response that completed a call, with the attempts that came before it.
  *
  * @param stamp {@link Stamp#NONE} where the answer carries none; a success always does
  * @param from the address that answered
- * @param doubtful of a write: an earlier attempt of the same call may have been executed too
+ * @param maybeApplied of a write: an earlier attempt of the same call may have been executed too
  * @param afterNanos since the start of the call
  * @param before what the others who were asked had said until then; unmodifiable
  */
@@ -27,7 +27,7 @@ public record Reply(
         IncomingResponse response,
         Stamp stamp,
         HostPort from,
-        boolean doubtful,
+        boolean maybeApplied,
         long afterNanos,
         List<Attempt> before) {
     public Reply {
@@ -60,10 +60,10 @@ public record Reply(
     }
 
     NameServerException refusal(Call call, String outcome) {
-        return new NameServerException(Reason.REFUSED, call.words() + ": refused", doubtful, attempts(outcome));
+        return new NameServerException(Reason.REFUSED, call.describe() + ": refused", maybeApplied, attempts(outcome));
     }
 
-    /** Everybody who was asked; this answer, in these words, is the last. */
+    /** Returns all attempts, ending with this one under the given outcome. */
     List<Attempt> attempts(String outcome) {
         List<Attempt> all = new ArrayList<>(before);
         all.add(new Attempt(from, Duration.ofNanos(afterNanos), outcome));

@@ -6,13 +6,13 @@ import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.LogIndex;
 
-/** What an answer means for the call. */
+/** Classifies a node's response by what the call must do next. */
 enum ReplyKind {
-    /** It is the caller's. */
+    /** The response completes the call. */
     ANSWER,
     /** The node has not applied what the answer must show. */
     BEHIND,
-    /** The node has no room now; nothing was changed. */
+    /** The node is overloaded; nothing was changed. */
     BUSY,
     /** Nobody knows yet whether the change was or will be made. */
     UNKNOWN,
@@ -23,7 +23,7 @@ enum ReplyKind {
     /** No node of this cluster, or none of raftns at all; nothing was done. */
     FOREIGN;
 
-    /** Requests of stock have one code for being turned away and for an unknown outcome; only the text tells. */
+    /** Stock requests use one code for a rejection and for an unknown outcome; only the remark tells them apart. */
     private static boolean isCertain(String remark) {
         return FrameworkReplies.OVERLOADED.equals(remark) || (remark != null && remark.contains("nothing was changed"));
     }

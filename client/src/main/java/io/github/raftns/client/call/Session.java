@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * One session that a node has opened for this client: who gets which number, and which numbers still matter. Guarded by
- * its owner.
+ * Assigns the sequence numbers of one write session, and tracks those that have no outcome yet. Guarded by
+ * {@link SessionCaller}.
  */
 final class Session {
     private final long id;

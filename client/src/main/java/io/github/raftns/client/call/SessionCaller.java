@@ -21,17 +21,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Makes changes that are applied once, however often they have to be sent (design D17): each gets a number in a session
- * of this client, and the cluster keeps what became of it until the client knows. The session is opened with the first
- * change, and anew when the cluster has forgotten it. Where answers take long its window is soon full: then further
- * sessions are opened, each with a window of its own.
+ * Makes each write take effect once, however often it is sent. A write gets a sequence number in a session of this
+ * client, and the cluster keeps its result until the client has received it. The first write opens a session, and
+ * another is opened when the cluster has dropped it. Slow responses fill a session's window; further sessions are then
+ * opened, each with its own window.
  *
- * <p>A change whose session has ended is made in the next one if it was certainly not executed before; else it fails as
- * {@link Reason#SESSION_EXPIRED}. Any thread; the lock is held to give numbers, never while anything is sent.
+ * <p>A write whose session has expired moves to the next session if it was certainly not executed, and otherwise fails
+ * with {@link Reason#SESSION_EXPIRED}. Any thread. The lock is held to assign numbers, never while anything is sent.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
 public final class SessionCaller implements Caller {
-    /** Changes that wait for a session, or for room in it. */
+    /** The most writes that may wait for a session or for a slot in its window. */
     static final int WAITING_MAX = 10_000;
     /**
      * Open at once. With windows of 32 they hold 256 changes: so many can be made a second when each takes a second. A
@@ -40,9 +40,9 @@ public final class SessionCaller implements Caller {
     static final int SESSIONS_MAX = 8;
     /** After a cluster has refused a further session, for how long those that are open must do. */
     static final Duration REFUSED_FOR = Duration.ofSeconds(10);
-    /** Of a change's timeout: who waits for a session must still be there to be told why there is none. */
+    /** Opening gets this share of a write's timeout, so that the write still waits when the failure is known. */
     private static final int OPENING_PERCENT = 80;
-    /** Sessions that one change may meet the end of: all that were open, and two more. */
+    /** How many expired sessions one write may meet: all that were open, and two more. */
     private static final int ENDS_MAX = SESSIONS_MAX + 2;
 
     private final Caller caller;
@@ -53,8 +53,10 @@ public final class SessionCaller implements Caller {
     private final AtomicInteger steps = new AtomicInteger();
 
     // guarded by this
-    private final Set<Change> waiting = new LinkedHashSet<>();
-    /** In the order in which they were opened. The first with room gets the next change, so the last fall idle. */
+    private final Set<Write> waiting = new LinkedHashSet<>();
+    /**
+     * In the order in which they were opened. The first with a free slot gets the next change, so the last fall idle.
+     */
     private final List<Session> sessions = new ArrayList<>();
 
     private boolean opening;
@@ -69,8 +71,8 @@ public final class SessionCaller implements Caller {
         this.clock = clock;
     }
 
-    /** One change from its call to its outcome. */
-    private static final class Change {
+    /** Tracks one write from its call to its outcome. */
+    private static final class Write {
         private final Call call;
         private final long deadlineNanos;
         /** Later it is not worth sending. */
@@ -79,15 +81,15 @@ public final class SessionCaller implements Caller {
         private final CompletableFuture<Reply> result = new CompletableFuture<>();
         private int sessionsEnded; // by whoever has it
 
-        Change(Call call, long deadlineNanos) {
+        Write(Call call, long deadlineNanos) {
             this.call = call;
             this.deadlineNanos = deadlineNanos;
-            this.latestNanos = deadlineNanos - call.leastForAnAttempt().toNanos();
+            this.latestNanos = deadlineNanos - call.minTimeToSend().toNanos();
         }
     }
 
-    /** A change on its way. */
-    private record Sent(Change change, Session session, long number, Call call) {}
+    /** Holds a write that has been given its sequence number. */
+    private record Sent(Write write, Session session, long number, Call call) {}
 
     /**
      * {@inheritDoc}
@@ -96,9 +98,9 @@ public final class SessionCaller implements Caller {
      */
     @Override
     public CompletableFuture<Reply> call(Call call) {
-        Change change = new Change(call, clock.nanoTime() + call.timeout().toNanos());
-        submit(change);
-        return change.result;
+        Write write = new Write(call, clock.nanoTime() + call.timeout().toNanos());
+        submit(write);
+        return write.result;
     }
 
     /** Ends the sessions, so that the cluster may forget them; best effort. */
@@ -124,67 +126,67 @@ public final class SessionCaller implements Caller {
         unopened = null;
     }
 
-    private void submit(Change change) {
+    private void submit(Write write) {
         Sent sent = null;
-        boolean crowded = false;
+        boolean full = false;
         synchronized (this) {
-            Session roomy = waiting.isEmpty() ? roomy() : null;
-            if (roomy != null) {
-                sent = number(change, roomy);
+            Session withCapacity = waiting.isEmpty() ? withCapacity() : null;
+            if (withCapacity != null) {
+                sent = number(write, withCapacity);
             } else {
-                crowded = waiting.size() >= WAITING_MAX;
-                if (!crowded) {
-                    waiting.add(change);
+                full = waiting.size() >= WAITING_MAX;
+                if (!full) {
+                    waiting.add(write);
                 }
             }
         }
         if (sent != null) {
             send(sent);
-        } else if (crowded) {
-            unsent(change, Reason.OVERLOADED, WAITING_MAX + " changes of this client wait already", List.of());
+        } else if (full) {
+            unsent(write, Reason.OVERLOADED, WAITING_MAX + " changes of this client wait already", List.of());
         } else {
-            Duration wait = Duration.ofNanos(Math.max(0, change.latestNanos - clock.nanoTime()));
-            Timers.Timer latest = timers.after(wait, () -> expire(change));
-            change.result.whenComplete((reply, fault) -> {
+            Duration wait = Duration.ofNanos(Math.max(0, write.latestNanos - clock.nanoTime()));
+            Timers.Timer latest = timers.after(wait, () -> expire(write));
+            write.result.whenComplete((reply, fault) -> {
                 latest.cancel();
-                if (change.result.isCancelled()) {
-                    withdraw(change);
+                if (write.result.isCancelled()) {
+                    withdraw(write);
                 }
             });
             proceed();
         }
     }
 
-    private void expire(Change change) {
-        if (withdraw(change)) {
-            late(change);
+    private void expire(Write write) {
+        if (withdraw(write)) {
+            late(write);
         }
     }
 
     /** @return false when it does not wait any more */
-    private synchronized boolean withdraw(Change change) {
-        return waiting.remove(change);
+    private synchronized boolean withdraw(Write write) {
+        return waiting.remove(write);
     }
 
-    private void late(Change change) {
+    private void late(Write write) {
         NameServerException problem;
         synchronized (this) {
             problem = sessions.isEmpty() ? unopened : null;
         }
         if (problem != null) {
-            unsent(change, Reason.NO_ANSWER, problem);
+            unsent(write, Reason.NO_ANSWER, problem);
         } else {
             unsent(
-                    change,
+                    write,
                     Reason.NO_ANSWER,
-                    "not sent: no session had room for it until too little was left of "
-                            + change.call.timeout().toMillis() + " ms",
+                    "not sent: all session windows were full until too little was left of "
+                            + write.call.timeout().toMillis() + " ms",
                     List.of());
         }
     }
 
     /**
-     * Sends whatever has room in a session; opens another one when there is none. Outcomes that come at once ask for it
+     * Sends whatever fits into a session; opens another one when there is none. Outcomes that come at once ask for it
      * again while it runs: that is done after, not within.
      */
     private void proceed() {
@@ -204,18 +206,20 @@ public final class SessionCaller implements Caller {
 
     private void step() {
         List<Sent> ready = new ArrayList<>();
-        List<Change> late = new ArrayList<>();
-        Change first = null;
+        List<Write> late = new ArrayList<>();
+        Write first = null;
         long now = clock.nanoTime();
         synchronized (this) {
-            Iterator<Change> next = waiting.iterator();
-            for (Session roomy = roomy(); roomy != null && next.hasNext(); roomy = roomy()) {
-                Change change = next.next();
+            Iterator<Write> next = waiting.iterator();
+            for (Session withCapacity = withCapacity();
+                    withCapacity != null && next.hasNext();
+                    withCapacity = withCapacity()) {
+                Write write = next.next();
                 next.remove();
-                if (now - change.latestNanos < 0) {
-                    ready.add(number(change, roomy));
+                if (now - write.latestNanos < 0) {
+                    ready.add(number(write, withCapacity));
                 } else {
-                    late.add(change); // its timer is late too
+                    late.add(write); // its timer is late too
                 }
             }
             if (next.hasNext() && mayOpen(now)) {
@@ -231,8 +235,8 @@ public final class SessionCaller implements Caller {
         }
     }
 
-    /** Guarded by this. Null when none has room. */
-    private Session roomy() {
+    /** Guarded by this. Null if all windows are full. */
+    private Session withCapacity() {
         for (Session session : sessions) {
             if (!session.isFull()) {
                 return session;
@@ -250,13 +254,13 @@ public final class SessionCaller implements Caller {
     }
 
     /** Guarded by this. */
-    private Sent number(Change change, Session session) {
+    private Sent number(Write write, Session session) {
         long number = session.take();
-        return new Sent(change, session, number, session.numbered(change.call, number, left(change)));
+        return new Sent(write, session, number, session.numbered(write.call, number, left(write)));
     }
 
-    private Duration left(Change change) {
-        return Duration.ofNanos(Math.max(1, change.deadlineNanos - clock.nanoTime()));
+    private Duration left(Write write) {
+        return Duration.ofNanos(Math.max(1, write.deadlineNanos - clock.nanoTime()));
     }
 
     private void open(Duration timeout) {
@@ -278,7 +282,7 @@ public final class SessionCaller implements Caller {
                     problem = unopened(Reason.REFUSED, "the answer cannot be read: " + unreadable.getMessage());
                 }
             }
-            List<Change> hopeless = List.of();
+            List<Write> failed = List.of();
             synchronized (this) {
                 opening = false;
                 unopened = problem;
@@ -286,12 +290,12 @@ public final class SessionCaller implements Caller {
                 if (opened != null) {
                     sessions.add(opened);
                 } else if (sessions.isEmpty() && problem.reason() != Reason.NO_ANSWER) {
-                    hopeless = List.copyOf(waiting); // else there is time for another try, or room to wait for
+                    failed = List.copyOf(waiting); // else there is time for another try, or a slot to wait for
                     waiting.clear();
                 }
             }
-            for (Change change : hopeless) {
-                unsent(change, problem.reason(), problem);
+            for (Write write : failed) {
+                unsent(write, problem.reason(), problem);
             }
             proceed();
         });
@@ -303,7 +307,7 @@ public final class SessionCaller implements Caller {
 
     private void send(Sent sent) {
         CompletableFuture<Reply> call = caller.call(sent.call());
-        CallbackDispatcher.cancelWith(sent.change().result, call);
+        CallbackDispatcher.cancelWith(sent.write().result, call);
         call.whenComplete((reply, fault) -> {
             boolean expired = fault == null && reply.code() == ResponseCode.SESSION_EXPIRED;
             synchronized (this) {
@@ -313,32 +317,32 @@ public final class SessionCaller implements Caller {
                     sessions.removeIf(session -> session == sent.session() || session.isIdle());
                 }
             }
-            Change change = sent.change();
+            Write write = sent.write();
             if (fault != null) {
-                change.result.completeExceptionally(fault);
+                write.result.completeExceptionally(fault);
             } else if (!expired) {
-                change.result.complete(reply);
-            } else if (reply.doubtful() || ++change.sessionsEnded == ENDS_MAX) {
-                change.result.completeExceptionally(new NameServerException(
+                write.result.complete(reply);
+            } else if (reply.maybeApplied() || ++write.sessionsEnded == ENDS_MAX) {
+                write.result.completeExceptionally(new NameServerException(
                         Reason.SESSION_EXPIRED,
-                        change.call.words() + ": the session has ended",
-                        reply.doubtful(),
+                        write.call.describe() + ": the session has ended",
+                        reply.maybeApplied(),
                         reply.attempts(String.valueOf(reply.response().remark()))));
             } else {
-                submit(change);
+                submit(write);
             }
             proceed();
         });
     }
 
     /** @param unopened names whom it was put to, or else says itself what is wrong */
-    private static void unsent(Change change, Reason reason, NameServerException unopened) {
+    private static void unsent(Write write, Reason reason, NameServerException unopened) {
         String why = unopened.attempts().isEmpty() ? ": " + unopened.getMessage() : "";
-        unsent(change, reason, "not sent: no session could be opened" + why, unopened.attempts());
+        unsent(write, reason, "not sent: no session could be opened" + why, unopened.attempts());
     }
 
-    private static void unsent(Change change, Reason reason, String problem, List<Attempt> attempts) {
-        change.result.completeExceptionally(
-                new NameServerException(reason, change.call.words() + ": " + problem, false, attempts));
+    private static void unsent(Write write, Reason reason, String problem, List<Attempt> attempts) {
+        write.result.completeExceptionally(
+                new NameServerException(reason, write.call.describe() + ": " + problem, false, attempts));
     }
 }

@@ -1,8 +1,14 @@
 /**
- * One call to the cluster: which node is asked, when another one is, and when to give up.
+ * Sends one request to the cluster: chooses a node, hedges or retries on others, and gives up at the deadline.
  *
- * <p>Others use {@link io.github.raftns.client.call.Caller} and the two values of it. Any thread may call; answers
- * complete on event loops, so what depends on them must not block. May know {@code client.api}, {@code client.leader}
- * and {@code rpc}.
+ * <p>A {@code Call} enters through the {@code Caller} interface. A write that must be applied exactly once first gets a
+ * sequence number from {@code SessionCaller}. {@code Calls} limits the calls in flight and starts a {@code HedgedRead}
+ * or a {@code RetriedWrite}; their base class {@code CallExecution} moves from node to node, classifies each response
+ * ({@code ReplyKind}) and completes the call with a {@code Reply}. {@code HedgeTimer} and {@code BackoffQueue} wake the
+ * calls that wait.
+ *
+ * <p>Any thread may call, and each execution is guarded by its own lock. Results complete on the event loop or the
+ * timer thread, so dependent code must not block. The package may use {@code client.api}, {@code client.cluster} and
+ * {@code rpc}.
  */
 package io.github.raftns.client.call;

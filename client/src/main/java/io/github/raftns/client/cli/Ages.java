@@ -1,6 +1,6 @@
 package io.github.raftns.client.cli;
 
-/** Milliseconds as people read them. */
+/** Formats milliseconds for people. */
 final class Ages {
     private static final long SECOND = 1_000;
     private static final long MINUTE = 60 * SECOND;

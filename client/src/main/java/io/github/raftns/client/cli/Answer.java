@@ -3,7 +3,7 @@ package io.github.raftns.client.cli;
 import io.github.raftns.rpc.model.HostPort;
 
 /**
- * What one node said, or why it said nothing.
+ * Holds one node's response, or the reason why there is none.
  *
  * @param value null when there is a problem
  * @param problem null when there is a value

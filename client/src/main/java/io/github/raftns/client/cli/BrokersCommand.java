@@ -14,10 +14,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;
 
-/** Every broker. */
+/** Implements {@code ns brokers}, which lists all brokers with their liveness. */
 @Command(
         name = "brokers",
-        description = "Every broker with its epoch, lease, fence and write mask, as the leader knows them.")
+        description = "Lists every broker with its epoch, lease, fence and write mask, as the leader knows them.")
 final class BrokersCommand implements Callable<Integer> {
     @ParentCommand
     private NsMain ns;
@@ -43,7 +43,7 @@ final class BrokersCommand implements Callable<Integer> {
             answer = FirstAnswer.of(ns, nodes, order, NodeConnection::brokers);
             now = nodes.wallMillis();
             if (leader.isEmpty() || !leader.get().address().equals(answer.address())) {
-                ns.note("not from a leader but from " + answer.address() + ", which knows no leases");
+                ns.note("leases are not shown, because the answer is not from a leader but from " + answer.address());
             }
         }
         BrokerTable brokers = answer.value();
@@ -105,7 +105,7 @@ final class BrokersCommand implements Callable<Integer> {
         table.printTo(ns.out());
     }
 
-    /** On which its liveness is asked for. */
+    /** Where the broker answers probes. */
     private static String path(BrokerRow row) {
         if (row.getPathProven()) {
             return "proven";

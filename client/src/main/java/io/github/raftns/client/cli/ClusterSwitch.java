@@ -1,7 +1,7 @@
 package io.github.raftns.client.cli;
 
 /**
- * The properties of a stock NameServer that hold for a whole raftns cluster, because they decide what every node
+ * Lists the properties of a stock NameServer that apply to a whole raftns cluster, because they decide what every node
  * answers.
  */
 enum ClusterSwitch {

@@ -11,9 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * The digests of all reachable nodes at one index. Nodes apply at their own pace and keep only the latest digests, so
- * the index may have to be looked for: it starts at the lowest applied one, and history is allowed to move on in
- * between.
+ * Finds the state digests of all reachable nodes at one log index. Nodes apply at their own pace and keep only the
+ * latest digests, so the search starts at the lowest applied index and is repeated if the log moves on meanwhile.
  *
  * @param digests by node; nodes in the survey's order
  */
@@ -53,14 +52,14 @@ record CommonDigest(Survey survey, long index, Map<Survey.Present, String> diges
             }
             problem = first.problem();
         }
-        throw new CliFailure("no index is known to all nodes: " + problem);
+        throw new CliFailure("the nodes have no digest at a common index: " + problem);
     }
 
     private static LongStream applied(Survey survey) {
         return survey.present().stream().mapToLong(node -> node.status().getAppliedIndex());
     }
 
-    /** All stand at one index and have said their digest there already. */
+    /** All nodes are at one index, and their status already has the digest. */
     private static CommonDigest atApplied(Survey survey) {
         Map<Survey.Present, String> digests = new LinkedHashMap<>();
         survey.present().forEach(node -> digests.put(node, node.status().getDigest()));

@@ -18,19 +18,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Whether the cluster may take the place of running NameServers. */
+/** Implements {@code ns compare}, which shows whether the cluster can replace running stock NameServers. */
 @Command(
         name = "compare",
         description = {
             "Lists every difference between running stock NameServers and this cluster: brokers, the routes of all "
-                    + "topics, key-value items and the switches that hold for a whole cluster.",
-            "What differs is asked again a second later and listed if it still does."
+                    + "topics, key-value items and cluster-wide settings.",
+            "A difference is listed only if it is still there a second later."
         },
         exitCodeOnExecutionException = CompareCommand.UNKNOWN,
         exitCodeList = {
             "0:everything that was compared is equal",
             "1:something differs",
-            "2:nothing that was compared differs, but not all could be; or wrong usage"
+            "2:no difference was found, but not everything could be compared; or wrong usage"
         })
 final class CompareCommand implements Callable<Integer> {
     private static final int EQUAL = 0;
@@ -100,7 +100,7 @@ final class CompareCommand implements Callable<Integer> {
             Json.print(ns.out(), json -> write(json, here, differences, problems, brokersSeen, topicsSeen, tables));
         } else {
             print(differences);
-            ns.print(verdict(differences.size(), problems) + ": " + summary);
+            ns.print(conclusion(differences.size(), problems) + ": " + summary);
             ns.print("A stock NameServer cannot list its key-value namespaces: name those that only it has"
                     + " with --namespace.");
         }
@@ -112,8 +112,8 @@ final class CompareCommand implements Callable<Integer> {
     }
 
     /**
-     * Compared with itself a cluster is equal, which says nothing. By 319, which every server answers, unlike requests
-     * of ours.
+     * Compared with itself a cluster is equal, which says nothing. It is recognised by {@code READ_CONFIG} (code 319),
+     * which every server answers, unlike requests of ours.
      */
     private static boolean isOurs(Nodes nodes, HostPort address) {
         Answer<EncodedBody> configuration = nodes.ask(address, NodeConnection::configuration);
@@ -129,7 +129,7 @@ final class CompareCommand implements Callable<Integer> {
         return answer.value().getNamesList().stream().map(KvNamespace::new).toList();
     }
 
-    private static String verdict(int differences, List<String> problems) {
+    private static String conclusion(int differences, List<String> problems) {
         String count = differences + (differences == 1 ? " difference" : " differences");
         if (!problems.isEmpty()) {
             return count + ", not all compared";

@@ -21,20 +21,20 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What one stock NameServer and one node of the cluster answer otherwise. What differs is asked again a moment later,
- * since a change reaches the two one after the other; only what differs both times is told. Main thread only.
+ * Finds the differences between one stock NameServer and one node of the cluster. A change reaches the two at different
+ * times, so a difference is checked again a moment later and reported only if it persists. Main thread only.
  */
 final class Comparison {
     /** On each side; a NameServer keeps thousands waiting. */
-    private static final int QUESTIONS_AT_ONCE = 64;
-    /** Questions without an answer, after which a side is taken to be out of order. */
-    private static final int SILENCES_MAX = 16;
+    private static final int IN_FLIGHT_MAX = 64;
+    /** Requests without an answer, after which a side is taken to be out of order. */
+    private static final int FAILURES_MAX = 16;
     /** A registration goes to all NameServers at once, and the slowest has seconds; a second covers all but trouble. */
     private static final Duration BEFORE_ASKING_AGAIN = Duration.ofSeconds(1);
 
     private static final String PERMISSION = " perm";
 
-    /** One pair of questions. */
+    /** One pair of requests. */
     private record Unit(Difference.Part part, String name) {}
 
     private static final Unit TOPIC_LISTS = new Unit(Difference.Part.TOPIC, "");
@@ -45,11 +45,11 @@ final class Comparison {
     /** What one walk over some units found. */
     private static final class Walk {
         private final List<Difference> differences = new ArrayList<>();
-        private final SortedMap<String, String> silences = new TreeMap<>();
+        private final SortedMap<String, String> failures = new TreeMap<>();
         private final List<Unit> again = new ArrayList<>();
 
-        boolean isHopeless() {
-            return silences.size() > SILENCES_MAX;
+        boolean hasTooManyFailures() {
+            return failures.size() > FAILURES_MAX;
         }
     }
 
@@ -83,7 +83,7 @@ final class Comparison {
         Walk first = walk(general, topics);
         if (first.again.contains(TOPIC_LISTS) && topics.isEmpty()) {
             // without both lists nobody knows which routes to compare
-            return new Result(List.of(), List.copyOf(first.silences.values()), brokers, 0);
+            return new Result(List.of(), List.copyOf(first.failures.values()), brokers, 0);
         }
         List<Unit> routes = topics.stream()
                 .map(topic -> new Unit(Difference.Part.ROUTE, topic))
@@ -94,20 +94,20 @@ final class Comparison {
         if (again.isEmpty()) {
             return new Result(List.of(), List.of(), brokers, topics.size());
         }
-        if (firstRoutes.isHopeless()) {
+        if (firstRoutes.hasTooManyFailures()) {
             List<String> problems = new ArrayList<>(
-                    firstRoutes.silences.values().stream().limit(1).toList());
+                    firstRoutes.failures.values().stream().limit(1).toList());
             problems.add(givenUp());
             return new Result(List.of(), problems, brokers, topics.size());
         }
         nodes.pause(BEFORE_ASKING_AGAIN);
         Walk second = walk(again, new TreeSet<>());
         List<Difference> lasting = lasting(first, firstRoutes, second);
-        List<String> problems = new ArrayList<>(second.silences.values());
-        if (second.isHopeless()) {
+        List<String> problems = new ArrayList<>(second.failures.values());
+        if (second.hasTooManyFailures()) {
             problems.add(givenUp());
         }
-        return new Result(noted(withoutEchoes(lasting)), problems, brokers, topics.size());
+        return new Result(noted(withoutDuplicates(lasting)), problems, brokers, topics.size());
     }
 
     private String givenUp() {
@@ -116,12 +116,12 @@ final class Comparison {
 
     private Walk walk(Collection<Unit> units, SortedSet<String> topics) {
         Walk walk = new Walk();
-        InFlight.ask(units, QUESTIONS_AT_ONCE, this::ask, (unit, pair) -> {
+        InFlight.ask(units, IN_FLIGHT_MAX, this::ask, (unit, pair) -> {
             boolean silent = false;
             for (Answer<Optional<EncodedBody>> side : List.of(pair.atStock(), pair.here())) {
                 if (!side.given()) {
                     silent = true;
-                    walk.silences.put(
+                    walk.failures.put(
                             side.address() + " " + unit,
                             "cannot compare " + (unit.part() + " " + unit.name()).strip() + ": " + side.address() + ": "
                                     + side.problem());
@@ -129,7 +129,7 @@ final class Comparison {
             }
             if (silent) {
                 walk.again.add(unit);
-                return !walk.isHopeless();
+                return !walk.hasTooManyFailures();
             }
             List<Difference> found = compare(unit, pair, topics, walk);
             if (!found.isEmpty()) {
@@ -203,7 +203,7 @@ final class Comparison {
                         case SETTING -> Facts.ofConfiguration(body);
                     }));
         } catch (IOException unreadable) {
-            walk.silences.put(
+            walk.failures.put(
                     from + " " + unit,
                     "cannot compare " + (unit.part() + " " + unit.name()).strip() + ": the answer of " + from
                             + " cannot be read: " + Json.problem(unreadable));
@@ -237,7 +237,7 @@ final class Comparison {
      * Without the topics that are listed on one side only because they have a route on one side only: one line is
      * enough.
      */
-    private static List<Difference> withoutEchoes(List<Difference> differences) {
+    private static List<Difference> withoutDuplicates(List<Difference> differences) {
         Set<String> routes = new HashSet<>();
         differences.stream()
                 .filter(difference -> difference.part() == Difference.Part.ROUTE)

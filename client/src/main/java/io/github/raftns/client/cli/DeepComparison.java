@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Every node's state at one mark, counted anew from the rows in storage and from the view that lookups are answered
- * from, and compared row by row where the counts differ.
+ * Compares the state of all nodes at one marker in the log. Each node recomputes its digest from its stored rows and
+ * from the view that serves lookups, and buckets that differ are compared row by row.
  *
  * @param recounts by node; nodes in the survey's order
  * @param rows the rows that are not the same everywhere, by key
@@ -127,7 +127,7 @@ record DeepComparison(
             }
             refused.add(node.name() + ": " + answer.problem());
         }
-        throw new CliFailure("no mark could be written to the log: " + String.join("; ", refused));
+        throw new CliFailure("no marker could be written to the log: " + String.join("; ", refused));
     }
 
     private static Map<Survey.Present, RecountReply> recount(

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * One thing that a stock NameServer and the cluster say otherwise.
+ * Describes one difference between a stock NameServer and the cluster.
  *
  * @param subject what it is about: a broker name, a topic, an item, a switch
  * @param field of the subject; empty when the subject itself is there on one side only, or has one value

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * One answer of a NameServer, taken apart so that two can be compared line by line, whatever their order and dialect:
- * every member of the JSON is in it, known here or not, but for those that say nothing (null, empty lists and maps).
+ * Flattens one response of a NameServer, so that two can be compared field by field, whatever their order and JSON
+ * dialect. It keeps every member of the JSON, known or not, except nulls and empty lists and maps.
  *
  * @param things what is said of each thing (a broker name, an item, a switch): field and value
  */
@@ -36,7 +36,7 @@ record Facts(SortedMap<String, SortedMap<String, String>> things) {
         return new Facts(new TreeMap<>());
     }
 
-    /** A reply to 105: broker names, and what is said of the topic itself. */
+    /** Reads a reply to {@code LOOKUP_ROUTE} (code 105): broker names, and what is said of the topic itself. */
     static Facts ofRoute(EncodedBody body) throws IOException {
         Facts facts = none();
         for (Map.Entry<String, Object> member : read(body).entrySet()) {
@@ -54,7 +54,7 @@ record Facts(SortedMap<String, SortedMap<String, String>> things) {
         return facts.withoutEmpty();
     }
 
-    /** A reply to 106: broker names, and the members of each cluster. */
+    /** Reads a reply to {@code CLUSTER_INFO} (code 106): broker names, and the members of each cluster. */
     static Facts ofClusterInfo(EncodedBody body) throws IOException {
         Facts facts = none();
         for (Map.Entry<String, Object> member : read(body).entrySet()) {
@@ -72,7 +72,7 @@ record Facts(SortedMap<String, SortedMap<String, String>> things) {
         return facts.withoutEmpty();
     }
 
-    /** A reply to 206: topics. */
+    /** Reads a reply to {@code ALL_TOPICS} (code 206): topics. */
     static Facts ofTopics(EncodedBody body) throws IOException {
         Facts facts = none();
         for (Map.Entry<String, Object> member : read(body).entrySet()) {
@@ -83,7 +83,7 @@ record Facts(SortedMap<String, SortedMap<String, String>> things) {
         return facts;
     }
 
-    /** A reply to 219: one thing, the namespace, whose fields are its items. */
+    /** Reads a reply to {@code LIST_KV} (code 219): one thing, the namespace, whose fields are its items. */
     static Facts ofKvTable(EncodedBody body) throws IOException {
         Facts facts = ofNoItems();
         for (Map.Entry<String, Object> member : read(body).entrySet()) {
@@ -106,8 +106,8 @@ record Facts(SortedMap<String, SortedMap<String, String>> things) {
     }
 
     /**
-     * A reply to 319: the switches that hold for a whole cluster. A version that does not have one behaves by its
-     * default.
+     * Reads a reply to {@code READ_CONFIG} (code 319): the switches that hold for a whole cluster. A version that does
+     * not have one behaves by its default.
      */
     static Facts ofConfiguration(EncodedBody body) throws IOException {
         Properties properties = new Properties();

@@ -14,11 +14,11 @@ final class FirstAnswer {
 
     /** @throws CliFailure when none answers, with every reason */
     static <T> Answer<T> of(
-            NsMain ns, Nodes nodes, List<HostPort> addresses, Function<NodeConnection, CompletableFuture<T>> question)
+            NsMain ns, Nodes nodes, List<HostPort> addresses, Function<NodeConnection, CompletableFuture<T>> request)
             throws CliFailure {
         List<Answer<T>> problems = new ArrayList<>();
         for (HostPort address : addresses) {
-            Answer<T> answer = nodes.ask(address, question);
+            Answer<T> answer = nodes.ask(address, request);
             if (answer.given()) {
                 problems.forEach(problem -> ns.note(describe(problem) + "; asked " + address + " instead"));
                 return answer;

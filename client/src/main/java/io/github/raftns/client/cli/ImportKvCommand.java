@@ -15,12 +15,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Takes over what a stock NameServer kept. */
+/** Implements {@code ns import-kv}, which imports the key-value configuration of a stock NameServer. */
 @Command(
         name = "import-kv",
         description = {
-            "Takes over the key-value configuration (order topics too) of a stock NameServer from its kvConfig.json.",
-            "The file is checked whole before anything is written; what is equal already is skipped, so it can be run "
+            "Imports the key-value configuration (order topics too) of a stock NameServer from its kvConfig.json.",
+            "The whole file is checked before the first write. Equal items are skipped, so the command can be run "
                     + "again.",
             "Exits with 1 when an item was not written because the cluster has another value, or failed."
         })
@@ -36,7 +36,7 @@ final class ImportKvCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Show what would be done, and write nothing.")
     private boolean dryRun;
 
-    @Option(names = "--overwrite", description = "Overwrite values that the cluster has otherwise.")
+    @Option(names = "--overwrite", description = "Replace items that have another value in the cluster.")
     private boolean overwrite;
 
     ImportKvCommand() {}
@@ -46,7 +46,7 @@ final class ImportKvCommand implements Callable<Integer> {
         KvFile read = KvFile.read(file);
         if (KvFile.isOlderCopy(file)) {
             ns.note(file
-                    + " is the copy that stock makes before it writes the file anew: the last change is not in it");
+                    + " is the backup that a stock NameServer makes before each write: the last change is not in it");
         }
         HostPort address;
         KvImport plan;
@@ -79,22 +79,22 @@ final class ImportKvCommand implements Callable<Integer> {
     /** Whether there is anything. */
     private boolean complain(HostPort address, KvImport plan) {
         plan.items().stream()
-                .filter(item -> item.fate() == KvImport.Fate.FAILED)
+                .filter(item -> item.outcome() == KvImport.Outcome.FAILED)
                 .findFirst()
                 .ifPresent(item -> ns.note(item.key() + " was not confirmed by " + address + ": " + item.problem()
-                        + "; run the same again when that is mended, what is written is skipped"));
-        long kept = plan.count(KvImport.Fate.KEPT);
+                        + "; fix that and run the command again, which skips the items already written"));
+        long kept = plan.count(KvImport.Outcome.KEPT);
         if (kept > 0) {
             ns.note(kept + (kept == 1 ? " item has" : " items have")
                     + " another value in the cluster; --overwrite replaces "
                     + (kept == 1 ? "it" : "them"));
         }
-        return kept > 0 || plan.count(KvImport.Fate.FAILED) > 0;
+        return kept > 0 || plan.count(KvImport.Outcome.FAILED) > 0;
     }
 
     private void print(HostPort address, KvImport plan, KvFile read) {
         List<KvImport.Item> shown = new ArrayList<>(plan.items());
-        shown.removeIf(item -> item.fate() == KvImport.Fate.EQUAL);
+        shown.removeIf(item -> item.outcome() == KvImport.Outcome.EQUAL);
         if (!shown.isEmpty()) {
             Table table = new Table("NAMESPACE", "KEY", "VALUE", "IN THE CLUSTER", "WHAT");
             for (KvImport.Item item : shown) {
@@ -103,14 +103,14 @@ final class ImportKvCommand implements Callable<Integer> {
                         item.key().key(),
                         KvFile.shortened(item.value().text()),
                         item.here() == null ? "" : KvFile.shortened(item.here()),
-                        item.fate().text(dryRun));
+                        item.outcome().text(dryRun));
             }
             table.printTo(ns.out());
         }
         List<String> counts = new ArrayList<>();
-        for (KvImport.Fate fate : KvImport.Fate.values()) {
-            if (plan.count(fate) > 0) {
-                counts.add(plan.count(fate) + " " + fate.text(dryRun));
+        for (KvImport.Outcome outcome : KvImport.Outcome.values()) {
+            if (plan.count(outcome) > 0) {
+                counts.add(plan.count(outcome) + " " + outcome.text(dryRun));
             }
         }
         if (!read.nulls().isEmpty()) {
@@ -128,8 +128,8 @@ final class ImportKvCommand implements Callable<Integer> {
         json.writeStringField("node", address.toString());
         json.writeBooleanField("dryRun", dryRun);
         json.writeObjectFieldStart("counts");
-        for (KvImport.Fate fate : KvImport.Fate.values()) {
-            json.writeNumberField(fate.name().toLowerCase(Locale.ROOT), plan.count(fate));
+        for (KvImport.Outcome outcome : KvImport.Outcome.values()) {
+            json.writeNumberField(outcome.name().toLowerCase(Locale.ROOT), plan.count(outcome));
         }
         json.writeNumberField("without_value", read.nulls().size());
         json.writeEndObject();
@@ -140,7 +140,7 @@ final class ImportKvCommand implements Callable<Integer> {
             json.writeStringField("key", item.key().key());
             json.writeStringField("value", item.value().text());
             json.writeStringField("here", item.here());
-            json.writeStringField("what", item.fate().text(dryRun));
+            json.writeStringField("what", item.outcome().text(dryRun));
             if (!item.problem().isEmpty()) {
                 json.writeStringField("problem", item.problem());
             }

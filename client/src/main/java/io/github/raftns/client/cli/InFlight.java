@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Puts the same question about many items, some at once, and hands the answers over in the items' order. Main thread
- * only.
+ * Sends one request for each of many items, with a limit on those in flight, and delivers the responses in the order of
+ * the items. Main thread only.
  */
 final class InFlight {
     private InFlight() {}
@@ -24,10 +24,10 @@ final class InFlight {
     /**
      * Returns when all that was asked is answered.
      *
-     * @param max questions under way; those that are when the sink says no are still awaited and handed over
-     * @param question whose future does not fail
+     * @param max requests in flight; those in flight when the sink says no are still awaited and handed over
+     * @param request whose future does not fail
      */
-    static <I, T> void ask(Collection<I> items, int max, Function<I, CompletableFuture<T>> question, Sink<I, T> sink) {
+    static <I, T> void ask(Collection<I> items, int max, Function<I, CompletableFuture<T>> request, Sink<I, T> sink) {
         Queue<Asked<I, T>> asked = new ArrayDeque<>();
         boolean on = true;
         for (I item : items) {
@@ -37,7 +37,7 @@ final class InFlight {
             if (!on) {
                 break;
             }
-            asked.add(new Asked<>(item, question.apply(item)));
+            asked.add(new Asked<>(item, request.apply(item)));
         }
         for (Asked<I, T> rest : asked) {
             hand(rest, sink);

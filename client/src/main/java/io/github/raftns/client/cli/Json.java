@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 final class Json {
     private static final JsonFactory FACTORY = new JsonFactory();
 
-    /** A place in a document as Jackson says it, with words about its source that mean nothing to a reader. */
+    /** A place in a document as Jackson says it, with details of its source that mean nothing to a reader. */
     private static final Pattern JACKSONS_PLACE = Pattern.compile("\\[Source: [^;]*; ([^\\]]*)\\]");
 
     private Json() {}

@@ -19,8 +19,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The key-value configuration as a stock NameServer keeps it in {@code kvConfig.json}:
- * {@code {"configTable":{"namespace":{"key":"value"}}}}. Read whole and checked whole, or not at all.
+ * Reads the {@code kvConfig.json} of a stock NameServer: {@code {"configTable":{"namespace":{"key":"value"}}}}. The
+ * whole file is validated, and one fault rejects it.
  *
  * @param items sorted, unmodifiable
  * @param nulls items whose value is null: stock keeps them and answers as if they were not there

@@ -18,15 +18,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What is to be done with each item of a file, and what came of it. Doing it again is harmless: what is equal already
- * is not written. Main thread only.
+ * Plans and performs the import of each item of a file, and records the outcomes. Repeating it is harmless, since equal
+ * items are not written. Main thread only.
  */
 final class KvImport {
     /** Each is an entry of the log; a node takes this many at once without turning one away. */
     private static final int WRITES_AT_ONCE = 16;
 
     /** What an item needs, and with a run that writes, what was done with it. */
-    enum Fate {
+    enum Outcome {
         NEW("to be written", "written"),
         REPLACED("to be overwritten", "overwritten"),
         EQUAL("equal", "equal"),
@@ -37,7 +37,7 @@ final class KvImport {
         private final String plan;
         private final String done;
 
-        Fate(String plan, String done) {
+        Outcome(String plan, String done) {
             this.plan = plan;
             this.done = done;
         }
@@ -55,8 +55,8 @@ final class KvImport {
      * @param here what the cluster had; null when nothing
      * @param problem why it failed; empty when it did not
      */
-    record Item(KvKey key, KvValue value, String here, Fate fate, String problem) {
-        private Item with(Fate other, String why) {
+    record Item(KvKey key, KvValue value, String here, Outcome outcome, String problem) {
+        private Item with(Outcome other, String why) {
             return new Item(key, value, here, other, why);
         }
     }
@@ -78,15 +78,15 @@ final class KvImport {
         Map<KvKey, Item> items = new LinkedHashMap<>();
         file.items().forEach((key, value) -> {
             String has = here.get(key.namespace()).things().get(Facts.WHOLE).get(key.key());
-            Fate fate;
+            Outcome outcome;
             if (has == null) {
-                fate = Fate.NEW;
+                outcome = Outcome.NEW;
             } else if (has.equals(value.text())) {
-                fate = Fate.EQUAL;
+                outcome = Outcome.EQUAL;
             } else {
-                fate = overwrite ? Fate.REPLACED : Fate.KEPT;
+                outcome = overwrite ? Outcome.REPLACED : Outcome.KEPT;
             }
-            items.put(key, new Item(key, value, has, fate, ""));
+            items.put(key, new Item(key, value, has, outcome, ""));
         });
         return new KvImport(items);
     }
@@ -94,14 +94,14 @@ final class KvImport {
     /** Writes what is to be written. After a failure nothing more is tried. */
     void write(HostPort address, NodeConnection node) {
         List<Item> writes = new ArrayList<>(items.values());
-        writes.removeIf(item -> !item.fate().isWrite());
-        writes.forEach(item -> items.put(item.key(), item.with(Fate.NOT_TRIED, "")));
+        writes.removeIf(item -> !item.outcome().isWrite());
+        writes.forEach(item -> items.put(item.key(), item.with(Outcome.NOT_TRIED, "")));
         InFlight.ask(
                 writes,
                 WRITES_AT_ONCE,
                 item -> Nodes.settled(address, node.putKv(item.key(), item.value())),
                 (item, answer) -> {
-                    items.put(item.key(), answer.given() ? item : item.with(Fate.FAILED, answer.problem()));
+                    items.put(item.key(), answer.given() ? item : item.with(Outcome.FAILED, answer.problem()));
                     return answer.given();
                 });
     }
@@ -110,8 +110,8 @@ final class KvImport {
         return List.copyOf(items.values());
     }
 
-    long count(Fate fate) {
-        return items.values().stream().filter(item -> item.fate() == fate).count();
+    long count(Outcome outcome) {
+        return items.values().stream().filter(item -> item.outcome() == outcome).count();
     }
 
     private static Facts table(HostPort address, NodeConnection node, KvNamespace namespace) throws CliFailure {

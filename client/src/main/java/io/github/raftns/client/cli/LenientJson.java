@@ -12,9 +12,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * JSON as RocketMQ writes and reads it: keys may be bare words or numbers, quotes may be single. A document becomes
- * sorted maps, lists and texts; a number is its digits, {@code true} and {@code false} are those words, null is null.
- * Nothing may be said twice.
+ * Parses JSON as RocketMQ writes and reads it: keys may be bare words or numbers, and quotes may be single. A document
+ * becomes sorted maps, lists and strings; numbers and booleans become their text, and null stays null. Duplicate keys
+ * are rejected.
  */
 final class LenientJson {
     /** What is read here nests a handful of levels; a reader that recurses needs a bound. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Who is odd among holders of a value: those outside the majority; with a tie, all. */
+/** Finds the holders of a value that differ from the majority. Without a majority, all of them differ. */
 final class Majority {
     private Majority() {}
 

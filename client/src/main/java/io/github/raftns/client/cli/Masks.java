@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A wiped write permission in words. It is easily forgotten, so its age always stands beside it. */
+/** Formats a write mask, which is a wiped write permission. A mask is easily forgotten, so its age is always shown. */
 final class Masks {
     private Masks() {}
 

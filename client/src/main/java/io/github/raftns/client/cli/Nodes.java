@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * The nodes that one invocation talks to: asks several at once and waits for all of them. Every question has the
- * client's deadline, so no wait is endless. Main thread only.
+ * Holds the connections of one invocation, sends a request to several nodes at once, and waits for all of them. Every
+ * request has a deadline. Main thread only.
  */
 final class Nodes implements AutoCloseable {
     private final NodeConnector client;
@@ -27,16 +27,15 @@ final class Nodes implements AutoCloseable {
         this.client = client;
     }
 
-    <T> Answer<T> ask(HostPort address, Function<NodeConnection, CompletableFuture<T>> question) {
-        return askAll(List.of(address), question).get(0);
+    <T> Answer<T> ask(HostPort address, Function<NodeConnection, CompletableFuture<T>> request) {
+        return askAll(List.of(address), request).get(0);
     }
 
     /** One answer an address, in their order. */
-    <T> List<Answer<T>> askAll(
-            Collection<HostPort> addresses, Function<NodeConnection, CompletableFuture<T>> question) {
+    <T> List<Answer<T>> askAll(Collection<HostPort> addresses, Function<NodeConnection, CompletableFuture<T>> request) {
         Map<HostPort, CompletableFuture<T>> asked = new HashMap<>();
         for (HostPort address : addresses) {
-            asked.computeIfAbsent(address, to -> connection(to).thenCompose(question));
+            asked.computeIfAbsent(address, to -> connection(to).thenCompose(request));
         }
         List<Answer<T>> answers = new ArrayList<>();
         for (HostPort address : addresses) {
@@ -49,7 +48,7 @@ final class Nodes implements AutoCloseable {
         return answers;
     }
 
-    /** An open connection, for many questions. */
+    /** An open connection, for many requests. */
     Answer<NodeConnection> open(HostPort address) {
         return ask(address, CompletableFuture::completedFuture);
     }
@@ -59,7 +58,7 @@ final class Nodes implements AutoCloseable {
         return client.wallMillis();
     }
 
-    /** Waits before the same question is asked again. */
+    /** Waits before the same request is sent again. */
     void pause(Duration duration) {
         CompletableFuture.runAsync(
                         () -> {}, CompletableFuture.delayedExecutor(duration.toMillis(), TimeUnit.MILLISECONDS))
@@ -75,7 +74,7 @@ final class Nodes implements AutoCloseable {
         return connections.computeIfAbsent(address, client::connect);
     }
 
-    /** The next question gets a new connection: this one may be why there was no answer. */
+    /** The next request gets a new connection: this one may be why there was no answer. */
     private void forget(HostPort address) {
         CompletableFuture<NodeConnection> connection = connections.remove(address);
         if (connection != null && !connection.isCompletedExceptionally()) {
@@ -87,7 +86,7 @@ final class Nodes implements AutoCloseable {
         return settled(address, future).join();
     }
 
-    /** The same, but a question without an answer is an answer too. */
+    /** The same, but a failure becomes an {@link Answer} with a problem. */
     static <T> CompletableFuture<Answer<T>> settled(HostPort address, CompletableFuture<T> future) {
         return future.handle((value, fault) -> {
             if (fault == null) {

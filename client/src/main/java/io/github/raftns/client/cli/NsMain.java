@@ -22,12 +22,12 @@ import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
 /**
- * The command line {@code ns}: global options and the list of commands. Exit codes: 0 done and nothing found; 1 a
- * finding or a failure, with one line on stderr; 2 wrong usage.
+ * Runs the command line {@code ns}, and holds its common options. The exit code is 0 if nothing is wrong, 1 for a
+ * finding or a failure (with one line on stderr), and 2 for wrong usage.
  */
 @Command(
         name = "ns",
-        description = "Administration of a raftns cluster.",
+        description = "Administers a raftns cluster.",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         versionProvider = VersionFromJar.class,
@@ -56,11 +56,10 @@ public final class NsMain {
             split = "[,;]",
             splitSynopsisLabel = ",",
             defaultValue = "${env:NAMESRV_ADDR:-127.0.0.1:9876;127.0.0.1:9877;127.0.0.1:9878}",
-            description =
-                    "Nodes to ask, separated by commas or semicolons; others that they name are found. Or what names"
-                            + " them all: dns:///name:port, or http://host:port/path of a page with such a list."
-                            + " Default: what NAMESRV_ADDR says, else the local cluster: 127.0.0.1:9876, 9877 and 9878")
-    private List<ClusterPlace> places;
+            description = "Some nodes, separated by commas or semicolons; the others are discovered. Or one source of"
+                    + " addresses: dns:///name:port, or http://host:port/path of a page with such a list."
+                    + " Default: NAMESRV_ADDR, or else the local cluster: 127.0.0.1:9876, 9877 and 9878")
+    private List<AddressArgument> places;
 
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON instead of a table.")
     private boolean json;
@@ -70,7 +69,7 @@ public final class NsMain {
             scope = ScopeType.INHERIT,
             paramLabel = "time",
             defaultValue = "3s",
-            description = "How long one question to one node may take, such as 3s or 500ms. Default: ${DEFAULT-VALUE}")
+            description = "Timeout of one request to one node, such as 3s or 500ms. Default: ${DEFAULT-VALUE}")
     private Duration timeout;
 
     @Spec
@@ -94,9 +93,13 @@ public final class NsMain {
 
     /** What {@link #main} does but for the end of the process. */
     static int run(PrintWriter out, PrintWriter err, String... args) {
-        CommandLine line = new CommandLine(new NsMain())
+        return commandLine(out, err).execute(args);
+    }
+
+    static CommandLine commandLine(PrintWriter out, PrintWriter err) {
+        return new CommandLine(new NsMain())
                 .registerConverter(HostPort.class, text -> converted(text, HostPort::parse))
-                .registerConverter(ClusterPlace.class, text -> converted(text, ClusterPlace::parse))
+                .registerConverter(AddressArgument.class, text -> converted(text, AddressArgument::parse))
                 .registerConverter(KvNamespace.class, text -> converted(text, KvNamespace::new))
                 .registerConverter(Duration.class, text -> converted(text, Timeouts::parse))
                 .setOut(out)
@@ -112,7 +115,6 @@ public final class NsMain {
                     }
                     throw fault;
                 });
-        return line.execute(args);
     }
 
     /** picocli shows the message of this exception alone, and of any other its class too. */
@@ -131,9 +133,9 @@ public final class NsMain {
      */
     List<HostPort> addresses() throws CliFailure {
         if (addresses.isEmpty()) {
-            Optional<String> elsewhere = elsewhere();
-            addresses = elsewhere.isPresent()
-                    ? lookUp(elsewhere.get())
+            Optional<String> discoveryAddress = discoveryAddress();
+            addresses = discoveryAddress.isPresent()
+                    ? lookUp(discoveryAddress.get())
                     : places.stream()
                             .flatMap(place -> place.node().stream())
                             .distinct()
@@ -147,20 +149,20 @@ public final class NsMain {
      *
      * @throws CliFailure when there is more beside it
      */
-    Optional<String> elsewhere() throws CliFailure {
-        Optional<ClusterPlace> named =
+    Optional<String> discoveryAddress() throws CliFailure {
+        Optional<AddressArgument> named =
                 places.stream().filter(place -> place.node().isEmpty()).findFirst();
         if (named.isPresent() && places.size() > 1) {
             throw new CliFailure(
                     "'" + named.get().text() + "' names all nodes; no other address can be given beside it");
         }
-        return named.map(ClusterPlace::text);
+        return named.map(AddressArgument::text);
     }
 
     private List<HostPort> lookUp(String place) throws CliFailure {
         try (NameServerClient client =
                 NameServerClient.start(ClientOptions.of(place).withTimeout(timeout))) {
-            String problem = silence(client).orElse("it names none");
+            String problem = probe(client).orElse("it names none");
             List<HostPort> found =
                     client.cluster().nodes().stream().map(NodeView::address).toList();
             if (found.isEmpty()) {
@@ -170,8 +172,8 @@ public final class NsMain {
         }
     }
 
-    /** Asks the cluster anything at all. @return why nobody answers; empty when somebody does */
-    static Optional<String> silence(NameServerClient client) {
+    /** Sends any read to the cluster. Returns why no node answers, or nothing if one does. */
+    static Optional<String> probe(NameServerClient client) {
         try {
             client.kv("raftns", "anybody");
             return Optional.empty();

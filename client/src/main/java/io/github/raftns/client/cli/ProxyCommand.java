@@ -17,14 +17,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** The native client for programs that have the stock one. */
+/** Implements {@code ns proxy}, which gives programs with a stock client the failover of the native one. */
 @Command(
         name = "proxy",
         description = {
             "Serves stock clients of any language on this machine: an application that names the proxy as its NameServer"
-                    + " is answered as by a node, and nodes that hang, restart or are gone are dealt with here.",
-            "Brokers must name the nodes themselves. Runs until it is told to end (SIGTERM); then it answers what was"
-                    + " asked and closes."
+                    + " gets the cluster's answers, and the proxy handles nodes that hang, restart or are down.",
+            "Brokers must name the nodes themselves. On SIGTERM the proxy answers the pending" + " requests and exits."
         })
 final class ProxyCommand implements Callable<Integer> {
     /** Answers are held in memory; a lookup beyond it gets the last known route, or its connection is closed. */
@@ -39,8 +38,8 @@ final class ProxyCommand implements Callable<Integer> {
             split = ",",
             splitSynopsisLabel = ",",
             defaultValue = "127.0.0.1:9876",
-            description = "Where applications find it; several, such as 127.0.0.1:9876,[::1]:9876, are one proxy."
-                    + " Default: ${DEFAULT-VALUE}")
+            description =
+                    "The addresses to listen on, such as 127.0.0.1:9876,[::1]:9876." + " Default: ${DEFAULT-VALUE}")
     private List<HostPort> listen;
 
     ProxyCommand() {}
@@ -59,7 +58,7 @@ final class ProxyCommand implements Callable<Integer> {
                             },
                             "raftns-proxy-stop"));
             // so that the first application does not have to wait for what comes up with a process
-            boolean answered = NsMain.silence(client).isEmpty();
+            boolean answered = NsMain.probe(client).isEmpty();
             ns.print("proxy on " + joined(listen) + " for the cluster at " + cluster
                     + (answered ? "" : ", where nobody answers yet"));
             new CountDownLatch(1).await(); // the process ends by a signal
@@ -68,13 +67,13 @@ final class ProxyCommand implements Callable<Integer> {
     }
 
     /**
-     * What names the nodes is followed as long as the proxy runs. Of a list, the default or a variable that is meant for
-     * the applications may name the proxy itself.
+     * What names the nodes is followed as long as the proxy runs. Of a list, the default or a variable that is meant
+     * for the applications may name the proxy itself.
      */
     private String cluster() throws CliFailure {
-        Optional<String> elsewhere = ns.elsewhere();
-        if (elsewhere.isPresent()) {
-            return elsewhere.get();
+        Optional<String> discoveryAddress = ns.discoveryAddress();
+        if (discoveryAddress.isPresent()) {
+            return discoveryAddress.get();
         }
         List<HostPort> others =
                 ns.addresses().stream().filter(node -> !listen.contains(node)).toList();

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a table of a topic's route shows, read from the standard JSON of a reply. Members that it does not show are
+ * Holds the parts of a topic's route that the table shows, read from the standard JSON of a reply. Other members are
  * skipped.
  *
  * @param brokers by name

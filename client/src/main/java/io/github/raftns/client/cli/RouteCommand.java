@@ -15,11 +15,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Where a topic lives. */
+/** Implements {@code ns route}, which shows a topic's route. */
 @Command(
         name = "route",
         description = {
-            "Where a topic lives, as the first reachable node answers it (with --json: its bytes as they came).",
+            "Shows a topic's route from the first reachable node (with --json: the reply body unchanged).",
             "Exits with 1 when there is no such topic."
         })
 final class RouteCommand implements Callable<Integer> {
@@ -68,7 +68,7 @@ final class RouteCommand implements Callable<Integer> {
         }
         List<String> silent = new ArrayList<>();
         survey.absent().forEach(node -> silent.add(node.name() + ": " + node.problem()));
-        survey.strangerNotes().forEach(ns::note);
+        survey.nonMemberNotes().forEach(ns::note);
         Map<Optional<EncodedBody>, List<HostPort>> groups = new LinkedHashMap<>();
         for (Answer<Optional<EncodedBody>> answer : answers) {
             if (answer.given()) {

@@ -9,12 +9,12 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;
 
-/** What every node says of itself. */
+/** Implements {@code ns status}, which shows the status of every node. */
 @Command(
         name = "status",
         description = {
-            "What every node says of itself: role, term, applied index, state digest.",
-            "Exits with 1 when a node cannot be reached, none leads, or one says that it is in trouble."
+            "Shows each node's role, term, applied index and state digest.",
+            "Exits with 1 when a node cannot be reached, there is no leader, or a node reports a problem."
         })
 final class StatusCommand implements Callable<Integer> {
     /** Enough to see by eye whether two are equal; 'verify' and --json show all 32. */
@@ -37,7 +37,7 @@ final class StatusCommand implements Callable<Integer> {
             print(survey);
         }
         survey.findings().forEach(ns::note);
-        survey.strangerNotes().forEach(ns::note);
+        survey.nonMemberNotes().forEach(ns::note);
         return survey.findings().isEmpty() ? 0 : 1;
     }
 

@@ -14,14 +14,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Every node of the cluster as far as it can be found out: those at the given addresses and those that they name as
- * members.
+ * Collects the status of all nodes of the cluster: those at the given addresses, and the members that they report.
  *
  * @param present by node id, each node once even if it was reached by two addresses
  * @param absent members that did not answer; as long as nobody answers, all that were asked
- * @param strangers given addresses without an answer that no node names as a member's: the name of one of them, or nobody's
+ * @param nonMembers given addresses without an answer that no node names as a member's: the name of one of them, or
+ *     nobody's
  */
-record Survey(List<Present> present, List<Absent> absent, List<Absent> strangers) {
+record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMembers) {
     /** Ids are mostly numbers: 2 comes before 10. */
     static final Comparator<String> BY_ID =
             Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
@@ -71,13 +71,13 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> strangers
                 .thenComparing(node -> node.address().toString()));
         Map<String, String> missing = missing(present);
         List<Absent> absent = new ArrayList<>();
-        List<Absent> strangers = new ArrayList<>();
+        List<Absent> nonMembers = new ArrayList<>();
         problems.forEach((address, problem) -> {
             Absent silent = new Absent(missing.getOrDefault(address, ""), address, problem);
-            (missing.containsKey(address) || present.isEmpty() ? absent : strangers).add(silent);
+            (missing.containsKey(address) || present.isEmpty() ? absent : nonMembers).add(silent);
         });
         absent.sort(Comparator.comparing(Absent::id, BY_ID).thenComparing(Absent::address));
-        return new Survey(List.copyOf(answered), List.copyOf(absent), List.copyOf(strangers));
+        return new Survey(List.copyOf(answered), List.copyOf(absent), List.copyOf(nonMembers));
     }
 
     /** Ids by address of the members that are named by those who answered, and did not answer themselves. */
@@ -121,10 +121,10 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> strangers
     }
 
     /** One line for each address that was asked in vain and is none of the cluster's. */
-    List<String> strangerNotes() {
-        return strangers.stream()
-                .map(address ->
-                        address.address() + " is not counted, as no node names it as a member's: " + address.problem())
+    List<String> nonMemberNotes() {
+        return nonMembers.stream()
+                .map(address -> address.address() + " is not counted, because no node lists it as a member: "
+                        + address.problem())
                 .toList();
     }
 

@@ -5,7 +5,9 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Aligned columns of text, two blanks apart. A row is one line, whoever chose the names in it. */
+/**
+ * Prints text in aligned columns, two blanks apart. A row is always one line, whatever characters its cells contain.
+ */
 final class Table {
     private final List<List<String>> rows = new ArrayList<>();
     private final int columns;

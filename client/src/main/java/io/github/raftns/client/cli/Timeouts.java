@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads {@code 3}, {@code 3s} and {@code 500ms}. */
+/** Parses timeouts such as {@code 3}, {@code 3s} and {@code 500ms}. */
 final class Timeouts {
     private static final Pattern FORM = Pattern.compile("(\\d{1,6})(ms|s)?");
     private static final Duration MAX = Duration.ofMinutes(10);

@@ -12,8 +12,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;
 
-/** The names of all topics. */
-@Command(name = "topics", description = "The names of all topics, one a line, as the first reachable node knows them.")
+/** Implements {@code ns topics}, which lists all topics. */
+@Command(name = "topics", description = "Lists all topics, one a line, as the first reachable node knows them.")
 final class TopicsCommand implements Callable<Integer> {
     @ParentCommand
     private NsMain ns;

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Whether all nodes hold the same state. */
+/** Implements {@code ns verify}, which checks that all nodes hold the same state. */
 @Command(
         name = "verify",
         description = {
@@ -23,9 +23,8 @@ final class VerifyCommand implements Callable<Integer> {
 
     @Option(
             names = "--deep",
-            description =
-                    "Also count every node's state anew at a mark in the log, from its rows and from what it answers "
-                            + "lookups from, and name every row that is not the same everywhere.")
+            description = "Also recompute each node's digest at a marker in the log, from its stored rows and from its "
+                    + "in-memory view, and name every row that differs.")
     private boolean deep;
 
     VerifyCommand() {}
@@ -51,7 +50,7 @@ final class VerifyCommand implements Callable<Integer> {
             }
         }
         problems.forEach(ns::note);
-        common.survey().strangerNotes().forEach(ns::note);
+        common.survey().nonMemberNotes().forEach(ns::note);
         return problems.isEmpty() ? 0 : 1;
     }
 

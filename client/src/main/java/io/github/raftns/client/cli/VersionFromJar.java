@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.util.Properties;
 import picocli.CommandLine.IVersionProvider;
 
-/** The version that the build wrote into the jar. */
+/** Reads the version that the build wrote into the jar. */
 final class VersionFromJar implements IVersionProvider {
     private static final String WRITTEN_BY_MAVEN = "/META-INF/maven/io.github.raftns/raftns-client/pom.properties";
 

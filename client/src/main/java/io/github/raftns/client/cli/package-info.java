@@ -1,8 +1,9 @@
 /**
- * The command line {@code ns}: one file a command, each a question to several nodes and a table or JSON of their
- * answers.
+ * Implements the command line {@code ns}. {@code NsMain} parses the arguments and runs one of the {@code *Command}
+ * classes. A command finds the members with {@code Survey}, sends its requests through {@code Nodes}, and prints a
+ * {@code Table} or {@code Json}.
  *
- * <p>Owns one invocation's connections. Main thread. May know {@code client}, {@code rpc.wire}, {@code rpc.model},
- * picocli and Jackson streaming.
+ * <p>The main thread owns all state and the connections of one invocation. The package may use {@code client},
+ * {@code rpc.wire}, {@code rpc.model}, picocli and Jackson streaming.
  */
 package io.github.raftns.client.cli;

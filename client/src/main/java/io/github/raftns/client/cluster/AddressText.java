@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * The text in which a user says where the cluster is.
+ * Parses the text that says where the cluster is into an {@link AddressSource}.
  *
  * <pre>
  * host:port;host:port     some nodes; commas do as well
@@ -24,7 +24,7 @@ public final class AddressText {
     private static final String DNS_NAME = "dns:///";
     private static final String HTTP = "http://";
     private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration DNS_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration DNS_TIMEOUT = Duration.ofSeconds(2);
 
     private AddressText() {}
 
@@ -64,7 +64,7 @@ public final class AddressText {
     }
 
     private static AddressSource dns(HostPort name, HostResolver resolver) {
-        return () -> resolver.resolve(name.host(), DNS_PATIENCE).thenApply(found -> found.stream()
+        return () -> resolver.resolve(name.host(), DNS_TIMEOUT).thenApply(found -> found.stream()
                 .map(address -> new HostPort(address.getHostAddress(), name.port()))
                 .toList());
     }

@@ -5,9 +5,9 @@ import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 
 /**
- * Time during which this process was running, by which nodes are judged. It ticks; of the time since the last tick only so
- * much counts as a process that runs needs for the next one. So what passes while a collector holds this process, or the
- * machine has no turn for it, is not held against those who answered meanwhile. Any thread.
+ * Measures the time during which this process was running, so that its own pauses do not count as timeouts of nodes.
+ * The clock ticks, and counts at most a tick and a half since the last tick. A garbage collection or a lack of CPU
+ * therefore adds almost nothing. Any thread.
  */
 public final class AwakeClock implements MonotonicClock {
     static final Duration TICK = Duration.ofMillis(100);
@@ -37,7 +37,7 @@ public final class AwakeClock implements MonotonicClock {
         return known.awakeNanos() + Math.min(COUNTED_MAX_NANOS, now - known.nanos());
     }
 
-    /** Stands still, a tick and a half after the last one, for as long as no other comes. */
+    /** Stops, a tick and a half after the last one, for as long as no other comes. */
     @Override
     public long nanoTime() {
         return awake(clock.nanoTime());

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides which addresses are worth asking. The cluster's own word counts: who is no member is not asked, wherever else
- * his address stands. But an address that works is kept for its member even where the member names another, which may be
- * one that clients cannot reach; and while nobody answers, every address ever named is worth a try.
+ * Decides which addresses the client uses. The cluster's own member list wins: an address that belongs to no member is
+ * dropped, whatever the address source says. An address that works is kept for its member even if the member advertises
+ * another, which clients may be unable to reach. While no node responds, every known address is tried.
  */
 final class CandidateAddresses {
     private CandidateAddresses() {}
@@ -20,11 +20,11 @@ final class CandidateAddresses {
     /**
      * @param members as the cluster says; empty = not known yet
      * @param source what the source of addresses said last
-     * @param strangers addresses that were found to belong to no member
+     * @param nonMembers addresses that were found to belong to no member
      * @param nodes that are asked now
      */
     static Set<HostPort> of(
-            List<Member> members, List<HostPort> source, Set<HostPort> strangers, Collection<Node> nodes) {
+            List<Member> members, List<HostPort> source, Set<HostPort> nonMembers, Collection<Node> nodes) {
         Set<HostPort> wanted = new LinkedHashSet<>();
         if (members.isEmpty() || nodes.stream().noneMatch(CandidateAddresses::answers)) {
             wanted.addAll(source);
@@ -41,12 +41,12 @@ final class CandidateAddresses {
         }
         if (!allAnswer) {
             // one of them may be an address of a member that cannot be reached by the one it names
-            source.stream().filter(address -> !strangers.contains(address)).forEach(wanted::add);
+            source.stream().filter(address -> !nonMembers.contains(address)).forEach(wanted::add);
         }
         return wanted;
     }
 
-    /** It did when it was asked last. */
+    /** Whether the node responded to its latest request. */
     static boolean answers(Node node) {
         return node.standing().isBetterThan(Standing.SILENT) && node.standing() != Standing.NEW;
     }

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Says in each request which cluster it is for: the address of a node may have become another cluster's, whose answers
- * have nothing to do with this one's, and which must not make its changes. Any thread.
+ * Adds the cluster id to each request. A node's address may have passed to another cluster, which must neither answer
+ * this client's reads nor apply its writes. Any thread.
  */
 final class ClusterIdTransport implements Transport {
     private final Transport transport;

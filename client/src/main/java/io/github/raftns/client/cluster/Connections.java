@@ -10,18 +10,18 @@ public interface Connections {
     /** Which node is wanted. */
     enum Target {
         /** Any that answers and has a leader. */
-        WELL("a node that is well"),
+        WELL("a healthy node"),
         /** The leader of the newest term. */
         LEADER("the leader");
 
-        private final String words;
+        private final String description;
 
-        Target(String words) {
-            this.words = words;
+        Target(String description) {
+            this.description = description;
         }
 
-        String words() {
-            return words;
+        String description() {
+            return description;
         }
     }
 
@@ -29,8 +29,8 @@ public interface Connections {
      * Connects to one node, trying others while there is time; returns at once.
      *
      * @param timeout for the whole search
-     * @return fails with {@link NameServerException} when no such node could be connected to in time. Cancelling it closes
-     *     what comes of it
+     * @return fails with {@link NameServerException} when no such node could be connected to in time. Cancelling it
+     *     closes what comes of it
      */
     CompletableFuture<DedicatedConnection> open(Target target, Duration timeout);
 }

@@ -8,8 +8,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A connection to one node that nobody else uses. When the node is left, for whatever reason and whoever noticed, the
- * connection is closed and {@link #lost} completes: open another one then. Any thread; results complete on event loops.
+ * Sends requests over a connection to one node that nobody else uses. When the node is marked down, for any reason and
+ * by any part of the client, the connection is closed and {@link #lost} completes; its user then opens another. Any
+ * thread; results complete on the event loop.
  */
 public interface DedicatedConnection extends AutoCloseable {
     HostPort node();
@@ -17,8 +18,8 @@ public interface DedicatedConnection extends AutoCloseable {
     /**
      * Asks this node; nothing is retried.
      *
-     * @return any answer; fails with {@code RpcException} when none came. A node that lets the timeout pass is doubted
-     *     by the whole client
+     * @return any answer; fails with {@code RpcException} when none came. A node that lets the timeout pass is
+     *     suspected by the whole client
      */
     CompletableFuture<IncomingResponse> send(OutgoingRequest request, Duration timeout);
 
@@ -31,10 +32,7 @@ public interface DedicatedConnection extends AutoCloseable {
     /** Completes, normally, once the connection is of no use any more; the text says why. */
     CompletableFuture<String> lost();
 
-    /**
-     * The node is well no more as far as its user can tell: the whole client leaves it until it answers a question, unless
-     * there is no other.
-     */
+    /** Marks the node down for the whole client until it answers a probe, unless it is the only node. */
     void abandon(String reason);
 
     @Override

@@ -19,13 +19,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Finds nodes for long-lived connections, and ends these when their node is of no use to them any more. Any thread. */
+/** Opens long-lived connections to suitable nodes, and closes each when its node no longer suits it. Any thread. */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
 final class DedicatedConnections implements Connections {
     /** While no such node is known. */
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
-    /** Longer than one takes: meanwhile no node has a leader, and none is better than another. */
+    /** Longer than an election, during which no node has a leader and none is better than another. */
     private static final Duration ELECTION = Duration.ofSeconds(3);
 
     private final Cluster cluster;
@@ -35,7 +35,7 @@ final class DedicatedConnections implements Connections {
     private final ClusterLimits limits;
     private final Timers timers;
     private final MonotonicClock clock;
-    private final Set<Pin> pins = ConcurrentHashMap.newKeySet();
+    private final Set<Connection> open = ConcurrentHashMap.newKeySet();
 
     DedicatedConnections(
             Cluster cluster,
@@ -61,9 +61,9 @@ final class DedicatedConnections implements Connections {
         return search.found;
     }
 
-    /** What is thought of some node has changed. */
-    void look() {
-        pins.forEach(Pin::look);
+    /** Checks every connection after a change of a node's health or role. */
+    void recheck() {
+        open.forEach(Connection::recheck);
     }
 
     /** One search: one node after the other, while there is time. One thread at a time. */
@@ -88,7 +88,7 @@ final class DedicatedConnections implements Connections {
             if (left.isNegative() || left.isZero()) {
                 found.completeExceptionally(new NameServerException(
                         NameServerException.Reason.NO_ANSWER,
-                        "no connection to " + target.words() + " within " + timeout.toMillis() + " ms",
+                        "no connection to " + target.description() + " within " + timeout.toMillis() + " ms",
                         false,
                         attempts));
                 return;
@@ -96,29 +96,29 @@ final class DedicatedConnections implements Connections {
             Node node = target == Target.LEADER ? membership.leader() : selector.best(tried);
             if (node == null || !node.standing().isUsable()) {
                 tried.clear();
-                timers.after(shorter(left, LOOK_AGAIN), this::next);
+                timers.after(shorter(left, RETRY_DELAY), this::next);
                 return;
             }
             tried.add(node);
             dialer.dial(node.address(), shorter(left, limits.connectTimeout())).whenComplete((transport, problem) -> {
                 if (problem == null) {
-                    pin(node, transport);
+                    connection(node, transport);
                 } else {
                     attempts.add(new Attempt(
                             node.address(), Duration.ofNanos(clock.nanoTime() - started), problem.getMessage()));
-                    cluster.leave(node, problem.getMessage());
+                    cluster.health().markDown(node, problem.getMessage());
                     next();
                 }
             });
         }
 
-        private void pin(Node node, Transport transport) {
-            Pin pin = new Pin(target, node, transport);
-            pins.add(pin);
-            transport.onClose().thenRun(() -> pin.lose("the connection has ended"));
-            pin.look();
-            if (!found.complete(pin)) {
-                pin.close();
+        private void connection(Node node, Transport transport) {
+            Connection connection = new Connection(target, node, transport);
+            open.add(connection);
+            transport.onClose().thenRun(() -> connection.lose("the connection has ended"));
+            connection.recheck();
+            if (!found.complete(connection)) {
+                connection.close();
             }
         }
     }
@@ -127,20 +127,20 @@ final class DedicatedConnections implements Connections {
         return one.compareTo(other) < 0 ? one : other;
     }
 
-    private final class Pin implements DedicatedConnection {
+    private final class Connection implements DedicatedConnection {
         private final Target target;
         private final Node node;
         private final Transport transport;
         private final CompletableFuture<String> lost = new CompletableFuture<>();
         private final AtomicBoolean reconsidering = new AtomicBoolean();
 
-        Pin(Target target, Node node, Transport transport) {
+        Connection(Target target, Node node, Transport transport) {
             this.target = target;
             this.node = node;
             this.transport = transport;
         }
 
-        void look() {
+        void recheck() {
             if (node.isForgotten()) {
                 lose("the node is no member any more");
             } else if (!node.standing().isUsable()) {
@@ -148,7 +148,7 @@ final class DedicatedConnections implements Connections {
             } else if (target == Target.LEADER && membership.leader() != node) {
                 lose("the node does not lead any more");
             } else if (node.standing() == Standing.ADRIFT && reconsidering.compareAndSet(false, true)) {
-                cluster.askAround(); // what is known of the others may be older
+                cluster.health().probeAll(); // what is known of the others may be older
                 timers.after(ELECTION, this::reconsider);
             }
         }
@@ -163,7 +163,7 @@ final class DedicatedConnections implements Connections {
 
         void lose(String reason) {
             if (lost.complete(reason)) {
-                pins.remove(this);
+                open.remove(this);
                 transport.close();
             }
         }
@@ -179,12 +179,12 @@ final class DedicatedConnections implements Connections {
             CompletableFuture<IncomingResponse> answer = transport.send(request, timeout);
             answer.whenComplete((response, fault) -> {
                 if (response != null) {
-                    cluster.answered(node, response);
+                    cluster.onResponse(node, response);
                     if (response.code() == ResponseCode.SYSTEM_BUSY) {
                         selector.busy(node);
                     }
                 } else if (fault instanceof RpcException silence && silence.kind() == RpcException.Kind.TIMED_OUT) {
-                    cluster.silent(node, since, timeout, silence.getMessage());
+                    cluster.health().timedOut(node, since, timeout, silence.getMessage());
                 }
             });
             return answer;
@@ -202,7 +202,7 @@ final class DedicatedConnections implements Connections {
 
         @Override
         public void abandon(String reason) {
-            cluster.abandon(node, reason);
+            cluster.health().abandon(node, reason);
         }
 
         @Override

@@ -6,7 +6,7 @@ import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Port: makes connections to nodes. Any thread; returns at once. */
+/** Opens connections to nodes. Tests replace it with an in-memory network. Calls return at once, on any thread. */
 @FunctionalInterface
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
 public interface Dialer {

@@ -6,16 +6,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * How much of a cluster's history callers of this client were shown. A cluster that takes the place of another one has a
- * history of its own, whose indexes have nothing to do with the former ones. Any thread.
+ * Remembers the highest log indexes that this client has returned to its callers, so that reads never go back in time
+ * and see the client's own writes. A cluster that replaces another gets a new instance, since their indexes are
+ * unrelated. Any thread.
  */
 public final class History {
-    /** Topics that share one seem to have changed together, which may cost a read a wait. */
-    private static final int PLACES = 1_024;
+    /** Topics that share a slot seem to have changed together, which may make a read wait. */
+    private static final int SLOTS = 1_024;
 
     private final AtomicLong seen = new AtomicLong();
     private final AtomicLong allChanged = new AtomicLong();
-    private final AtomicLongArray changed = new AtomicLongArray(PLACES);
+    private final AtomicLongArray changed = new AtomicLongArray(SLOTS);
 
     /** The highest index of an answer that a caller was given. */
     public LogIndex seen() {
@@ -27,13 +28,13 @@ public final class History {
         raise(seen, index);
     }
 
-    /** From which index on the route of this topic shows all that callers were told they had changed of it. */
+    /** Returns the index from which the topic's route includes all acknowledged writes of this client. */
     public LogIndex routeChanged(String topic) {
-        return new LogIndex(Math.max(allChanged.get(), changed.get(place(topic))));
+        return new LogIndex(Math.max(allChanged.get(), changed.get(slot(topic))));
     }
 
     /**
-     * A caller is told that a change which routes may show was made at this index or before.
+     * Records an acknowledged write, made at or before this index, that may have changed routes.
      *
      * @param topics whose routes may show it; empty: all
      */
@@ -42,12 +43,12 @@ public final class History {
             raise(allChanged, index);
         }
         for (String topic : topics) {
-            changed.accumulateAndGet(place(topic), index.value(), Math::max);
+            changed.accumulateAndGet(slot(topic), index.value(), Math::max);
         }
     }
 
-    private static int place(String topic) {
-        return Math.floorMod(topic.hashCode(), PLACES);
+    private static int slot(String topic) {
+        return Math.floorMod(topic.hashCode(), SLOTS);
     }
 
     private static void raise(AtomicLong highest, LogIndex index) {

@@ -6,14 +6,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
- * How long nodes take to answer reads, of late. Whoever waits longer than 95 of 100 recent reads did has reason to ask
- * somebody else. Any thread, without a lock: a value that is lost or counted twice does no harm.
+ * Tracks the 95th percentile of recent read latencies, which is the delay before a read is hedged. Any thread, without
+ * a lock: a sample that is lost or counted twice does no harm.
  */
 public final class LatencyTracker {
     /** Less is noise of the client itself. */
-    public static final Duration IMPATIENCE_MIN = Duration.ofMillis(5);
+    public static final Duration HEDGE_DELAY_MIN = Duration.ofMillis(5);
     /** More is never worth waiting, whatever was usual. */
-    static final Duration IMPATIENCE_MAX = Duration.ofMillis(100);
+    static final Duration HEDGE_DELAY_MAX = Duration.ofMillis(100);
 
     private static final int KEPT = 256;
     /** Counted anew after so many answers; before the first time nothing is known. */
@@ -23,10 +23,12 @@ public final class LatencyTracker {
 
     private final AtomicIntegerArray micros = new AtomicIntegerArray(KEPT);
     private final AtomicInteger answers = new AtomicInteger();
-    private volatile long usualNanos;
-    private volatile long impatienceNanos = IMPATIENCE_MAX.toNanos();
+    private volatile long p95Nanos;
+    private volatile long hedgeDelayNanos = HEDGE_DELAY_MAX.toNanos();
 
-    /** Notes how long the first answer to a read took: later ones say how slow single nodes are, and not what is usual. */
+    /**
+     * Notes how long the first answer to a read took: later ones say how slow single nodes are, and not what is usual.
+     */
     public void answered(long nanos) {
         int number = answers.getAndIncrement() & Integer.MAX_VALUE;
         micros.set(number % KEPT, (int) Math.min(Integer.MAX_VALUE, nanos / 1_000));
@@ -36,13 +38,13 @@ public final class LatencyTracker {
     }
 
     /** After so long without an answer the same read is worth asking of another node. */
-    public long impatienceNanos() {
-        return impatienceNanos;
+    public long hedgeDelayNanos() {
+        return hedgeDelayNanos;
     }
 
     /** What 95 of 100 recent reads stayed under; zero when nothing is known. */
-    public long usualNanos() {
-        return usualNanos;
+    public long p95Nanos() {
+        return p95Nanos;
     }
 
     private void count(int known) {
@@ -51,7 +53,7 @@ public final class LatencyTracker {
             sorted[i] = micros.get(i);
         }
         Arrays.sort(sorted);
-        usualNanos = sorted[known * PERCENTILE / 100] * 1_000L;
-        impatienceNanos = Math.max(IMPATIENCE_MIN.toNanos(), Math.min(IMPATIENCE_MAX.toNanos(), usualNanos));
+        p95Nanos = sorted[known * PERCENTILE / 100] * 1_000L;
+        hedgeDelayNanos = Math.max(HEDGE_DELAY_MIN.toNanos(), Math.min(HEDGE_DELAY_MAX.toNanos(), p95Nanos));
     }
 }

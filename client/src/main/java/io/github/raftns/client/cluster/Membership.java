@@ -2,6 +2,7 @@ package io.github.raftns.client.cluster;
 
 import io.github.raftns.client.api.Member;
 import io.github.raftns.client.api.Stamp;
+import io.github.raftns.client.api.Standing;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.NodeMember;
 import io.github.raftns.rpc.wire.NodeStatus;
@@ -16,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which nodes there are and who leads them, by the cluster's own word. Any thread; what is known changes under the lock
- * and is read without it.
+ * Holds the list of nodes, the members and the leader, as the cluster itself reports them. Any thread; the state
+ * changes under the lock and is read without it.
  */
 final class Membership {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
@@ -28,29 +29,32 @@ final class Membership {
     /** As long as it takes to believe that the state was set back. */
     private static final Duration GONE_AFTER = RollbackDetector.CERTAIN_AFTER;
 
-    /** While nobody else answers each is asked more often; after a longer silence nothing is known of ours either. */
-    private static final Duration HEARD_OFTEN = Duration.ofSeconds(10);
+    /**
+     * A longer gap between responses of foreign nodes restarts the wait: the client may have been cut off from all
+     * nodes, its own included.
+     */
+    private static final Duration FOREIGN_GAP_MAX = Duration.ofSeconds(10);
 
-    /** What {@link #arrange} has changed. */
+    /** What {@link #reconcile} has changed. */
     record Change(List<Node> added, List<Node> gone) {}
 
-    private final Function<HostPort, Node> making;
+    private final Function<HostPort, Node> nodeFactory;
     private volatile View view = View.UNKNOWN;
     private volatile List<Node> nodes = List.of();
 
     /** What the source of addresses said last; guarded by this. */
     private List<HostPort> source = List.of();
     /** Addresses that belong to no member; guarded by this. */
-    private final Set<HostPort> strangers = new HashSet<>();
+    private final Set<HostPort> nonMembers = new HashSet<>();
     /** Only nodes of another cluster have answered for some time; guarded by this, as is the next one. */
-    private boolean deserted;
+    private boolean onlyForeign;
 
-    private long desertedSinceNanos;
+    private long onlyForeignSinceNanos;
     private long foreignNanos; // the last answer of such a node
 
-    /** @param making a node that has not been asked yet */
-    Membership(Function<HostPort, Node> making) {
-        this.making = making;
+    /** @param nodeFactory a node that has not been asked yet */
+    Membership(Function<HostPort, Node> nodeFactory) {
+        this.nodeFactory = nodeFactory;
     }
 
     View view() {
@@ -62,19 +66,24 @@ final class Membership {
         return nodes;
     }
 
-    /** The node that leads, whatever is thought of it; null when none is known to. */
+    /** Returns the leader, whatever its health; null if none is known. */
     Node leader() {
         Optional<Member> leader = view.leader();
         return leader.isEmpty() ? null : node(leader.get());
+    }
+
+    /** Whether no node responds, as far as is known. */
+    boolean noneResponds() {
+        return nodes.stream().noneMatch(node -> node.standing().isBetterThan(Standing.SILENT));
     }
 
     /** Of several addresses of a member the one that works best; null when there is none. */
     private Node node(Member member) {
         Node best = null;
         for (Node node : nodes) {
-            boolean his = node.id().equals(member.id())
+            boolean matches = node.id().equals(member.id())
                     || (node.id().isEmpty() && node.address().equals(member.address()));
-            if (his && (best == null || node.standing().isBetterThan(best.standing()))) {
+            if (matches && (best == null || node.standing().isBetterThan(best.standing()))) {
                 best = node;
             }
         }
@@ -82,11 +91,11 @@ final class Membership {
     }
 
     /**
-     * Takes in the term and the leader that an answer speaks of.
+     * Records the term and the leader that an answer speaks of.
      *
-     * @return whether they are news
+     * @return whether they are new
      */
-    boolean hear(Stamp stamp) {
+    boolean updateLeader(Stamp stamp) {
         if (!view.isBehind(stamp.term(), stamp.leader())) {
             return false;
         }
@@ -97,7 +106,7 @@ final class Membership {
             view = view.with(stamp.term(), stamp.leader());
             if (stamp.leader().isPresent() && node(stamp.leader().get()) == null) {
                 List<Node> all = new ArrayList<>(nodes);
-                all.add(making.apply(stamp.leader().get().address()));
+                all.add(nodeFactory.apply(stamp.leader().get().address()));
                 nodes = List.copyOf(all);
             }
             return true;
@@ -109,29 +118,29 @@ final class Membership {
     }
 
     /**
-     * Whether the node belongs to another cluster, and ours is not gone: a node of it answers, or none has been missed for
-     * long. All may be away for a moment, and whoever went over then would change another cluster in good faith.
+     * Whether the node belongs to another cluster, and ours is not gone: a node of it answers, or none has been missed
+     * for long. All may be away for a moment, and whoever went over then would change another cluster in good faith.
      *
      * @param cluster that the node says it belongs to
-     * @param now by a clock that stands still when this process does
+     * @param now by the {@link AwakeClock}
      */
     synchronized boolean isForeign(Node node, String cluster, long now) {
         String ours = view.clusterId();
         boolean other = !ours.isEmpty() && !ours.equals(cluster);
         if (!other || nodes.stream().anyMatch(one -> one != node && CandidateAddresses.answers(one))) {
-            deserted = false;
+            onlyForeign = false;
             return other;
         }
-        if (!deserted || now - foreignNanos > HEARD_OFTEN.toNanos()) {
-            deserted = true;
-            desertedSinceNanos = now;
+        if (!onlyForeign || now - foreignNanos > FOREIGN_GAP_MAX.toNanos()) {
+            onlyForeign = true;
+            onlyForeignSinceNanos = now;
         }
         foreignNanos = now;
-        return now - desertedSinceNanos < GONE_AFTER.toNanos();
+        return now - onlyForeignSinceNanos < GONE_AFTER.toNanos();
     }
 
     /**
-     * Takes in what a node says of its cluster.
+     * Records what a node says of its cluster.
      *
      * @return whether it is another one than before: then nothing is left of what was known
      */
@@ -139,11 +148,11 @@ final class Membership {
         String id = status.getClusterId();
         boolean known = view.clusterId().equals(id);
         boolean replaced = !known && !view.clusterId().isEmpty();
-        node.tellsCluster(id);
+        node.setCluster(id);
         // what was heard before any node had told its cluster may be another one's
-        view = (known ? view : View.UNKNOWN).told(id, members(status), stamp);
+        view = (known ? view : View.UNKNOWN).withStatus(id, members(status), stamp);
         if (!view.members().isEmpty() && !view.hasMember(stamp.node())) {
-            strangers.add(node.address());
+            nonMembers.add(node.address());
         }
         return replaced;
     }
@@ -156,15 +165,15 @@ final class Membership {
 
     /** Of terms, leaders and members nothing is known any more. */
     synchronized void forget() {
-        view = View.UNKNOWN.told(view.clusterId(), List.of(), Stamp.NONE);
-        strangers.clear();
+        view = View.UNKNOWN.withStatus(view.clusterId(), List.of(), Stamp.NONE);
+        nonMembers.clear();
     }
 
     private static List<Member> members(NodeStatus status) {
         List<Member> members = new ArrayList<>();
         if (status.getMembersCount() > MEMBERS_MAX) {
             LOG.warn(
-                    "event=too-many-members node={} members={}: it is not believed, at most {} are",
+                    "event=too-many-members node={} members={}: the list is ignored, the limit is {}",
                     status.getNodeId(),
                     status.getMembersCount(),
                     MEMBERS_MAX);
@@ -181,17 +190,17 @@ final class Membership {
     }
 
     /** Brings the nodes in line with what is known. */
-    synchronized Change arrange() {
+    synchronized Change reconcile() {
         if (nodes.stream().noneMatch(CandidateAddresses::answers)) {
-            strangers.clear();
+            nonMembers.clear();
         }
         List<Node> next = new ArrayList<>();
         List<Node> added = new ArrayList<>();
         List<Node> gone = new ArrayList<>(nodes);
-        for (HostPort address : CandidateAddresses.of(view.members(), source, strangers, nodes)) {
+        for (HostPort address : CandidateAddresses.of(view.members(), source, nonMembers, nodes)) {
             Node node = at(address);
             if (node == null) {
-                node = making.apply(address);
+                node = nodeFactory.apply(address);
                 added.add(node);
             }
             gone.remove(node);

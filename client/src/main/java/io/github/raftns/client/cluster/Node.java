@@ -10,28 +10,28 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * One address at which a node answers, with the one connection that all calls to it share. What it is thought of is
- * changed by {@link Cluster} alone. Any thread.
+ * Represents one address of a node, with its health and the one connection that all calls to it share. Only
+ * {@link NodeHealthTracker} changes its health. Any thread.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
 public final class Node {
     /** Hedged reads that another node must win in a row. */
-    private static final int OUTRUN_MAX = 2;
+    private static final int LOST_HEDGES_MAX = 2;
 
     private final HostPort address;
     private final Dialer dialer;
     private final Duration connectTimeout;
 
     private final AtomicReference<Standing> standing = new AtomicReference<>(Standing.NEW);
-    private final AtomicInteger outrun = new AtomicInteger();
+    private final AtomicInteger lostHedges = new AtomicInteger();
 
     private volatile Stamp lastStamp = Stamp.NONE;
     /** When that came, by the {@link AwakeClock}. */
-    private volatile long heardNanos;
-    /** Whether it has left something unanswered and said nothing since. */
-    private volatile boolean owing;
-    /** Of the first such thing, when it was asked; guarded by this. */
-    private long owingSinceNanos;
+    private volatile long respondedNanos;
+    /** Whether a request has timed out and nothing has been received since. */
+    private volatile boolean unresponsive;
+    /** When the first such request was sent. Guarded by this. */
+    private long unresponsiveSinceNanos;
 
     private volatile String id = "";
     private volatile String cluster = "";
@@ -57,12 +57,12 @@ public final class Node {
         return id;
     }
 
-    /** That it belongs to by its own word; empty until it was asked. */
+    /** The cluster id that the node reports; empty until it was probed. */
     String cluster() {
         return cluster;
     }
 
-    void tellsCluster(String itsCluster) {
+    void setCluster(String itsCluster) {
         cluster = itsCluster;
     }
 
@@ -78,7 +78,7 @@ public final class Node {
     // --- connection
 
     /** The open connection, or null. */
-    public Transport wire() {
+    public Transport transport() {
         Transport now = transport;
         return now != null && now.isOpen() ? now : null;
     }
@@ -95,7 +95,7 @@ public final class Node {
             if (dialling != null) {
                 return dialling;
             }
-            Transport open = wire();
+            Transport open = transport();
             if (open != null) {
                 return CompletableFuture.completedFuture(open);
             }
@@ -129,7 +129,7 @@ public final class Node {
         }
     }
 
-    /** A connection beside the present one, which may have been lost without a word; see {@link #adopt}. */
+    /** A connection beside the present one, which may be half-open; see {@link #adopt}. */
     CompletableFuture<Transport> connectAnew(Duration timeout) {
         return dialer.dial(address, timeout);
     }
@@ -156,7 +156,7 @@ public final class Node {
         }
     }
 
-    /** No new connections; the present one ends when it is idle, so that what is under way is answered. */
+    /** No new connections; the present one ends when it is idle, so that requests in flight are answered. */
     synchronized void forget() {
         forgotten = true;
     }
@@ -165,13 +165,13 @@ public final class Node {
         return forgotten;
     }
 
-    // --- what it is thought of
+    // --- health
 
     /** @param now by the {@link AwakeClock} */
     void answered(Stamp stamp, long now) {
-        heardNanos = now;
-        if (owing) {
-            owing = false;
+        respondedNanos = now;
+        if (unresponsive) {
+            unresponsive = false;
         }
         lastStamp = stamp;
         if (!stamp.node().equals(id)) {
@@ -180,21 +180,21 @@ public final class Node {
     }
 
     /** How long after that moment it has answered anything; negative when it has not. */
-    long heardAfter(long nanos) {
-        return lastStamp.isGiven() ? heardNanos - nanos : -1;
+    long respondedAfter(long nanos) {
+        return lastStamp.isGiven() ? respondedNanos - nanos : -1;
     }
 
     /**
-     * What it was asked at that moment is unanswered.
+     * Records that the request sent at that time is unanswered.
      *
      * @return since when it has answered nothing that it was asked
      */
-    synchronized long owes(long askedNanos) {
-        if (!owing) {
-            owing = true;
-            owingSinceNanos = askedNanos;
+    synchronized long markUnresponsive(long askedNanos) {
+        if (!unresponsive) {
+            unresponsive = true;
+            unresponsiveSinceNanos = askedNanos;
         }
-        return owingSinceNanos;
+        return unresponsiveSinceNanos;
     }
 
     /** It belongs to another cluster now: how far the former one was says nothing. */
@@ -202,25 +202,29 @@ public final class Node {
         lastStamp = Stamp.NONE;
     }
 
-    /** @return false when it was not thought of as {@code from} any more */
+    /** @return false if its health is no longer {@code from} */
     boolean become(Standing from, Standing to) {
         if (!standing.compareAndSet(from, to)) {
             return false;
         }
-        outrun.set(0);
+        lostHedges.set(0);
         return true;
     }
 
     /** It answered a read before any other node did. */
-    public void keptUp() {
-        if (outrun.get() != 0) {
-            outrun.set(0);
+    public void answeredFirst() {
+        if (lostHedges.get() != 0) {
+            lostHedges.set(0);
         }
     }
 
-    /** @return whether that happened too often in a row */
-    boolean wasOutrun() {
-        return outrun.incrementAndGet() >= OUTRUN_MAX;
+    /**
+     * Counts a lost hedge, and returns whether there were too many in a row.
+     *
+     * @return whether that happened too often in a row
+     */
+    boolean lostHedge() {
+        return lostHedges.incrementAndGet() >= LOST_HEDGES_MAX;
     }
 
     @Override

@@ -7,43 +7,45 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Whom to ask next.
+ * Chooses the node for the next attempt of a call.
  *
- * <p>Reads stay with one node, the <em>home</em>, as long as none is better: that costs one busy connection, and the home's
- * view never goes back. Each client picks its own at random, and another one every now and then, so that nodes that were
- * away get their share again. Any thread, without a lock: two threads may pick two homes, and the last one counts.
+ * <p>Reads stay with one preferred node as long as none is healthier. That keeps one connection busy, and one node's
+ * state never goes back. Each client picks its preferred node at random and changes it from time to time, so that nodes
+ * that were down get their share again. Any thread, without a lock: if two threads each pick one, the last wins.
  */
 public final class NodeSelector {
     private final Membership membership;
-    private volatile Node home;
+    private volatile Node preferred;
 
     NodeSelector(Membership membership) {
         this.membership = membership;
     }
 
     /**
-     * The home, unless it was tried or another one is better. Where the home is not known to be as far as the answer must
-     * be, as after a change of our own, it would have to wait: whoever is known to be is asked this once.
+     * Returns the preferred node, unless it was tried or another is healthier. If it is not known to have applied the
+     * required index, as after a write of this client, it would have to wait; a node that is known to have applied it
+     * is then used for this read.
      *
      * @param needed the least index of the answer
      * @return null when all were tried, or none is usable
      */
     public Node forRead(Collection<Node> tried, LogIndex needed) {
-        Node now = home;
-        if (now != null && isWell(now) && !tried.contains(now)) {
+        Node now = preferred;
+        if (now != null && isHealthy(now) && !tried.contains(now)) {
             Node further = hasReached(now, needed) ? null : further(tried, needed);
             return further == null ? now : further;
         }
         Node best = best(tried);
         if (best != null && (now == null || best.standing().isBetterThan(now.standing()))) {
-            home = best;
+            preferred = best;
         }
         return best;
     }
 
     /**
-     * The leader; where it is not known, owes answers or was tried, whoever may reach it. But nobody who has not answered
-     * yet: a change is with one node at a time, and the others are about to say whether they are well.
+     * Returns the leader or, if that is unknown, unresponsive or already tried, a node that may forward to it. A node
+     * that has never responded is skipped: a write is on one node at a time, and the first probes are about to show
+     * which nodes are healthy.
      *
      * @return null when there is none
      */
@@ -60,19 +62,19 @@ public final class NodeSelector {
         return best(tried, false);
     }
 
-    private Node best(Collection<Node> tried, boolean heardOf) {
+    private Node best(Collection<Node> tried, boolean skipNew) {
         List<Node> all = membership.nodes();
         int start = all.size() < 2 ? 0 : ThreadLocalRandom.current().nextInt(all.size());
-        Node stays = home;
+        Node current = preferred;
         Node best = null;
         for (int i = 0; i < all.size(); i++) {
             Node node = all.get((start + i) % all.size());
             Standing standing = node.standing();
             if (standing.isUsable()
-                    && !(heardOf && standing == Standing.NEW)
+                    && !(skipNew && standing == Standing.NEW)
                     && (best == null
                             || standing.isBetterThan(best.standing())
-                            || (node == stays && standing == best.standing()))
+                            || (node == current && standing == best.standing()))
                     && !wasTried(node, tried)) {
                 best = node;
             }
@@ -90,29 +92,29 @@ public final class NodeSelector {
         return true;
     }
 
-    /** The node has no room for us: the next one to be asked is the new home, though this one stays as good as others. */
+    /** Lets the next read pick a new preferred node, because this one is overloaded. Its health stays as it is. */
     public void busy(Node node) {
-        if (home == node) {
-            home = null;
+        if (preferred == node) {
+            preferred = null;
         }
     }
 
-    /** Any of those that are well. */
-    void moveHome() {
+    /** Prefers a random healthy node from now on. */
+    void rotatePreferred() {
         List<Node> well =
-                membership.nodes().stream().filter(NodeSelector::isWell).toList();
+                membership.nodes().stream().filter(NodeSelector::isHealthy).toList();
         if (!well.isEmpty()) {
-            home = well.get(ThreadLocalRandom.current().nextInt(well.size()));
+            preferred = well.get(ThreadLocalRandom.current().nextInt(well.size()));
         }
     }
 
-    static boolean isWell(Node node) {
+    static boolean isHealthy(Node node) {
         return node.standing() == Standing.WELL;
     }
 
     private Node further(Collection<Node> tried, LogIndex needed) {
         for (Node node : membership.nodes()) {
-            if (isWell(node) && hasReached(node, needed) && !wasTried(node, tried)) {
+            if (isHealthy(node) && hasReached(node, needed) && !wasTried(node, tried)) {
                 return node;
             }
         }

@@ -24,75 +24,76 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks nodes in the background what they are: those that are well in turn, one at a time, so that the cluster's members
- * are known and connections stay warm; the others at growing intervals until they are well again. Any thread.
+ * Probes nodes in the background with {@code NODE_STATUS} requests. Healthy nodes are probed one at a time in rotation,
+ * which keeps the member list current and the connections open. The others are probed at growing intervals until they
+ * are healthy again. Any thread.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
 final class Prober {
     private static final Logger LOG = LoggerFactory.getLogger(Prober.class);
 
-    private static final OutgoingRequest QUESTION =
+    private static final OutgoingRequest STATUS_REQUEST =
             OutgoingRequest.of(RequestCode.NODE_STATUS, new TreeMap<>(Map.of(Marker.REQUEST, "1")));
-    /** While nobody is there to spare, so that a node that comes back is found before the last one goes. */
-    private static final Duration WAIT_MAX_IN_NEED = Duration.ofSeconds(1);
+    /** The limit while no node is spare, so that a returning node is found before the last one fails. */
+    private static final Duration URGENT_INTERVAL_MAX = Duration.ofSeconds(1);
 
-    /** A node that is not well again within this time has not been well in between. */
+    /** A node that fails again within this time counts as flapping. */
     private static final Duration RELAPSE = Duration.ofMinutes(1);
 
-    /** What became of a question. */
-    interface Findings {
-        /** @param took from the question to this answer */
-        void told(Node node, NodeStatus status, Stamp stamp, Duration took);
+    /** Receives the result of each probe. */
+    interface Listener {
+        /** @param took from the probe to this response */
+        void responded(Node node, NodeStatus status, Stamp stamp, Duration took);
 
         /** It cannot be reached, or answers as nobody should. */
         void failed(Node node, String reason);
 
         /** @param sinceNanos when it was asked, by the {@link AwakeClock} */
-        void silent(Node node, long sinceNanos, Duration patience, String reason);
+        void silent(Node node, long sinceNanos, Duration timeout, String reason);
 
         /** Whether the loss of one more node would be felt. */
-        boolean inNeed();
+        boolean isUrgent();
     }
 
-    /** The questions to one node that is not well. Guarded by itself. */
+    /** Holds the probe schedule of one unhealthy node. Guarded by itself. */
     private static final class Watch {
-        /** From one question to the next. */
+        /** From one probe to the next. */
         private Duration interval;
-        /** For the answer. Grows too: where everything is slow, no node would ever be found well. */
-        private Duration patience;
+        /** For the answer. Grows too: where everything is slow, no node would ever be found healthy. */
+        private Duration timeout;
 
         private Timers.Timer next;
     }
 
-    /** @param interval between the last questions before it was found well */
+    /** @param interval between the last probes before it was found healthy */
     private record Recovery(Duration interval, long atNanos) {}
 
     private final Timers timers;
     private final AwakeClock clock;
     private final ClusterLimits limits;
-    private final Stamps stamps;
-    private final Findings findings;
+    private final StampParser parser;
+    private final Listener listener;
     private final Map<Node, Watch> watches = new ConcurrentHashMap<>();
     private final Map<Node, Recovery> recoveries = new ConcurrentHashMap<>();
     /** Once, now. */
     private final Set<Node> asked = ConcurrentHashMap.newKeySet();
 
-    Prober(Timers timers, AwakeClock clock, ClusterLimits limits, Stamps stamps, Findings findings) {
+    Prober(Timers timers, AwakeClock clock, ClusterLimits limits, StampParser parser, Listener listener) {
         this.timers = timers;
         this.clock = clock;
         this.limits = limits;
-        this.stamps = stamps;
-        this.findings = findings;
+        this.parser = parser;
+        this.listener = listener;
     }
 
-    /** Asks once, now, unless such a question is under way. */
+    /** Probes the node now, unless such a probe is in flight. */
     void ask(Node node) {
         if (asked.add(node)) {
-            ask(node, limits.questionTimeout(), () -> asked.remove(node));
+            ask(node, limits.probeTimeout(), () -> asked.remove(node));
         }
     }
 
-    /** Asks again and again until the node is well or forgotten. */
+    /** Probes the node repeatedly until it is healthy or forgotten. */
     void watch(Node node) {
         Watch fresh = begin(node);
         if (fresh != null) {
@@ -101,7 +102,7 @@ final class Prober {
     }
 
     /** The same, beginning now. */
-    void greet(Node node) {
+    void watchNow(Node node) {
         Watch fresh = begin(node);
         if (fresh != null) {
             probe(node, fresh);
@@ -112,14 +113,11 @@ final class Prober {
     private Watch begin(Node node) {
         Watch fresh = new Watch();
         fresh.interval = first(node);
-        fresh.patience = limits.questionTimeout();
+        fresh.timeout = limits.probeTimeout();
         return watches.putIfAbsent(node, fresh) == null ? fresh : null;
     }
 
-    /**
-     * A node that is now quick and now slow is found well ever more seldom: else reads would come to it and leave it many
-     * times a second.
-     */
+    /** Backs off further for a flapping node. Otherwise reads would move to it and away many times a second. */
     private Duration first(Node node) {
         Recovery last = recoveries.get(node);
         boolean late = node.standing() == Standing.SLOW || node.standing() == Standing.SILENT;
@@ -143,7 +141,7 @@ final class Prober {
         }
     }
 
-    /** @param passed since the last question */
+    /** @param passed since the last probe */
     private void again(Node node, Watch watch, Duration interval, Duration passed) {
         synchronized (watch) {
             if (watch.next != null) {
@@ -157,12 +155,12 @@ final class Prober {
 
     private void probe(Node node, Watch watch) {
         long began = clock.nanoTime();
-        Duration patience;
+        Duration timeout;
         synchronized (watch) {
-            patience = watch.patience;
-            watch.patience = shorter(patience.multipliedBy(2), limits.probeMax());
+            timeout = watch.timeout;
+            watch.timeout = shorter(timeout.multipliedBy(2), limits.probeMax());
         }
-        ask(node, patience, () -> {
+        ask(node, timeout, () -> {
             if (node.isForgotten()) {
                 watches.remove(node);
                 return;
@@ -173,28 +171,28 @@ final class Prober {
                     recoveries.put(node, new Recovery(watch.interval, clock.nanoTime()));
                 }
                 if (node.standing() != Standing.WELL) {
-                    watch(node); // it changed between the two looks
+                    watch(node); // it changed between the two checks
                 }
                 return;
             }
-            Duration most = findings.inNeed() ? WAIT_MAX_IN_NEED : limits.probeMax();
+            Duration most = listener.isUrgent() ? URGENT_INTERVAL_MAX : limits.probeMax();
             Duration passed = Duration.ofNanos(clock.nanoTime() - began);
             again(node, watch, shorter(watch.interval.multipliedBy(2), most), passed);
         });
     }
 
     /** @param done runs after the outcome was taken in, whatever comes of that */
-    private void ask(Node node, Duration patience, Runnable done) {
+    private void ask(Node node, Duration timeout, Runnable done) {
         long since = clock.nanoTime();
         boolean silent = node.standing() == Standing.SILENT;
-        Duration connecting = longer(patience, limits.connectTimeout());
+        Duration connecting = longer(timeout, limits.connectTimeout());
         (silent ? node.connectAnew(connecting) : node.connect(connecting))
-                .thenCompose(transport -> put(node, transport, patience, silent))
+                .thenCompose(transport -> put(node, transport, timeout, silent))
                 .handle((answer, fault) -> {
                     if (fault == null) {
                         read(node, answer, Duration.ofNanos(clock.nanoTime() - since));
                     } else {
-                        failed(node, since, patience, fault instanceof CompletionException ? fault.getCause() : fault);
+                        failed(node, since, timeout, fault instanceof CompletionException ? fault.getCause() : fault);
                     }
                     return null;
                 })
@@ -208,8 +206,8 @@ final class Prober {
 
     /** @param anew by a connection of its own, which is kept if the node answers by it and by no other */
     private static CompletableFuture<IncomingResponse> put(
-            Node node, Transport transport, Duration patience, boolean anew) {
-        CompletableFuture<IncomingResponse> answer = transport.send(QUESTION, patience);
+            Node node, Transport transport, Duration timeout, boolean anew) {
+        CompletableFuture<IncomingResponse> answer = transport.send(STATUS_REQUEST, timeout);
         return !anew
                 ? answer
                 : answer.whenComplete((given, fault) -> {
@@ -221,12 +219,12 @@ final class Prober {
                 });
     }
 
-    private void failed(Node node, long since, Duration patience, Throwable fault) {
+    private void failed(Node node, long since, Duration timeout, Throwable fault) {
         boolean silence = fault instanceof RpcException problem && problem.kind() == RpcException.Kind.TIMED_OUT;
-        if (silence || node.wire() != null) { // by which it may answer yet
-            findings.silent(node, since, patience, fault.getMessage());
+        if (silence || node.transport() != null) { // by which it may answer yet
+            listener.silent(node, since, timeout, fault.getMessage());
         } else {
-            findings.failed(node, fault.getMessage());
+            listener.failed(node, fault.getMessage());
         }
     }
 
@@ -234,15 +232,15 @@ final class Prober {
         if (answer.code() == ResponseCode.SYSTEM_BUSY) {
             return; // says nothing for it, and nothing against it
         }
-        Stamp stamp = stamps.read(answer.extFields());
+        Stamp stamp = parser.read(answer.extFields());
         if (!answer.isSuccess() || !stamp.isGiven()) {
-            findings.failed(node, "it answers code " + answer.code() + " as no node of raftns does");
+            listener.failed(node, "it is not a raftns node: it answers code " + answer.code());
             return;
         }
         try {
-            findings.told(node, NodeStatus.parseFrom(answer.body().buffer()), stamp, took);
+            listener.responded(node, NodeStatus.parseFrom(answer.body().buffer()), stamp, took);
         } catch (InvalidProtocolBufferException unreadable) {
-            findings.failed(node, "its status cannot be read: " + unreadable.getMessage());
+            listener.failed(node, "its status cannot be read: " + unreadable.getMessage());
         }
     }
 

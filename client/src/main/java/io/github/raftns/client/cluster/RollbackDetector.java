@@ -3,9 +3,9 @@ package io.github.raftns.client.cluster;
 import java.time.Duration;
 
 /**
- * Finds out that the state of the cluster was set back, by a restored copy or by nodes that began anew: whoever leads now
- * speaks of an earlier term, or is at an earlier index, than was heard before. A leader that was deposed and does not know
- * it yet does so too, for a moment; and a node that says what is not true can make it look so, until it is gone. Any thread.
+ * Detects that the cluster's state was rolled back, by a restored backup or by nodes that started empty: the leader
+ * then reports an earlier term or index than the client has seen. A deposed leader does the same for a moment, and a
+ * node that reports false values can make it seem so until it is gone, so the condition must last. Any thread.
  */
 final class RollbackDetector {
     /** Longer than a leader stays one that applies nothing. */

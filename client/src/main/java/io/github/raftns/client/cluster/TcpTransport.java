@@ -7,7 +7,7 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** The real one. */
+/** Implements {@link Transport} over a TCP connection. */
 record TcpTransport(RpcConnection connection) implements Transport {
     @Override
     public boolean isOpen() {

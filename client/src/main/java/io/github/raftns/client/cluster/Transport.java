@@ -7,7 +7,7 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** One connection to one node, over TCP or in the memory of a test; never reconnects. Any thread. */
+/** Carries requests over one connection to one node, by TCP or in a test's memory. It never reconnects. Any thread. */
 public interface Transport {
     boolean isOpen();
 

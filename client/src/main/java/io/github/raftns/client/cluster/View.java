@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the cluster says of itself. Only ever replaced by something newer.
+ * Holds the id, term, leader and members that the cluster has reported. It is only ever replaced by a newer one.
  *
  * @param clusterId empty until a node has told it
  * @param leader of the term
@@ -28,7 +28,7 @@ record View(
         members = List.copyOf(members);
     }
 
-    /** Whether this term, or a leader for it, is news. A newer term always wins; in one term there is one leader. */
+    /** Whether this term, or a leader for it, is new. A newer term always wins; in one term there is one leader. */
     boolean isBehind(Term other, Optional<Member> itsLeader) {
         int order = other.compareTo(term);
         return order > 0 || (order == 0 && leader.isEmpty() && itsLeader.isPresent());
@@ -39,10 +39,10 @@ record View(
     }
 
     /**
-     * What a node told of the cluster. Its list of members counts when it is at least as new as the known one, and never
-     * that of a node without a leader: it may have been removed without hearing of it.
+     * What a node told of the cluster. Its list of members counts when it is at least as new as the known one, and
+     * never that of a node without a leader: it may have been removed without knowing it.
      */
-    View told(String id, List<Member> all, Stamp at) {
+    View withStatus(String id, List<Member> all, Stamp at) {
         int order = at.term().compareTo(membersTerm);
         boolean newer = order > 0 || (order == 0 && at.index().compareTo(membersIndex) >= 0);
         return newer && at.leader().isPresent() && !all.isEmpty()

@@ -1,8 +1,13 @@
 /**
- * The nodes of the cluster: where they are, who leads, which of them are well, and the connections to them.
+ * Tracks the nodes of the cluster: where they are, which one leads, which are healthy, and the connections to them.
  *
- * <p>Others use {@link io.github.raftns.client.leader.AddressSource} (where nodes may be found) and {@link
- * io.github.raftns.client.cluster.Connections} (a connection of one's own to a node that is well). May know {@code
- * client.api} and {@code rpc}.
+ * <p>A call asks {@code NodeSelector} for a {@code Node}, sends over its {@code Transport}, and reports the response to
+ * {@code Cluster}. From there {@code Discovery} updates {@code Membership} and the leader, and
+ * {@code NodeHealthTracker} the node's health. {@code AddressPoller} and {@code Prober} feed both in the background.
+ * Watches get a connection of their own through {@code Connections}.
+ *
+ * <p>Any thread may call. Responses arrive on the event loop and periodic work runs on the timer thread. Each class
+ * guards its own state and holds no lock while it sends or calls a listener. The package may use {@code client.api},
+ * {@code client.leader} and {@code rpc}.
  */
 package io.github.raftns.client.cluster;

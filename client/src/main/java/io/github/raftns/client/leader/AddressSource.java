@@ -5,17 +5,18 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Where nodes may be found before one has answered, and when none does any more: a fixed list, DNS, a list served over
- * HTTP. It need not be complete: nodes name their members themselves.
+ * Supplies the addresses at which the client looks for nodes, at the start and when no known node responds. Examples
+ * are a fixed list, DNS, and a list served over HTTP. The list need not be complete, since nodes report the other
+ * members.
  *
- * <p>A source only looks when it is asked, and keeps nothing: whoever asks does so at start, every now and then, and soon
- * again while no node answers; sets the look a deadline; and goes on with the last good answer when a look fails, hangs,
- * throws or finds nothing.
+ * <p>A source looks addresses up only when it is called, and needs no cache. The client polls it at the start,
+ * periodically, and more often while no node responds. Each poll has a deadline, and the last good result stays in use
+ * if a poll fails, hangs, throws or finds nothing.
  */
 @FunctionalInterface
 public interface AddressSource extends AutoCloseable {
     /**
-     * Looks now; returns at once and never blocks.
+     * Starts a lookup; returns at once and never blocks.
      *
      * @return one entry an address, in any order. A host may be a name; all its addresses are then tried when it is
      *     connected to. Any failure means: not known now

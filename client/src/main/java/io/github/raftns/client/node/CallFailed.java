@@ -6,7 +6,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 
-/** A question that got no usable answer; the message is one line that says why, without the node's address. */
+/** Reports a request that got no usable response. The message is one line that says why, without the node's address. */
 public final class CallFailed extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -32,13 +32,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * One connection to one node, with a typed method a question; those of RocketMQ's own protocol can be put to a stock
- * NameServer as well. Every future ends within the client's timeout (recounts: within {@link #RECOUNT_PATIENCE} times
- * as much); one that fails does so with {@link CallFailed}. Nothing is retried here. Any thread.
+ * Sends requests to one node, with a typed method for each. Those of RocketMQ's own protocol also work with a stock
+ * NameServer. Every future completes within the connector's timeout ({@link #RECOUNT_TIMEOUT_FACTOR} times that for
+ * recounts), and fails only with {@link CallFailed}. Nothing is retried. Any thread.
  */
 public final class NodeConnection implements AutoCloseable {
     /** A recount reads every row. */
-    public static final int RECOUNT_PATIENCE = 10;
+    public static final int RECOUNT_TIMEOUT_FACTOR = 10;
 
     private final HostPort address;
     private final RpcConnection connection;
@@ -78,7 +78,11 @@ public final class NodeConnection implements AutoCloseable {
     /** Counts the state at a mark anew, from the rows and from the view. */
     public CompletableFuture<RecountReply> recount(long index) {
         RecountRequest request = RecountRequest.newBuilder().setIndex(index).build();
-        return ask(RequestCode.RECOUNT, body(request), timeout.multipliedBy(RECOUNT_PATIENCE), RecountReply.parser());
+        return ask(
+                RequestCode.RECOUNT,
+                body(request),
+                timeout.multipliedBy(RECOUNT_TIMEOUT_FACTOR),
+                RecountReply.parser());
     }
 
     /** The rows of one bucket at a mark. */
@@ -88,7 +92,7 @@ public final class NodeConnection implements AutoCloseable {
         return ask(
                 RequestCode.RECOUNT_BUCKET,
                 body(request),
-                timeout.multipliedBy(RECOUNT_PATIENCE),
+                timeout.multipliedBy(RECOUNT_TIMEOUT_FACTOR),
                 BucketReply.parser());
     }
 

@@ -20,7 +20,7 @@ public final class NodeConnector implements AutoCloseable {
     private final RpcClient rpc = new RpcClient(loops, time, ClientLimits.defaults());
     private final Duration timeout;
 
-    /** @param timeout for connecting, and for each question on a connection */
+    /** @param timeout for connecting, and for each request on a connection */
     public NodeConnector(Duration timeout) {
         this.timeout = timeout;
     }

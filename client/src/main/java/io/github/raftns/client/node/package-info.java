@@ -1,6 +1,8 @@
 /**
- * Questions to one node: a connection with a typed method for each, for tools that compare nodes with each other.
+ * Sends requests to one chosen node, without failover, for tools that compare nodes. {@code NodeConnector} opens a
+ * {@code NodeConnection}, which has a typed method for each request; failures are {@code CallFailed}.
  *
- * <p>Owns its connections. Any thread may ask; answers complete on event loops. Knows no cluster. May know {@code rpc}.
+ * <p>The connector owns the connections and their threads. Any thread may send, and results complete on the event loop.
+ * The package may use {@code rpc}.
  */
 package io.github.raftns.client.node;

@@ -10,9 +10,9 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Shows a client's figures in a registry of Micrometer: {@code new ClientMeters(client::statistics).bindTo(registry)}.
- * They are read when the registry wants them; calls pay nothing for it. The registry keeps the client from being
- * collected until these meters are removed.
+ * Exports a client's statistics to a Micrometer registry: {@code new
+ * ClientMeters(client::statistics).bindTo(registry)}. They are read on demand and cost calls nothing. The registry
+ * keeps the client from being garbage collected until these meters are removed.
  */
 public final class ClientMeters implements MeterBinder {
     private final Supplier<ClientStatistics> client;
@@ -25,12 +25,16 @@ public final class ClientMeters implements MeterBinder {
     public void bindTo(MeterRegistry registry) {
         count(registry, "calls", "calls begun", ClientStatistics::calls);
         count(registry, "attempts", "requests sent for calls", ClientStatistics::attempts);
-        count(registry, "hedges", "reads put to a second node", ClientStatistics::hedges);
+        count(registry, "hedges", "reads also sent to a second node", ClientStatistics::hedges);
         count(registry, "hedges.won", "hedges that were answered first", ClientStatistics::hedgesWon);
         count(registry, "failures", "calls that ended without an answer", ClientStatistics::failures);
-        count(registry, "nodes.left", "nodes given up until they answer again", ClientStatistics::nodesLeft);
-        count(registry, "leader.changes", "leaders heard of in a new term", ClientStatistics::leaderChanges);
-        count(registry, "cache.served", "lookups answered with the last known route", ClientStatistics::keptServed);
+        count(registry, "nodes.left", "times a node was marked down", ClientStatistics::nodesLeft);
+        count(registry, "leader.changes", "leaders seen in a new term", ClientStatistics::leaderChanges);
+        count(
+                registry,
+                "cache.served",
+                "lookups answered from the cache because no node answered",
+                ClientStatistics::keptServed);
         TimeGauge.builder(
                         "raftns.client.cache.age", () -> client.get().keptAge().toMillis(), TimeUnit.MILLISECONDS)
                 .description("age of the last lookup's route; 0 when a node gave it")

@@ -1,6 +1,6 @@
 /**
- * The client's figures for monitoring. The only room that knows Micrometer, which the client works without.
+ * Exports the client's statistics through {@code ClientMeters}. Only this package uses Micrometer, which is optional.
  *
- * <p>Any thread. May know {@code client.api}.
+ * <p>It has no mutable state and is safe on any thread. It may use {@code client.api}.
  */
 package io.github.raftns.client.observe;

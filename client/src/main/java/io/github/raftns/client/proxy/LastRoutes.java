@@ -14,11 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The routes that nodes answered last, for the time when none does. Equal questions have equal answers: topic, dialect
- * and zone are all that a route depends on. Those not asked for longest go first when room is short. Any thread.
+ * Caches the latest routes for the time when no node answers. A route depends only on topic, JSON dialect and zone, so
+ * the request is the key. The least recently used routes are evicted first. Any thread.
  */
 final class LastRoutes {
-    /** As long as a node that hears no leader serves what it has ({@code raft.serveStaleFor}). */
+    /** As long as a node without a leader serves what it has ({@code raft.serveStaleFor}). */
     static final Duration AGE_MAX = Duration.ofHours(1);
 
     /** Of a route beside its bytes. */
@@ -32,7 +32,7 @@ final class LastRoutes {
      * @param index of the state that it was read from
      * @param atNanos when a node answered it
      */
-    record Kept(EncodedBody route, String tag, LogIndex index, long atNanos) {
+    record CachedRoute(EncodedBody route, String tag, LogIndex index, long atNanos) {
         private long weight() {
             return (long) OVERHEAD_BYTES + route.length();
         }
@@ -42,11 +42,11 @@ final class LastRoutes {
     private final long bytesMax;
 
     // guarded by this
-    private final Map<LookupRouteRequest, Kept> routes = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<LookupRouteRequest, CachedRoute> routes = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
-    private long toldNanos;
-    private boolean told;
-    private long untold;
+    private long loggedNanos;
+    private boolean logged;
+    private long suppressed;
 
     /** @param bytesMax heap that the routes may take, about */
     LastRoutes(MonotonicClock clock, long bytesMax) {
@@ -55,24 +55,24 @@ final class LastRoutes {
     }
 
     /** Empty when there is none, or none young enough. */
-    synchronized Optional<Kept> get(LookupRouteRequest request) {
+    synchronized Optional<CachedRoute> get(LookupRouteRequest request) {
         return Optional.ofNullable(routes.get(request))
                 .filter(kept -> clock.nanoTime() - kept.atNanos() <= AGE_MAX.toNanos());
     }
 
-    /** One of a state that was further stays; whoever confirms it makes it young again. */
+    /** Keeps an entry with a higher index, but resets its age if this response confirms it. */
     synchronized void put(LookupRouteRequest request, EncodedBody route, String tag, LogIndex index) {
-        Kept next = new Kept(route, tag, index, clock.nanoTime());
-        Kept before = routes.get(request);
+        CachedRoute next = new CachedRoute(route, tag, index, clock.nanoTime());
+        CachedRoute before = routes.get(request);
         if (before != null && before.index().compareTo(index) > 0) {
             if (before.tag().equals(tag)) {
-                routes.put(request, new Kept(before.route(), tag, before.index(), next.atNanos()));
+                routes.put(request, new CachedRoute(before.route(), tag, before.index(), next.atNanos()));
             }
             return;
         }
         routes.put(request, next);
         bytes += next.weight() - (before == null ? 0 : before.weight());
-        Iterator<Kept> eldest = routes.values().iterator();
+        Iterator<CachedRoute> eldest = routes.values().iterator();
         while (bytes > bytesMax && eldest.hasNext()) {
             bytes -= eldest.next().weight();
             eldest.remove();
@@ -81,7 +81,7 @@ final class LastRoutes {
 
     /** There is no such topic at this index. */
     synchronized void remove(LookupRouteRequest request, LogIndex index) {
-        Kept before = routes.get(request);
+        CachedRoute before = routes.get(request);
         if (before != null && before.index().compareTo(index) <= 0) {
             routes.remove(request);
             bytes -= before.weight();
@@ -97,18 +97,18 @@ final class LastRoutes {
      * Logs that no node has answered and what was done instead; of many such lookups only one in a while, and how many
      * there were.
      */
-    void tell(LookupRouteRequest request, Optional<Kept> kept, String problem) {
+    void logFallback(LookupRouteRequest request, Optional<CachedRoute> kept, String problem) {
         long now = clock.nanoTime();
         long others;
         synchronized (this) {
-            if (told && now - toldNanos < BETWEEN_LINES.toNanos()) {
-                untold++;
+            if (logged && now - loggedNanos < BETWEEN_LINES.toNanos()) {
+                suppressed++;
                 return;
             }
-            told = true;
-            toldNanos = now;
-            others = untold;
-            untold = 0;
+            logged = true;
+            loggedNanos = now;
+            others = suppressed;
+            suppressed = 0;
         }
         String instead = kept.map(last ->
                         "the route of " + Duration.ofNanos(now - last.atNanos()).toSeconds() + " s ago")

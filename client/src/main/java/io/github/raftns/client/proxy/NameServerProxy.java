@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Listens for stock clients and answers them with what the native client finds out: see {@code
- * NameServerClient.serveStockClients}. Any thread.
+ * Listens for stock RocketMQ clients and answers them through the native client; see
+ * {@code NameServerClient.serveStockClients}. Any thread.
  */
 public final class NameServerProxy implements AutoCloseable {
     private static final long LAST_ROUTES_BYTES_MAX = 32L << 20;
 
     /** Beyond the time for an answer, what the last ones may take to go out. */
-    private static final Duration WAY_OUT = Duration.ofSeconds(1);
+    private static final Duration FLUSH_TIME = Duration.ofSeconds(1);
 
     private final List<RpcServer> servers;
     private final LastRoutes lastRoutes;
@@ -43,12 +43,12 @@ public final class NameServerProxy implements AutoCloseable {
 
     /**
      * @param addresses at least one
-     * @throws IOException when one of them cannot be had; then it listens on none
+     * @throws IOException when one of them cannot be bound; then it listens on none
      */
     public static NameServerProxy start(List<InetSocketAddress> addresses, Ports ports) throws IOException {
         LastRoutes lastRoutes = new LastRoutes(ports.clock(), LAST_ROUTES_BYTES_MAX);
         Relay relay = new Relay(ports.calls(), ports.changes(), lastRoutes, ports.timeout());
-        Duration drainMax = ports.timeout().plus(WAY_OUT);
+        Duration drainMax = ports.timeout().plus(FLUSH_TIME);
         ServerLimits limits = ServerLimits.defaults().withDrainMax(drainMax);
         List<RpcServer> servers = new ArrayList<>();
         try {
@@ -67,7 +67,7 @@ public final class NameServerProxy implements AutoCloseable {
         return servers.get(0).port();
     }
 
-    /** The cluster was replaced by another one: its last routes are no answer any more. */
+    /** Clears the cached routes, because another cluster has replaced this one. */
     public void forget() {
         lastRoutes.clear();
     }
@@ -78,7 +78,10 @@ public final class NameServerProxy implements AutoCloseable {
         ended.thenRun(task);
     }
 
-    /** Stops listening, answers what was asked and closes the connections. Waits for that, not on a thread of the client. */
+    /**
+     * Stops listening, answers what was asked and closes the connections. Waits for that, not on a thread of the
+     * client.
+     */
     @Override
     public void close() {
         CompletableFuture.allOf(servers.stream()

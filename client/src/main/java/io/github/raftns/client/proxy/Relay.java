@@ -20,20 +20,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts what stock peers ask to the cluster, as they said it, and gives them the answer as a node would have sent it to
- * them.
+ * Forwards the requests of stock clients to the cluster, and replies as a node would have replied to them.
  *
  * <pre>
- * request                      way                                 when nobody answers in time
- * 105                          a read                              the last known route; none: the channel is closed
- * other questions              a read                              SYSTEM_BUSY
- * 100 102 205 216 217 327      a write in the client's session     SYSTEM_BUSY
- * 318                          a write, made once or not at all    SYSTEM_BUSY
- * 103 104 322 904              refused: a broker registers itself
- * marked                       refused: a native client needs no proxy
+ * request                            sent as                        if no node answers in time
+ * LOOKUP_ROUTE (code 105)            a read                         the cached route, or else a closed connection
+ * other reads                        a read                         SYSTEM_BUSY
+ * writes of KV, topics, permissions  a write in the session         SYSTEM_BUSY
+ * UPDATE_CONFIG (code 318)           a write, at most once          SYSTEM_BUSY
+ * requests of brokers                refused: a broker must register with the nodes
+ * requests of native clients         refused: they need no proxy
  * </pre>
  *
- * <p>Called on event loops; answers come on event loops or a timer.
+ * <p>It is called on the event loop, and replies on the event loop or the timer thread.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to the peer
 final class Relay implements RequestHandler {
@@ -44,16 +43,16 @@ final class Relay implements RequestHandler {
     static final String NOT_FOR_NATIVE_CLIENTS = "this is a proxy for stock clients; ask the nodes of the cluster";
 
     /**
-     * Questions other than 105, and changes, that may be under way: a list of all topics or the body of a change can be
+     * The most requests other than route lookups that may be in flight. A topic list or the body of a write can be
      * megabytes.
      */
     static final int BULKY_MAX = 16;
 
     /**
-     * Of the time for an answer, what a lookup spends on nodes when there is a route to fall back on: whoever sends
-     * messages is better served by the last route now than by the same one later.
+     * A lookup with a cached route waits a third of its timeout: a producer is better served by that route now than by
+     * the same one later.
      */
-    private static final int PATIENCE_PART = 3;
+    private static final int CACHED_TIMEOUT_DIVISOR = 3;
 
     private final Caller calls;
     private final Caller changes;
@@ -113,12 +112,12 @@ final class Relay implements RequestHandler {
         }
     }
 
-    private void pass(Call call, Caller way, Kind kind) {
+    private void pass(Call call, Caller caller, Kind kind) {
         if (!bulky.tryAcquire()) {
             call.reply(FrameworkReplies.busy());
             return;
         }
-        way.call(Translation.question(call.asSent(), kind, timeout)).whenComplete((reply, fault) -> {
+        caller.call(Translation.toCall(call.asSent(), kind, timeout)).whenComplete((reply, fault) -> {
             bulky.release();
             call.reply(
                     fault == null
@@ -127,7 +126,7 @@ final class Relay implements RequestHandler {
         });
     }
 
-    @SuppressWarnings("IllegalCatch") // R5: a stock producer reacts to any error code by creating the topic elsewhere
+    @SuppressWarnings("IllegalCatch") // a stock producer reacts to any error code by creating the topic elsewhere
     private void lookUpOrClose(Call call, LookupRouteRequest request) {
         try {
             lookUp(call, request);
@@ -138,19 +137,20 @@ final class Relay implements RequestHandler {
     }
 
     /**
-     * Never an error, never an unsure "no such topic" (design R5): marked lookups, as ours are, get 17 only from a node
-     * that is sure. A route that is known here is named by its tag: any node can tell that it has not changed, also while
-     * none leads.
+     * Never replies with an error, or with an uncertain "no such topic", since a stock producer would then create the
+     * topic elsewhere. A native lookup gets {@code TOPIC_NOT_EXIST} (code 17) only from a node that is sure. A cached
+     * route is named by its tag, so any node can confirm it, even without a leader.
      */
     private void lookUp(Call call, LookupRouteRequest request) {
-        Optional<LastRoutes.Kept> last = lastRoutes.get(request);
-        Duration patience =
-                last.filter(route -> suffices(request, route)).isPresent() ? timeout.dividedBy(PATIENCE_PART) : timeout;
-        String tag = last.map(LastRoutes.Kept::tag).orElse("");
-        calls.call(Translation.lookup(call.asSent(), request.standardJson(), tag, patience))
+        Optional<LastRoutes.CachedRoute> last = lastRoutes.get(request);
+        Duration callTimeout = last.filter(route -> suffices(request, route)).isPresent()
+                ? timeout.dividedBy(CACHED_TIMEOUT_DIVISOR)
+                : timeout;
+        String tag = last.map(LastRoutes.CachedRoute::tag).orElse("");
+        calls.call(Translation.lookup(call.asSent(), request.standardJson(), tag, callTimeout))
                 .whenComplete((reply, fault) -> {
                     if (fault != null) {
-                        helpOut(call, request, fault.getMessage());
+                        fallBack(call, request, fault.getMessage());
                         return;
                     }
                     LogIndex index = reply.stamp().index();
@@ -166,7 +166,7 @@ final class Relay implements RequestHandler {
                         lastRoutes.remove(request, index);
                         call.reply(Translation.answer(RequestCode.LOOKUP_ROUTE, reply));
                     } else {
-                        helpOut(
+                        fallBack(
                                 call,
                                 request,
                                 "code " + reply.code() + ": " + reply.response().remark());
@@ -174,15 +174,17 @@ final class Relay implements RequestHandler {
                 });
     }
 
-    /** One from before a change that a peer of ours made is no answer. */
-    private boolean suffices(LookupRouteRequest request, LastRoutes.Kept route) {
+    /** A route from before a write through this proxy must not be served. */
+    private boolean suffices(LookupRouteRequest request, LastRoutes.CachedRoute route) {
         return route.index().compareTo(calls.routeChanged(request.topic().value())) >= 0;
     }
 
-    /** Nobody has given an answer that a stock peer can bear. */
-    private void helpOut(Call call, LookupRouteRequest request, String problem) {
-        Optional<LastRoutes.Kept> kept = lastRoutes.get(request).filter(route -> suffices(request, route));
-        lastRoutes.tell(request, kept, problem);
+    /**
+     * Serves the cached route or closes the connection, because no node gave an answer that is safe for a stock client.
+     */
+    private void fallBack(Call call, LookupRouteRequest request, String problem) {
+        Optional<LastRoutes.CachedRoute> kept = lastRoutes.get(request).filter(route -> suffices(request, route));
+        lastRoutes.logFallback(request, kept, problem);
         kept.ifPresentOrElse(last -> call.reply(Response.ok(last.route())), call::closeInstead);
     }
 }

@@ -12,15 +12,17 @@ import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Between what stock peers say and hear and what the native client does: the same but for our own ext-fields. */
+/**
+ * Converts the requests of stock clients to native calls, and their replies back. Only the ext-fields of raftns differ.
+ */
 final class Translation {
     private Translation() {}
 
     /**
-     * A read is never older than what any peer of this proxy was told before; but a route that has not changed since it was
-     * last told in its dialect may be confirmed by a node that is behind.
+     * A read is never older than what any peer of this proxy has received before; but a route that has not changed
+     * since it was last told in its dialect may be confirmed by a node that is behind.
      */
-    static Call question(IncomingRequest request, Call.Kind kind, Duration timeout) {
+    static Call toCall(IncomingRequest request, Call.Kind kind, Duration timeout) {
         return new Call(
                 request.code(),
                 withoutOurs(request.extFields()),
@@ -36,8 +38,8 @@ final class Translation {
      * @param tag of the route that is known here; empty when there is none
      */
     static Call lookup(IncomingRequest request, boolean standardJson, String tag, Duration timeout) {
-        Call question = question(request, Call.Kind.READ, timeout);
-        Call tagged = tag.isEmpty() ? question : question.with(Marker.TAG, tag);
+        Call toCall = toCall(request, Call.Kind.READ, timeout);
+        Call tagged = tag.isEmpty() ? toCall : toCall.with(Marker.TAG, tag);
         return standardJson ? tagged : tagged.with(Marker.LEGACY_JSON, "1");
     }
 

@@ -13,10 +13,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a broker says of itself, apart from its topics.
+ * Holds what a broker registers about itself, apart from its topics.
  *
  * @param haServerAddress where slaves copy from it
- * @param silenceMax how long it may be unheard until it is taken for dead; zero leaves that to the cluster (2 minutes)
+ * @param silenceMax its heartbeat timeout, after which it expires; zero leaves that to the cluster (2 minutes)
  * @param actingMaster whether a slave may stand in for an absent master
  * @param zone for clients that look for brokers near them
  */
@@ -36,7 +36,7 @@ public record BrokerProfile(
         }
     }
 
-    /** With everything else as it is when nothing is said. */
+    /** Returns a profile with the defaults. */
     public static BrokerProfile of(BrokerIdentity identity) {
         return new BrokerProfile(identity, Optional.empty(), Duration.ZERO, false, Optional.empty());
     }

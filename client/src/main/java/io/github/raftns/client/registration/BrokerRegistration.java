@@ -26,40 +26,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one broker registered with the cluster until it is closed: registers it once, sends a beat every few seconds, tells
- * of changed topics as they change, and registers it anew when the cluster does not know it any more.
+ * Keeps one broker registered with the cluster until it is closed. It registers the broker, sends a heartbeat every few
+ * seconds, reports topics as they change, and registers again if the cluster has dropped the broker.
  *
- * <p>Nothing ends the beat but the end of the registration. One periodic task, begun with it, looks four times a second
- * what is due; no step plans the next one, so none can fail to. Whatever goes wrong in a step, or never ends, is a failed
- * step.
+ * <p>Heartbeats end only with the registration. One periodic task checks four times a second what is due; no step
+ * schedules the next, so none can fail to. A step that throws or never completes counts as failed.
  *
- * <p>Any thread. One request is under way at a time.
+ * <p>Any thread. One request is in flight at a time.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
 public final class BrokerRegistration implements AutoCloseable {
-    /** How long {@link #close} tries to say goodbye. */
+    /** How long {@link #close} tries to unregister the broker. */
     public static final Duration GOODBYE_MAX = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerRegistration.class);
-    private static final Duration LOOK = Duration.ofMillis(250);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     /** Beyond its timeout, after which a call that has not ended is taken for lost. */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
     /**
-     * What a registration stands on.
+     * Holds the dependencies of a registration.
      *
      * @param listeners where the listener is called; may be slow, full or closed
      */
     public record Ports(Caller caller, Timers timers, MonotonicClock clock, WallClock wallClock, Executor listeners) {}
 
     /** One request, known by its identity. */
-    private static final class Exchange {
+    private static final class PendingRequest {
         private final RegistrationScheduler.Step step;
         private final long lostNanos;
         private final CompletableFuture<Void> givenUp = new CompletableFuture<>();
 
-        Exchange(RegistrationScheduler.Step step, long lostNanos) {
+        PendingRequest(RegistrationScheduler.Step step, long lostNanos) {
             this.step = step;
             this.lostNanos = lostNanos;
         }
@@ -73,20 +72,20 @@ public final class BrokerRegistration implements AutoCloseable {
     private final Ports ports;
     private final BrokerKey broker;
     private final String name;
-    private final Notices<RegistrationStatus> notices;
-    private final CompletableFuture<Farewell> farewell = new CompletableFuture<>();
-    private final Timers.Timer looking;
+    private final StatusNotifier<RegistrationStatus> notifier;
+    private final CompletableFuture<Farewell> unregistered = new CompletableFuture<>();
+    private final Timers.Timer poller;
 
     /** A fault that stays is logged once, not four times a second. */
     private volatile boolean faulty;
 
     // guarded by this
     private final RegistrationScheduler scheduler;
-    private Exchange underWay; // null when nothing is
-    private CompletableFuture<Void> allSaid = CompletableFuture.completedFuture(null);
+    private PendingRequest inFlight; // null when nothing is
+    private CompletableFuture<Void> allAcknowledged = CompletableFuture.completedFuture(null);
     private Phase phase = Phase.REGISTERING;
     private long leaveUntilNanos;
-    private long nextGoodbyeNanos;
+    private long nextUnregisterNanos;
     private volatile Farewell outcome; // null before the end; written under the lock, once
     private RegistrationStatus announced;
 
@@ -98,28 +97,28 @@ public final class BrokerRegistration implements AutoCloseable {
         this.ports = ports;
         this.broker = profile.identity().key();
         this.name = profile.identity().key() + "@" + profile.identity().address();
-        this.notices = new Notices<>(this::status, listener, ports.listeners());
+        this.notifier = new StatusNotifier<>(this::status, listener, ports.listeners());
         long now = ports.clock().nanoTime();
         this.scheduler =
                 new RegistrationScheduler(profile, TIMEOUT, ports.wallClock().millis(), now);
-        scheduler.hold(topics, now);
+        scheduler.setTopics(topics, now);
         this.announced = scheduler.status(phase, now);
-        this.looking = ports.timers().every(LOOK, () -> safely(this::act));
+        this.poller = ports.timers().every(POLL_INTERVAL, () -> safely(this::act));
     }
 
     /**
      * Begins to register the broker; returns at once, whatever the cluster is like.
      *
      * @param topics all that the broker holds
-     * @param listener hears how things stand whenever that changes; may be slow or throw
-     * @throws IllegalArgumentException when a topic has settings that there are not
+     * @param listener receives each change of the status; may be slow or throw
+     * @throws IllegalArgumentException when a topic has invalid settings
      */
     public static BrokerRegistration begin(
             Ports ports,
             BrokerProfile profile,
             Collection<ReportedTopic> topics,
             Consumer<RegistrationStatus> listener) {
-        HeldTopics.check(topics);
+        BrokerTopics.check(topics);
         BrokerRegistration registration = new BrokerRegistration(ports, profile, topics, listener);
         registration.safely(registration::act);
         return registration;
@@ -130,77 +129,78 @@ public final class BrokerRegistration implements AutoCloseable {
         return broker;
     }
 
-    /** How the registration stands now. */
+    /** Returns the current status. */
     public synchronized RegistrationStatus status() {
         return scheduler.status(phase, ports.clock().nanoTime());
     }
 
     /**
-     * Takes these topics for those that the broker holds; only what is new or changed is sent. One that is left out stays
-     * in the routes until it is deleted there.
+     * Replaces the broker's topics, and sends those that are new or changed. A topic that is omitted stays in the
+     * routes until it is deleted there.
      *
      * @param topics all of them
-     * @return completes once a node has acknowledged everything there is to say, this and what came after it; fails only
-     *     when the registration ends before that
-     * @throws IllegalArgumentException when a topic has settings that there are not
+     * @return completes once a node has acknowledged this update and all later ones; fails only when the registration
+     *     ends before that
+     * @throws IllegalArgumentException when a topic has invalid settings
      */
     public CompletableFuture<Void> update(Collection<ReportedTopic> topics) {
-        HeldTopics.check(topics);
-        CompletableFuture<Void> said;
+        BrokerTopics.check(topics);
+        CompletableFuture<Void> acknowledged;
         synchronized (this) {
             if (phase == Phase.LEAVING || phase == Phase.LEFT) {
                 return CompletableFuture.failedFuture(over());
             }
-            scheduler.hold(topics, ports.clock().nanoTime());
-            if (scheduler.isReporting() && allSaid.isDone()) {
-                allSaid = new CompletableFuture<>();
+            scheduler.setTopics(topics, ports.clock().nanoTime());
+            if (scheduler.isReporting() && allAcknowledged.isDone()) {
+                allAcknowledged = new CompletableFuture<>();
             }
-            said = allSaid;
+            acknowledged = allAcknowledged;
         }
         safely(this::act);
-        return CallbackDispatcher.on(ports.listeners(), said);
+        return CallbackDispatcher.on(ports.listeners(), acknowledged);
     }
 
     /**
-     * Says goodbye. What is under way comes first, so that the goodbye is the last that the cluster hears.
+     * Unregisters the broker. A topic report in flight finishes first, so that unregistering is the last request that
+     * the cluster receives.
      *
      * @param within after which the registration has ended in any case
-     * @return whether the cluster has heard it; of several calls the first one counts
+     * @return whether the cluster has confirmed it; of several calls the first one counts
      */
     public CompletableFuture<Farewell> leave(Duration within) {
-        sayGoodbye(within);
-        return CallbackDispatcher.on(ports.listeners(), farewell);
+        startUnregistering(within);
+        return CallbackDispatcher.on(ports.listeners(), unregistered);
     }
 
-    private void sayGoodbye(Duration within) {
-        Exchange beat = null;
+    private void startUnregistering(Duration within) {
+        PendingRequest heartbeat = null;
         synchronized (this) {
             if (phase != Phase.LEAVING && phase != Phase.LEFT) {
                 long now = ports.clock().nanoTime();
                 phase = Phase.LEAVING;
                 leaveUntilNanos = now + within.toNanos();
-                nextGoodbyeNanos = now;
-                if (underWay != null && underWay.step.kind() == RegistrationScheduler.Kind.BEAT) {
-                    beat = underWay;
-                    underWay = null;
+                nextUnregisterNanos = now;
+                if (inFlight != null && inFlight.step.kind() == RegistrationScheduler.Kind.HEARTBEAT) {
+                    heartbeat = inFlight;
+                    inFlight = null;
                 }
             }
         }
-        if (beat != null) {
-            beat.giveUp();
+        if (heartbeat != null) {
+            heartbeat.giveUp();
         }
         safely(this::act);
     }
 
-    /** The cluster was replaced by another one, which has never heard of the broker: everything is said again. */
+    /** Registers the broker and all its topics again, because another cluster has replaced the one that knew it. */
     public void startAnew() {
-        Exchange before;
+        PendingRequest before;
         synchronized (this) {
             if (phase == Phase.LEAVING || phase == Phase.LEFT) {
                 return;
             }
-            before = underWay;
-            underWay = null;
+            before = inFlight;
+            inFlight = null;
             scheduler.startAnew(ports.clock().nanoTime());
         }
         if (before != null) {
@@ -211,15 +211,15 @@ public final class BrokerRegistration implements AutoCloseable {
 
     /** Runs the task once the registration has ended, at once if it has already. */
     public void onEnd(Runnable task) {
-        farewell.thenRun(task);
+        unregistered.thenRun(task);
     }
 
-    /** Says goodbye and waits for it, {@link #GOODBYE_MAX} at most; a log line says when it may not have been heard. */
+    /** Unregisters the broker and waits up to {@link #GOODBYE_MAX}. It logs a warning if no node has confirmed that. */
     @Override
     public void close() {
-        sayGoodbye(GOODBYE_MAX);
+        startUnregistering(GOODBYE_MAX);
         try {
-            Farewell how = farewell.get(GOODBYE_MAX.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
+            Farewell how = unregistered.get(GOODBYE_MAX.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
             if (how == Farewell.MAYBE_UNHEARD) {
                 LOG.warn("event=broker-left broker={} farewell={}", name, how);
             }
@@ -230,16 +230,16 @@ public final class BrokerRegistration implements AutoCloseable {
         }
     }
 
-    /** Does what is due, unless something is under way. */
+    /** Does what is due, unless a request is in flight. */
     private void act() {
-        Exchange before;
+        PendingRequest before;
         boolean lost;
-        Optional<Exchange> next;
+        Optional<PendingRequest> next;
         synchronized (this) {
-            before = underWay;
+            before = inFlight;
             next = next(ports.clock().nanoTime());
-            lost = before != null && underWay == null;
-            underWay = next.orElse(underWay);
+            lost = before != null && inFlight == null;
+            inFlight = next.orElse(inFlight);
         }
         if (lost) {
             before.giveUp();
@@ -248,7 +248,7 @@ public final class BrokerRegistration implements AutoCloseable {
         publish();
     }
 
-    private Optional<Exchange> next(long now) {
+    private Optional<PendingRequest> next(long now) {
         if (phase == Phase.LEFT) {
             return Optional.empty();
         }
@@ -256,77 +256,77 @@ public final class BrokerRegistration implements AutoCloseable {
             end(Farewell.MAYBE_UNHEARD);
             return Optional.empty();
         }
-        if (underWay != null) {
-            if (now - underWay.lostNanos < 0) {
+        if (inFlight != null) {
+            if (now - inFlight.lostNanos < 0) {
                 return Optional.empty();
             }
-            Exchange lost = underWay;
-            underWay = null;
+            PendingRequest lost = inFlight;
+            inFlight = null;
             failed(lost, new TimeoutException("the call never ended"), now);
         }
-        return (phase == Phase.LEAVING ? goodbye(now) : scheduler.next(now))
-                .map(step -> new Exchange(step, now + TIMEOUT.plus(GRACE).toNanos()));
+        return (phase == Phase.LEAVING ? unregister(now) : scheduler.next(now))
+                .map(step -> new PendingRequest(step, now + TIMEOUT.plus(GRACE).toNanos()));
     }
 
-    private Optional<RegistrationScheduler.Step> goodbye(long now) {
-        if (now - nextGoodbyeNanos < 0) {
+    private Optional<RegistrationScheduler.Step> unregister(long now) {
+        if (now - nextUnregisterNanos < 0) {
             return Optional.empty();
         }
-        Optional<RegistrationScheduler.Step> goodbye = scheduler.goodbye(Duration.ofNanos(leaveUntilNanos - now));
-        if (goodbye.isEmpty()) {
+        Optional<RegistrationScheduler.Step> unregister = scheduler.unregister(Duration.ofNanos(leaveUntilNanos - now));
+        if (unregister.isEmpty()) {
             end(Farewell.HEARD); // there is nothing to take back
         }
-        return goodbye;
+        return unregister;
     }
 
     @SuppressWarnings("IllegalCatch") // what is thrown here is a failed step, and the next one comes all the same
-    private void send(Exchange exchange) {
+    private void send(PendingRequest request) {
         try {
             CompletableFuture<Reply> call =
-                    ports.caller().call(exchange.step.call().get());
-            call.whenComplete((reply, fault) -> safely(() -> ended(exchange, reply, fault)));
-            exchange.givenUp.thenRun(() -> call.cancel(false));
+                    ports.caller().call(request.step.call().get());
+            call.whenComplete((reply, fault) -> safely(() -> ended(request, reply, fault)));
+            request.givenUp.thenRun(() -> call.cancel(false));
         } catch (Throwable fault) {
-            ended(exchange, null, fault);
+            ended(request, null, fault);
         }
     }
 
-    private void ended(Exchange exchange, Reply reply, Throwable fault) {
+    private void ended(PendingRequest request, Reply reply, Throwable fault) {
         synchronized (this) {
-            if (underWay != exchange) {
+            if (inFlight != request) {
                 return; // it was given up
             }
-            underWay = null;
+            inFlight = null;
             long now = ports.clock().nanoTime();
             if (fault == null) {
-                answered(exchange, reply, now);
+                answered(request, reply, now);
             } else {
-                failed(exchange, fault, now);
+                failed(request, fault, now);
             }
         }
         act();
     }
 
     @SuppressWarnings("IllegalCatch") // an answer that cannot be read is a failed step
-    private void answered(Exchange exchange, Reply reply, long now) {
+    private void answered(PendingRequest request, Reply reply, long now) {
         try {
-            if (exchange.step.kind() != RegistrationScheduler.Kind.GOODBYE) {
-                scheduler.answered(exchange.step, reply, now);
+            if (request.step.kind() != RegistrationScheduler.Kind.UNREGISTER) {
+                scheduler.answered(request.step, reply, now);
             } else if (reply.isSuccess() || reply.code() == ResponseCode.UNKNOWN_EPOCH) {
                 end(Farewell.HEARD);
             } else {
-                nextGoodbyeNanos = now + LOOK.toNanos();
+                nextUnregisterNanos = now + POLL_INTERVAL.toNanos();
             }
         } catch (Throwable unreadable) {
-            failed(exchange, unreadable, now);
+            failed(request, unreadable, now);
         }
     }
 
-    private void failed(Exchange exchange, Throwable fault, long now) {
+    private void failed(PendingRequest request, Throwable fault, long now) {
         Throwable reason = fault instanceof CompletionException && fault.getCause() != null ? fault.getCause() : fault;
         boolean maybeDone = !(reason instanceof NameServerException known) || known.mayHaveBeenApplied();
-        scheduler.failed(exchange.step, reason, maybeDone, now);
-        nextGoodbyeNanos = now + LOOK.toNanos();
+        scheduler.failed(request.step, reason, maybeDone, now);
+        nextUnregisterNanos = now + POLL_INTERVAL.toNanos();
         if (phase == Phase.LEAVING
                 && reason instanceof NameServerException known
                 && known.reason() == NameServerException.Reason.CLOSED) {
@@ -334,7 +334,7 @@ public final class BrokerRegistration implements AutoCloseable {
         }
     }
 
-    /** The state is held. */
+    /** The caller holds the lock. */
     private void end(Farewell how) {
         phase = Phase.LEFT;
         outcome = how;
@@ -343,44 +343,44 @@ public final class BrokerRegistration implements AutoCloseable {
         }
     }
 
-    /** Tells those who wait and those who listen what has become of it all; the state is not held meanwhile. */
+    /** Completes the waiting futures and notifies the listener, outside the lock. */
     private void publish() {
         Optional<CompletableFuture<Void>> waiting = Optional.empty();
-        Optional<Exchange> unfinished = Optional.empty();
+        Optional<PendingRequest> unfinished = Optional.empty();
         RegistrationStatus now;
-        boolean news;
+        boolean changed;
         synchronized (this) {
             if (phase == Phase.REGISTERING || phase == Phase.REGISTERED) {
                 phase = scheduler.isRegistered() ? Phase.REGISTERED : Phase.REGISTERING;
             }
             if (phase == Phase.LEFT || !scheduler.isReporting()) {
-                waiting = Optional.of(allSaid);
-                allSaid = CompletableFuture.completedFuture(null); // who comes now waits for what comes now
+                waiting = Optional.of(allAcknowledged);
+                allAcknowledged = CompletableFuture.completedFuture(null); // who comes now waits for what comes now
             }
             if (phase == Phase.LEFT) {
-                unfinished = Optional.ofNullable(underWay);
-                underWay = null;
+                unfinished = Optional.ofNullable(inFlight);
+                inFlight = null;
             }
             now = scheduler.status(phase, ports.clock().nanoTime());
-            news = now.isNewsAfter(announced);
+            changed = now.isNewsAfter(announced);
             announced = now;
         }
         if (now.phase() == Phase.LEFT) {
-            unfinished.ifPresent(Exchange::giveUp);
+            unfinished.ifPresent(PendingRequest::giveUp);
             waiting.ifPresent(update -> update.completeExceptionally(over()));
-            farewell.complete(outcome);
-            looking.cancel();
+            unregistered.complete(outcome);
+            poller.cancel();
         } else {
             waiting.ifPresent(update -> update.complete(null));
         }
-        if (news) {
+        if (changed) {
             LOG.info(
                     "event=broker-registration broker={} phase={} epoch={} problem=\"{}\"",
                     name,
                     now.phase(),
                     now.epoch(),
                     now.problem().map(Throwable::toString).orElse(""));
-            notices.tell();
+            notifier.signal();
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
 
-/** What a broker sends, as requests. All of them may arrive twice. */
+/** Builds the requests that a broker sends. All of them are idempotent. */
 final class BrokerRequests {
     private static final int CRC_MASK = 0x7FFF_FFFF;
 
@@ -47,13 +47,16 @@ final class BrokerRequests {
                         .toList());
     }
 
-    /** Whether the cluster still has this registration, with all that was said under this version; a sign of life. */
-    static Call beat(BrokerIdentity broker, Epoch epoch, DataVersion version, Duration timeout) {
+    /**
+     * Builds a heartbeat: {@code QUERY_DATA_VERSION} (code 322) asks whether the cluster still has this registration at
+     * this data version.
+     */
+    static Call heartbeat(BrokerIdentity broker, Epoch epoch, DataVersion version, Duration timeout) {
         return write(RequestCode.QUERY_DATA_VERSION, fields(broker, epoch), DataVersionBody.encode(version), timeout);
     }
 
     /** @param epoch {@link Epoch#NONE}: whatever the broker is registered under now */
-    static Call goodbye(BrokerIdentity broker, Epoch epoch, Duration timeout) {
+    static Call unregister(BrokerIdentity broker, Epoch epoch, Duration timeout) {
         return write(RequestCode.UNREGISTER_BROKER, fields(broker, epoch), EncodedBody.EMPTY, timeout);
     }
 

@@ -1,12 +1,12 @@
 package io.github.raftns.client.registration;
 
-/** How a registration ended. */
+/** Says whether the cluster has confirmed that a broker was unregistered. */
 public enum Farewell {
-    /** The cluster has heard it: the broker is in no route any more. */
+    /** Confirmed: the broker is in no route any more. */
     HEARD,
     /**
-     * No node has confirmed it in time. The broker may stand in the routes until its silence has lasted too long or its
-     * address refuses connections.
+     * Not confirmed in time. The broker may stay in the routes until its heartbeat timeout passes or its address
+     * refuses connections.
      */
     MAYBE_UNHEARD
 }

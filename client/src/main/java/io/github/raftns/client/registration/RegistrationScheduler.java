@@ -15,66 +15,67 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What a registered broker has to say next, and when. Time is an argument; guarded by its owner.
+ * Decides which request a broker sends next, and when. Time is an argument, and the registration's lock guards the
+ * state.
  *
  * <pre>
- * not registered, or topics unsaid --> REPORT: of everything, in parts, or of what has changed. One that fails is said
- *                                      again ever later, and holds up no BEAT
- * registered                       --> BEAT. "Unknown" and "changed" make everything unsaid
- * leaving                          --> GOODBYE, unless nothing was ever said
+ * not registered, or topics  REPORT of all topics, in parts, or of those that changed. A failed report is retried
+ * unacknowledged             with backoff and delays no heartbeat
+ * registered                 HEARTBEAT. A reply of "unknown epoch" or "changed" makes all topics unacknowledged
+ * leaving                    UNREGISTER, unless the broker certainly is not registered
  * </pre>
  *
- * <p>A node that was frozen may still take a report that was given up long ago, and then the cluster has an old
- * configuration of a topic. So a beat asks for the data version as well, as brokers of every release do.
+ * <p>A node that was paused may still apply a report that was given up long ago, which leaves the cluster with an old
+ * topic configuration. A heartbeat therefore checks the data version too, as brokers of every release do.
  */
 final class RegistrationScheduler {
     /** Until a node suggests another one. */
-    static final Duration BEAT = Duration.ofSeconds(5);
+    static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
-    static final Duration BEAT_MIN = Duration.ofMillis(250);
-    static final Duration BEAT_MAX = Duration.ofSeconds(30);
+    static final Duration HEARTBEAT_MIN = Duration.ofMillis(250);
+    static final Duration HEARTBEAT_MAX = Duration.ofSeconds(30);
     private static final Duration FIRST_RETRY = Duration.ofMillis(250);
 
     enum Kind {
         REPORT,
-        BEAT,
-        GOODBYE
+        HEARTBEAT,
+        UNREGISTER
     }
 
     /**
      * @param part the topics of a report
      * @param epoch of the registration it speaks for; {@link Epoch#NONE} when it makes one
      * @param stamp the version it comes under, or asks for
-     * @param call made off the owner's lock: a large table takes a while, and one that cannot be written down is a failed
-     *     report and no more
+     * @param call made off the owner's lock: a large table takes a while, and one that cannot be written down is a
+     *     failed report and no more
      */
     record Step(Kind kind, List<ReportedTopic> part, Epoch epoch, DataVersion stamp, Supplier<Call> call) {}
 
     private final BrokerProfile profile;
     private final Duration timeout;
-    private final HeldTopics topics = new HeldTopics();
-    private final Turn report;
-    private final Turn beat;
+    private final BrokerTopics topics = new BrokerTopics();
+    private final Schedule report;
+    private final Schedule heartbeat;
     private DataVersion version; // of what is held
-    private DataVersion said = DataVersion.INITIAL; // of what a node has acknowledged last
-    private Duration interval = BEAT;
+    private DataVersion acknowledgedVersion = DataVersion.INITIAL; // of what a node has acknowledged last
+    private Duration interval = HEARTBEAT;
     private Epoch epoch = Epoch.NONE;
     /** Whether a report may have been taken that nobody has acknowledged: then its epoch is unknown. */
-    private boolean doubtful;
+    private boolean maybeApplied;
 
-    /** Whether there is something to report also when there are no topics to tell of. */
+    /** Whether there is something to report also when there are no topics to send. */
     private boolean again;
 
     private boolean acknowledged;
     private long acknowledgedNanos;
 
     /** When something of one kind is due, and how it went last. */
-    private static final class Turn {
+    private static final class Schedule {
         private long dueNanos;
         private Duration retry = FIRST_RETRY;
         private Throwable problem; // null = it went well
 
-        Turn(long dueNanos) {
+        Schedule(long dueNanos) {
             this.dueNanos = dueNanos;
         }
 
@@ -82,7 +83,7 @@ final class RegistrationScheduler {
             return now - dueNanos >= 0;
         }
 
-        void wentWell(long nextNanos) {
+        void succeeded(long nextNanos) {
             dueNanos = nextNanos;
             retry = FIRST_RETRY;
             problem = null;
@@ -103,11 +104,11 @@ final class RegistrationScheduler {
         this.profile = profile;
         this.timeout = timeout;
         this.version = new DataVersion(0, wallMillis, 0);
-        this.report = new Turn(now);
-        this.beat = new Turn(now);
+        this.report = new Schedule(now);
+        this.heartbeat = new Schedule(now);
     }
 
-    void hold(Collection<ReportedTopic> held, long now) {
+    void setTopics(Collection<ReportedTopic> held, long now) {
         if (topics.replace(held)) {
             version = new DataVersion(version.stateVersion(), version.timestamp(), version.counter() + 1);
             report.dueNanos = now;
@@ -118,10 +119,12 @@ final class RegistrationScheduler {
     Optional<Step> next(long now) {
         if (isReporting() && report.isDue(now)) {
             // a part names the registration it belongs to, or a node might take it for the whole
-            boolean whole = isRegistered() || topics.unsaid() <= HeldTopics.PART_MAX;
+            boolean whole = isRegistered() || topics.unacknowledged() <= BrokerTopics.PART_MAX;
             return Optional.of(report(whole ? topics.part() : List.of(), epoch, version));
         }
-        return isRegistered() && beat.isDue(now) ? Optional.of(beat(epoch, said)) : Optional.empty();
+        return isRegistered() && heartbeat.isDue(now)
+                ? Optional.of(heartbeat(epoch, acknowledgedVersion))
+                : Optional.empty();
     }
 
     private Step report(List<ReportedTopic> part, Epoch known, DataVersion stamp) {
@@ -133,30 +136,34 @@ final class RegistrationScheduler {
                 () -> BrokerRequests.register(profile.registration(stamp, part), known, timeout));
     }
 
-    private Step beat(Epoch known, DataVersion stamp) {
+    private Step heartbeat(Epoch known, DataVersion stamp) {
         return new Step(
-                Kind.BEAT,
+                Kind.HEARTBEAT,
                 List.of(),
                 known,
                 stamp,
-                () -> BrokerRequests.beat(profile.identity(), known, stamp, timeout));
+                () -> BrokerRequests.heartbeat(profile.identity(), known, stamp, timeout));
     }
 
     /** Empty when there is nothing to take back. */
-    Optional<Step> goodbye(Duration within) {
-        if (!isRegistered() && !doubtful) {
+    Optional<Step> unregister(Duration within) {
+        if (!isRegistered() && !maybeApplied) {
             return Optional.empty();
         }
-        Epoch known = doubtful ? Epoch.NONE : epoch;
+        Epoch known = maybeApplied ? Epoch.NONE : epoch;
         return Optional.of(new Step(
-                Kind.GOODBYE, List.of(), known, said, () -> BrokerRequests.goodbye(profile.identity(), known, within)));
+                Kind.UNREGISTER,
+                List.of(),
+                known,
+                acknowledgedVersion,
+                () -> BrokerRequests.unregister(profile.identity(), known, within)));
     }
 
-    /** What a node answered to a report or a beat. */
+    /** What a node answered to a report or a heartbeat. */
     void answered(Step step, Reply reply, long now) {
         if (reply.code() == ResponseCode.UNKNOWN_EPOCH && !step.epoch().equals(Epoch.NONE)) {
             epoch = Epoch.NONE;
-            sayAllAgain(now);
+            resendAll(now);
         } else if (!reply.isSuccess()) {
             failed(
                     step,
@@ -166,9 +173,9 @@ final class RegistrationScheduler {
         } else if (step.kind() == Kind.REPORT) {
             reported(step, reply, now);
         } else {
-            wentWell(reply, now);
+            succeeded(reply, now);
             if (reply.field("changed").map(Boolean::parseBoolean).orElse(false)) {
-                sayAllAgain(now);
+                resendAll(now);
             }
         }
     }
@@ -186,12 +193,12 @@ final class RegistrationScheduler {
             return;
         }
         epoch = given.get();
-        said = step.stamp();
-        doubtful = false;
+        acknowledgedVersion = step.stamp();
+        maybeApplied = false;
         again = false;
         topics.acknowledged(step.part());
-        report.wentWell(now);
-        wentWell(reply, now);
+        report.succeeded(now);
+        succeeded(reply, now);
     }
 
     private static NameServerException refused(String why, Reply reply) {
@@ -199,11 +206,11 @@ final class RegistrationScheduler {
                 NameServerException.Reason.REFUSED, reply.from() + " answers " + why, false, List.of());
     }
 
-    private void wentWell(Reply reply, long now) {
+    private void succeeded(Reply reply, long now) {
         interval = reply.field(Marker.BEAT)
                 .map(text -> within(Duration.ofMillis(Long.parseLong(text))))
                 .orElse(interval);
-        beat.wentWell(now + interval.toNanos());
+        heartbeat.succeeded(now + interval.toNanos());
         acknowledged = true;
         acknowledgedNanos = now;
     }
@@ -212,35 +219,35 @@ final class RegistrationScheduler {
     void failed(Step step, Throwable reason, boolean maybeDone, long now) {
         switch (step.kind()) {
             case REPORT -> {
-                doubtful |= maybeDone;
+                maybeApplied |= maybeDone;
                 report.failed(reason, now, interval);
             }
-            case BEAT -> beat.failed(reason, now, interval);
-            case GOODBYE -> {}
+            case HEARTBEAT -> heartbeat.failed(reason, now, interval);
+            case UNREGISTER -> {}
         }
     }
 
-    /** Nobody has heard anything yet. */
+    /** Starts over for a cluster that does not know the broker. */
     void startAnew(long now) {
         epoch = Epoch.NONE;
-        doubtful = false;
-        sayAllAgain(now);
+        maybeApplied = false;
+        resendAll(now);
     }
 
-    private void sayAllAgain(long now) {
-        topics.sayAllAgain();
+    private void resendAll(long now) {
+        topics.resendAll();
         again = true;
         report.dueNanos = now;
     }
 
     private static Duration within(Duration suggested) {
-        if (suggested.compareTo(BEAT_MIN) < 0) {
-            return BEAT_MIN;
+        if (suggested.compareTo(HEARTBEAT_MIN) < 0) {
+            return HEARTBEAT_MIN;
         }
-        return suggested.compareTo(BEAT_MAX) > 0 ? BEAT_MAX : suggested;
+        return suggested.compareTo(HEARTBEAT_MAX) > 0 ? HEARTBEAT_MAX : suggested;
     }
 
-    /** The cluster has heard the goodbye. */
+    /** The cluster has confirmed that the broker is unregistered. */
     void left() {
         epoch = Epoch.NONE;
     }
@@ -249,9 +256,9 @@ final class RegistrationScheduler {
         return !epoch.equals(Epoch.NONE);
     }
 
-    /** Whether the cluster has still to hear something. */
+    /** Whether a report remains to be acknowledged. */
     boolean isReporting() {
-        return !isRegistered() || again || topics.unsaid() > 0;
+        return !isRegistered() || again || topics.unacknowledged() > 0;
     }
 
     RegistrationStatus status(RegistrationStatus.Phase phase, long now) {
@@ -259,7 +266,7 @@ final class RegistrationScheduler {
                 phase,
                 epoch,
                 acknowledged ? Optional.of(Duration.ofNanos(now - acknowledgedNanos)) : Optional.empty(),
-                topics.unsaid(),
-                Optional.ofNullable(report.problem == null ? beat.problem : report.problem));
+                topics.unacknowledged(),
+                Optional.ofNullable(report.problem == null ? heartbeat.problem : report.problem));
     }
 }

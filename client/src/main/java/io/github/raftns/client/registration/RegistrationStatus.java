@@ -6,21 +6,21 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * How a registration stands.
+ * Describes the state of a broker's registration at one moment.
  *
  * @param epoch under which the broker is registered as far as it knows; {@link Epoch#NONE} when it is not
- * @param acknowledgedAgo how long ago a node last acknowledged a registration or a beat; empty when none ever did
+ * @param acknowledgedAgo how long ago a node last acknowledged a registration or a heartbeat; empty when none ever did
  * @param unsaidTopics topics added or changed that no node has acknowledged yet
  * @param problem why the last attempt failed; empty when it did not
  */
 public record RegistrationStatus(
         Phase phase, Epoch epoch, Optional<Duration> acknowledgedAgo, int unsaidTopics, Optional<Throwable> problem) {
-    /** What the registration is at. */
+    /** Names the stages of a registration. */
     public enum Phase {
         /** Not registered yet, or not any more: that is being changed. */
         REGISTERING,
         REGISTERED,
-        /** The goodbye is under way. */
+        /** The broker is being unregistered. */
         LEAVING,
         LEFT
     }
@@ -32,7 +32,7 @@ public record RegistrationStatus(
         Objects.requireNonNull(problem, "problem");
     }
 
-    /** Whether somebody should be told that this follows the other. */
+    /** Whether the listener must be notified when this status follows the other. */
     boolean isNewsAfter(RegistrationStatus other) {
         return phase != other.phase || !epoch.equals(other.epoch) || problem.isPresent() != other.problem.isPresent();
     }

@@ -1,8 +1,10 @@
 /**
- * A broker's side: it is registered with the cluster, once and not with every node, and stays so for as long as it wants.
+ * Keeps a broker registered with the cluster, through one registration instead of one for each node.
+ * {@code BrokerRegistration} asks {@code RegistrationScheduler} which request is due, {@code BrokerTopics} tracks the
+ * unacknowledged topics, {@code BrokerRequests} encodes the request, and {@code StatusNotifier} calls the listener.
  *
- * <p>{@link io.github.raftns.client.registration.BrokerRegistration} owns one broker's registration; its state is guarded
- * by itself and no call is made while it is held. May know {@code client.api}, {@code client.call}, {@code rpc.codec},
- * {@code rpc.message}, {@code rpc.model} and {@code rpc.time}.
+ * <p>Each registration guards its state with its own lock, and sends nothing while holding it. The package may use
+ * {@code client.api}, {@code client.call}, {@code rpc.codec}, {@code rpc.message}, {@code rpc.model} and
+ * {@code rpc.time}.
  */
 package io.github.raftns.client.registration;

@@ -6,9 +6,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * The routes this client was told last, those not asked for longest going first when room is short. Any thread.
- */
+/** Caches the latest route of each topic up to a size limit, and evicts the least recently used first. Any thread. */
 final class RouteCache {
     /** Of a route beside its JSON: the same again as objects, and a little for the smallest. */
     private static final int WEIGHT_FACTOR = 4;
@@ -21,7 +19,7 @@ final class RouteCache {
      * @param stamp of the answer from furthest on that showed it
      * @param atNanos when the last one came
      */
-    record Kept(Route route, Stamp stamp, long atNanos) {
+    record CachedRoute(Route route, Stamp stamp, long atNanos) {
         private long weight() {
             return WEIGHT_MIN + (long) WEIGHT_FACTOR * route.json().length();
         }
@@ -29,7 +27,7 @@ final class RouteCache {
 
     private final long bytesMax;
     /** Guarded by this; in the order of use. */
-    private final Map<String, Kept> routes = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<String, CachedRoute> routes = new LinkedHashMap<>(16, 0.75f, true);
 
     private long bytes;
 
@@ -39,22 +37,22 @@ final class RouteCache {
     }
 
     /** Null when there is none. */
-    synchronized Kept get(String topic) {
+    synchronized CachedRoute get(String topic) {
         return routes.get(topic);
     }
 
-    /** An answer of a node that was further counts, whichever comes last. */
-    synchronized void put(Kept next) {
-        Kept before = routes.get(next.route().topic());
+    /** Keeps the route with the higher index, whichever arrives last. */
+    synchronized void put(CachedRoute next) {
+        CachedRoute before = routes.get(next.route().topic());
         if (before != null && before.stamp().index().compareTo(next.stamp().index()) > 0) {
             if (before.route().tag().equals(next.route().tag())) {
-                routes.put(next.route().topic(), new Kept(before.route(), before.stamp(), next.atNanos()));
+                routes.put(next.route().topic(), new CachedRoute(before.route(), before.stamp(), next.atNanos()));
             }
             return;
         }
         routes.put(next.route().topic(), next);
         bytes += next.weight() - (before == null ? 0 : before.weight());
-        Iterator<Kept> eldest = routes.values().iterator();
+        Iterator<CachedRoute> eldest = routes.values().iterator();
         while (bytes > bytesMax && eldest.hasNext()) {
             bytes -= eldest.next().weight();
             eldest.remove();
@@ -62,15 +60,15 @@ final class RouteCache {
     }
 
     /** A node says that there is no such topic. */
-    synchronized void remove(String topic, Stamp said) {
-        Kept before = routes.get(topic);
-        if (before != null && before.stamp().index().compareTo(said.index()) <= 0) {
+    synchronized void remove(String topic, Stamp stamp) {
+        CachedRoute before = routes.get(topic);
+        if (before != null && before.stamp().index().compareTo(stamp.index()) <= 0) {
             routes.remove(topic);
             bytes -= before.weight();
         }
     }
 
-    /** What was said so far says nothing of what is said from now on, whatever its index: it is another cluster's. */
+    /** Drops all routes, whatever their index, because they belong to a cluster that was replaced. */
     synchronized void clear() {
         routes.clear();
         bytes = 0;

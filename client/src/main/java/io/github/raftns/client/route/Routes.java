@@ -10,7 +10,7 @@ import io.github.raftns.client.call.Call;
 import io.github.raftns.client.call.CallbackDispatcher;
 import io.github.raftns.client.call.Caller;
 import io.github.raftns.client.call.Reply;
-import io.github.raftns.client.route.RouteCache.Kept;
+import io.github.raftns.client.route.RouteCache.CachedRoute;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.RouteBody;
 import io.github.raftns.rpc.message.Marker;
@@ -32,16 +32,16 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /**
- * Looks routes up. One that is known already costs a header when it has not changed; when no node answers in time, the
- * last known one is the answer, and says how old it is. Any thread.
+ * Looks up routes through the cache. A cached route that has not changed costs only a response header. If no node
+ * answers in time, the cached route is returned with its age. Any thread.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
 public final class Routes {
     /**
-     * Of its timeout, what a lookup spends on nodes when it has a route to fall back on: whoever sends messages is better
-     * served by the last route now than by the same one later.
+     * A lookup with a cached route waits a third of its timeout: a producer is better served by that route now than by
+     * the same one later.
      */
-    private static final int PATIENCE_PART = 3;
+    private static final int CACHED_TIMEOUT_DIVISOR = 3;
 
     private final Caller caller;
     private final MonotonicClock clock;
@@ -58,18 +58,19 @@ public final class Routes {
 
     /** @return empty when there surely is no such topic; fails with {@link NameServerException} */
     public CompletableFuture<Answer<Optional<Route>>> lookUp(TopicName topic, Freshness freshness, Duration timeout) {
-        Kept known = cache.get(topic.value());
-        boolean hasSpare = known != null && suffices(known, freshness);
+        CachedRoute known = cache.get(topic.value());
+        boolean hasFallback = known != null && suffices(known, freshness);
         SortedMap<String, String> fields = new TreeMap<>();
         fields.put("topic", topic.value());
         if (known != null) {
             fields.put(Marker.TAG, known.route().tag());
         }
-        Duration patience = hasSpare ? timeout.dividedBy(PATIENCE_PART) : timeout;
-        Call call = new Call(RequestCode.LOOKUP_ROUTE, fields, EncodedBody.EMPTY, Call.Kind.READ, freshness, patience);
+        Duration callTimeout = hasFallback ? timeout.dividedBy(CACHED_TIMEOUT_DIVISOR) : timeout;
+        Call call =
+                new Call(RequestCode.LOOKUP_ROUTE, fields, EncodedBody.EMPTY, Call.Kind.READ, freshness, callTimeout);
         CompletableFuture<Answer<Optional<Route>>> asked =
                 caller.ask(call, reply -> read(call, topic.value(), known, reply));
-        return hasSpare ? orElse(asked, () -> kept(known).map(Optional::of)) : asked;
+        return hasFallback ? orElse(asked, () -> kept(known).map(Optional::of)) : asked;
     }
 
     /**
@@ -83,23 +84,23 @@ public final class Routes {
         if (topics.isEmpty()) {
             throw new IllegalArgumentException("no topic to look up");
         }
-        SortedMap<String, Kept> known = new TreeMap<>();
+        SortedMap<String, CachedRoute> known = new TreeMap<>();
         for (TopicName topic : topics) {
-            Kept kept = cache.get(topic.value());
+            CachedRoute kept = cache.get(topic.value());
             known.put(topic.value(), kept != null && suffices(kept, freshness) ? kept : null);
         }
-        boolean hasSpare = !known.containsValue(null);
-        Duration patience = hasSpare ? timeout.dividedBy(PATIENCE_PART) : timeout;
+        boolean hasFallback = !known.containsValue(null);
+        Duration callTimeout = hasFallback ? timeout.dividedBy(CACHED_TIMEOUT_DIVISOR) : timeout;
         CompletableFuture<Answer<SortedMap<String, Route>>> asked =
-                new ManyTopics(this, caller, clock, known.keySet(), freshness, patience).lookUp();
-        return hasSpare ? orElse(asked, () -> kept(known.values())) : asked;
+                new BatchLookup(this, caller, clock, known.keySet(), freshness, callTimeout).lookUp();
+        return hasFallback ? orElse(asked, () -> kept(known.values())) : asked;
     }
 
     /** As old as the oldest of them. */
-    private Answer<SortedMap<String, Route>> kept(Collection<Kept> all) {
+    private Answer<SortedMap<String, Route>> kept(Collection<CachedRoute> all) {
         SortedMap<String, Route> routes = new TreeMap<>();
         Answer<Route> oldest = null;
-        for (Kept known : all) {
+        for (CachedRoute known : all) {
             Answer<Route> answer = kept(known);
             routes.put(answer.value().topic(), answer.value());
             if (oldest == null || answer.kept().compareTo(oldest.kept()) > 0) {
@@ -127,11 +128,11 @@ public final class Routes {
     // --- shared with lookups of many topics
 
     /** The last known route; null when there is none. */
-    Kept known(String topic) {
+    CachedRoute known(String topic) {
         return cache.get(topic);
     }
 
-    private boolean suffices(Kept known, Freshness freshness) {
+    private boolean suffices(CachedRoute known, Freshness freshness) {
         LogIndex shown = known.stamp().index();
         return switch (freshness.level()) {
             case LOCAL -> true;
@@ -141,7 +142,7 @@ public final class Routes {
         };
     }
 
-    /** Notes what a node said of a topic, and tells it as a route. */
+    /** Decodes and caches the route that a node has returned. */
     Route changed(String topic, EncodedBody json, String tag, Stamp stamp) throws BodyException {
         // one that no node would take back costs the whole route each time, and nothing else
         String usable = tag.length() <= Names.LENGTH_MAX ? tag : "";
@@ -149,7 +150,7 @@ public final class Routes {
     }
 
     Route confirmed(Route route, Stamp stamp) {
-        cache.put(new Kept(route, stamp, clock.nanoTime()));
+        cache.put(new CachedRoute(route, stamp, clock.nanoTime()));
         answered();
         return route;
     }
@@ -176,7 +177,7 @@ public final class Routes {
         return either;
     }
 
-    Answer<Route> kept(Kept known) {
+    Answer<Route> kept(CachedRoute known) {
         // at least one, so that it is never taken for a node's answer
         Duration age = Duration.ofNanos(Math.max(1, clock.nanoTime() - known.atNanos()));
         served.increment();
@@ -190,7 +191,7 @@ public final class Routes {
         }
     }
 
-    private Answer<Optional<Route>> read(Call call, String topic, Kept known, Reply reply) throws BodyException {
+    private Answer<Optional<Route>> read(Call call, String topic, CachedRoute known, Reply reply) throws BodyException {
         Stamp stamp = reply.stamp();
         switch (reply.code()) {
             case ResponseCode.SUCCESS -> {

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * How long to wait before the next attempt: it doubles with each that failed, and is never the same for two, so that
- * thousands of clients that lost one node do not come to the next all at once. Guarded by its owner.
+ * Computes the delay before the next attempt. It doubles with each failure and is jittered, so that thousands of
+ * clients that lose one node do not reach the next all at once. Guarded by its owner.
  */
 final class Backoff {
     private static final long FIRST_MILLIS = 50;
@@ -20,7 +20,7 @@ final class Backoff {
     }
 
     /** An attempt has succeeded. */
-    void over() {
+    void reset() {
         failures = 0;
     }
 }

@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Port: the routes of many topics in one question. Any thread. */
+/** Looks up the routes of many topics in one call. Any thread. */
 @FunctionalInterface
 public interface RouteLookup {
     /** @return the routes of those that have one; fails with {@code NameServerException} */

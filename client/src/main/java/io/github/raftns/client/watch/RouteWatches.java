@@ -15,25 +15,25 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** All watches of one client, over one connection. Any thread. */
+/** Manages all watches of one client over one connection. Any thread. */
 public final class RouteWatches implements AutoCloseable {
-    /** Listeners that may be busy at once; more wait, and are told later of more at once. */
+    /** The most listeners that may run at once. Others wait, and get their changes merged into a later update. */
     private static final int THREADS_MAX = 256;
 
     private static final long THREAD_IDLE_SECONDS = 10;
 
     private final Ports ports;
-    private final Feed feed;
+    private final WatchStream stream;
     private final ThreadPoolExecutor threads;
-    private final Timers.Timer looking;
+    private final Timers.Timer timeoutCheck;
     private final Set<Subscription> subscriptions = new LinkedHashSet<>(); // guarded by itself
 
-    /** What it stands on; stays its owner's. */
+    /** Holds the dependencies, which their owner closes. */
     public record Ports(Connections connections, RouteLookup routes, Timers timers, MonotonicClock clock) {}
 
     public RouteWatches(Ports ports) {
         this.ports = ports;
-        this.feed = new Feed(ports.connections(), ports.timers(), ports.clock(), new Everybody());
+        this.stream = new WatchStream(ports.connections(), ports.timers(), ports.clock(), new FanOut());
         this.threads = new ThreadPoolExecutor(
                 0,
                 THREADS_MAX,
@@ -41,7 +41,7 @@ public final class RouteWatches implements AutoCloseable {
                 TimeUnit.SECONDS,
                 new SynchronousQueue<>(),
                 DaemonThreads.numbered("raftns-client-watch"));
-        this.looking = ports.timers().every(Feed.LOOK, feed::look);
+        this.timeoutCheck = ports.timers().every(WatchStream.CHECK_INTERVAL, stream::checkTimeout);
     }
 
     /**
@@ -59,23 +59,23 @@ public final class RouteWatches implements AutoCloseable {
                 new Subscription(topics, listener, executor, ports.routes(), ports.timers(), this::forget);
         synchronized (subscriptions) {
             subscriptions.add(subscription);
-            subscription.awaits(feed.want(wanted(), true));
+            subscription.awaits(stream.want(wanted(), true));
         }
-        feed.goOn();
+        stream.advance();
         return subscription;
     }
 
-    /** The cluster was replaced by another one: listeners are told all there is in that one. */
+    /** The cluster was replaced by another one: listeners get a full snapshot of that one. */
     public void startAnew() {
-        feed.startAnew();
+        stream.startAnew();
     }
 
     private void forget(Subscription closed) {
         synchronized (subscriptions) {
             subscriptions.remove(closed);
-            feed.want(wanted(), false);
+            stream.want(wanted(), false);
         }
-        feed.goOn();
+        stream.advance();
     }
 
     /** What all of them watch together; null for all topics. */
@@ -96,15 +96,15 @@ public final class RouteWatches implements AutoCloseable {
         }
     }
 
-    private final class Everybody implements Feed.Audience {
+    private final class FanOut implements WatchStream.Listener {
         @Override
         public void changed(long index, Map<TopicName, String> tags) {
             all().forEach(subscription -> subscription.changed(index, tags));
         }
 
         @Override
-        public void picture(long index, Map<TopicName, String> tags, boolean gap, long wanted) {
-            all().forEach(subscription -> subscription.picture(index, tags, gap, wanted));
+        public void snapshot(long index, Map<TopicName, String> tags, boolean gap, long wanted) {
+            all().forEach(subscription -> subscription.snapshot(index, tags, gap, wanted));
         }
     }
 
@@ -112,7 +112,7 @@ public final class RouteWatches implements AutoCloseable {
     @Override
     public void close() {
         all().forEach(Subscription::close);
-        looking.cancel();
+        timeoutCheck.cancel();
         threads.shutdownNow();
     }
 }

@@ -27,11 +27,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One listener, and what it does not know yet: at most one entry a topic, however slow it is. While it is being told, or
- * routes are being looked up for it, more gathers; then comes the next update. So it is told by one thread at a time, and
- * of itself takes none.
+ * Delivers updates to one listener, and holds the changes that it has not yet received: at most one for each topic,
+ * however slow it is. Changes accumulate while routes are being looked up or the listener runs, and form the next
+ * update. The listener is thus called by one thread at a time, and an idle subscription uses no thread.
  *
- * <p>Any thread; guarded by itself, and nobody is asked or told while it is held.
+ * <p>Any thread. It is guarded by its own lock, and neither looks up routes nor calls the listener while holding it.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // what comes of it is looked at where it matters
 final class Subscription implements RouteWatch {
@@ -50,29 +50,29 @@ final class Subscription implements RouteWatch {
     private final Consumer<Subscription> whenClosed;
 
     // guarded by this
-    private final Map<TopicName, String> told = new HashMap<>(); // tags of routes that the listener has
-    private final Map<TopicName, String> due = new LinkedHashMap<>(); // tags as last heard
-    private List<TopicName> beingTold = List.of(); // in neither of them
-    private final Backoff rest = new Backoff();
-    private long awaited; // the first picture that has its topics
+    private final Map<TopicName, String> delivered = new HashMap<>(); // tags of routes that the listener has
+    private final Map<TopicName, String> due = new LinkedHashMap<>(); // tags as last received
+    private List<TopicName> delivering = List.of(); // in neither of them
+    private final Backoff backoff = new Backoff();
+    private long awaited; // the first snapshot that has its topics
     private boolean begun;
     private boolean complete; // the next update
     private boolean busy;
-    private long heard; // index
+    private long received; // index
     private LogIndex index = LogIndex.NONE; // of the last update
     private volatile boolean closed;
 
     /** An update on its way. Used by one thread at a time. */
-    private static final class Draft {
+    private static final class PendingUpdate {
         private final boolean complete;
-        private final LogIndex heard;
+        private final LogIndex received;
         private final LogIndex index;
         private final Deque<TopicName> toLookUp = new ArrayDeque<>();
         private final SortedMap<String, Optional<Route>> routes = new TreeMap<>();
 
-        Draft(boolean complete, LogIndex heard, LogIndex index) {
+        PendingUpdate(boolean complete, LogIndex received, LogIndex index) {
             this.complete = complete;
-            this.heard = heard;
+            this.received = received;
             this.index = index;
         }
     }
@@ -97,38 +97,38 @@ final class Subscription implements RouteWatch {
         return topics;
     }
 
-    /** @param wanted see {@link Feed#want} */
+    /** @param wanted see {@link WatchStream#want} */
     synchronized void awaits(long wanted) {
         awaited = wanted;
     }
 
-    // --- what is heard
+    // --- what the node pushes
 
     void changed(long upTo, Map<TopicName, String> tags) {
         synchronized (this) {
             if (!begun) {
-                return; // its picture is to come
+                return; // its snapshot is to come
             }
-            heard = upTo;
+            received = upTo;
             tags.forEach(this::note);
         }
         next();
     }
 
-    void picture(long upTo, Map<TopicName, String> tags, boolean gap, long wanted) {
+    void snapshot(long upTo, Map<TopicName, String> tags, boolean gap, long wanted) {
         synchronized (this) {
             if (wanted < awaited) {
                 return; // of others
             }
-            heard = upTo;
+            received = upTo;
             complete |= gap || !begun;
             begun = true;
             if (topics != null) {
                 topics.forEach(topic -> due.put(topic, tags.getOrDefault(topic, "")));
             } else {
-                told.keySet().forEach(topic -> due.put(topic, ""));
+                delivered.keySet().forEach(topic -> due.put(topic, ""));
                 due.replaceAll((topic, tag) -> "");
-                beingTold.forEach(topic -> due.put(topic, ""));
+                delivering.forEach(topic -> due.put(topic, ""));
                 due.putAll(tags);
             }
         }
@@ -144,23 +144,23 @@ final class Subscription implements RouteWatch {
     // --- one update after the other
 
     private void next() {
-        Draft draft;
+        PendingUpdate update;
         synchronized (this) {
             if (busy || closed) {
                 return;
             }
-            draft = draft();
-            busy = draft != null;
+            update = update();
+            busy = update != null;
         }
-        if (draft != null) {
-            lookUp(draft);
+        if (update != null) {
+            lookUp(update);
         }
     }
 
-    /** What is to be told now; null when there is nothing. */
-    private Draft draft() {
+    /** Returns the next update; null if nothing is due. */
+    private PendingUpdate update() {
         if (!complete) {
-            due.entrySet().removeIf(entry -> entry.getValue().equals(told.getOrDefault(entry.getKey(), "")));
+            due.entrySet().removeIf(entry -> entry.getValue().equals(delivered.getOrDefault(entry.getKey(), "")));
         }
         if (due.isEmpty() && !complete) {
             return null;
@@ -169,93 +169,97 @@ final class Subscription implements RouteWatch {
                 ? new ArrayList<>(due.keySet())
                 : due.keySet().stream().limit(TOPICS_MAX).toList();
         boolean all = chosen.size() == due.size();
-        Draft draft = new Draft(complete, new LogIndex(heard), all ? new LogIndex(heard) : index);
+        PendingUpdate update =
+                new PendingUpdate(complete, new LogIndex(received), all ? new LogIndex(received) : index);
         for (TopicName topic : chosen) {
             due.remove(topic);
-            draft.toLookUp.add(topic); // also what has gone: no lookup after this may find it again
+            update.toLookUp.add(topic); // also what has gone: no lookup after this may find it again
         }
         complete = false;
-        beingTold = chosen;
-        return draft;
+        delivering = chosen;
+        return update;
     }
 
-    private void lookUp(Draft draft) {
-        if (draft.toLookUp.isEmpty()) {
-            tell(draft);
+    private void lookUp(PendingUpdate update) {
+        if (update.toLookUp.isEmpty()) {
+            deliver(update);
             return;
         }
-        List<TopicName> asked = draft.toLookUp.stream().limit(TOPICS_MAX).toList();
-        routes.lookUp(asked, freshness(draft), LOOKUP_TIMEOUT).whenComplete((answer, fault) -> {
+        List<TopicName> asked = update.toLookUp.stream().limit(TOPICS_MAX).toList();
+        routes.lookUp(asked, freshness(update), LOOKUP_TIMEOUT).whenComplete((answer, fault) -> {
             if (fault == null) {
-                take(draft, asked, answer);
-                lookUp(draft);
+                take(update, asked, answer);
+                lookUp(update);
             } else {
                 LOG.debug("routes of changed topics could not be looked up, and will be", fault);
-                again(() -> lookUp(draft));
+                again(() -> lookUp(update));
             }
         });
     }
 
-    /** As fresh as what was heard; no fresher than what was heard since, which may be of another history. */
-    private synchronized Freshness freshness(Draft draft) {
-        return Freshness.atLeast(new LogIndex(Math.min(heard, draft.heard.value())));
+    /**
+     * Requires the update's index, but none above the latest one received, which may be from a cluster that replaced
+     * this one.
+     */
+    private synchronized Freshness freshness(PendingUpdate update) {
+        return Freshness.atLeast(new LogIndex(Math.min(received, update.received.value())));
     }
 
-    private void take(Draft draft, List<TopicName> asked, Answer<SortedMap<String, Route>> answer) {
+    private void take(PendingUpdate update, List<TopicName> asked, Answer<SortedMap<String, Route>> answer) {
         synchronized (this) {
-            rest.over();
+            backoff.reset();
             for (TopicName topic : asked) {
-                draft.toLookUp.remove();
+                update.toLookUp.remove();
                 Route route = answer.value().get(topic.value());
                 String tag = route == null ? "" : route.tag();
-                if (draft.complete || !tag.equals(told.getOrDefault(topic, ""))) {
-                    draft.routes.put(topic.value(), Optional.ofNullable(route));
+                if (update.complete || !tag.equals(delivered.getOrDefault(topic, ""))) {
+                    update.routes.put(topic.value(), Optional.ofNullable(route));
                 }
             }
         }
     }
 
     @SuppressWarnings("IllegalCatch") // the executor is the user's, and its faults too
-    private void tell(Draft draft) {
+    private void deliver(PendingUpdate update) {
         if (closed) {
             return;
         }
-        if (draft.routes.isEmpty() && !draft.complete) {
-            told(draft);
+        if (update.routes.isEmpty() && !update.complete) {
+            delivered(update);
             return;
         }
         try {
-            executor.execute(() -> call(draft));
+            executor.execute(() -> call(update));
         } catch (Throwable refused) {
-            LOG.warn("a watch's executor takes nothing now; it is tried again: {}", refused.toString());
-            again(() -> tell(draft));
+            LOG.warn("a watch's executor rejected an update, which will be retried: {}", refused.toString());
+            again(() -> deliver(update));
         }
     }
 
     @SuppressWarnings("IllegalCatch") // the listener is the user's
-    private void call(Draft draft) {
+    private void call(PendingUpdate update) {
         try {
             if (!closed) {
-                listener.changed(new RouteUpdate(draft.index, draft.complete, draft.routes));
+                listener.changed(new RouteUpdate(update.index, update.complete, update.routes));
             }
         } catch (Throwable fault) {
             LOG.error("event=listener-failed listener={}", listener, fault);
         } finally {
-            told(draft);
+            delivered(update);
         }
     }
 
-    private void told(Draft draft) {
+    private void delivered(PendingUpdate update) {
         synchronized (this) {
-            draft.routes.forEach((topic, route) -> {
+            update.routes.forEach((topic, route) -> {
                 if (route.isPresent()) {
-                    told.put(new TopicName(topic), route.get().tag());
+                    delivered.put(new TopicName(topic), route.get().tag());
                 } else {
-                    told.remove(new TopicName(topic));
+                    delivered.remove(new TopicName(topic));
                 }
             });
-            index = draft.index;
-            beingTold = List.of();
+            index = update.index;
+            delivering = List.of();
             busy = false;
         }
         next();
@@ -264,7 +268,7 @@ final class Subscription implements RouteWatch {
     private void again(Runnable step) {
         Duration pause;
         synchronized (this) {
-            pause = rest.next();
+            pause = backoff.next();
         }
         timers.after(pause, () -> {
             if (!closed) {

@@ -1,8 +1,10 @@
 /**
- * Hears of route changes from one node at a time, and tells everybody of this client who watches.
+ * Receives route changes from one node at a time, and delivers them to the watches of this client. {@code RouteWatches}
+ * starts each watch, {@code WatchStream} holds the one connection that they share, and each {@code Subscription} looks
+ * up the changed routes and calls its listener.
  *
- * <p>{@link io.github.raftns.client.watch.RouteWatches} has one connection for all watches together. State is guarded by
- * its owner, and no call is made while it is held; listeners run on threads of their own or of the user. May know {@code
- * client.api}, {@code client.leader} and {@code rpc}.
+ * <p>Each class guards its state with its own lock and calls nothing else while holding it. Changes arrive on the event
+ * loop; listeners run on their own threads or the application's executor. The package may use {@code client.api},
+ * {@code client.cluster} and {@code rpc}.
  */
 package io.github.raftns.client.watch;

@@ -29,7 +29,7 @@ class HedgingTest {
     }
 
     @Test
-    void quickNodesMakeTheClientImpatientButNeverUnderFiveMilliseconds() {
+    void quickNodesShortenTheHedgeDelayButNeverUnderFiveMilliseconds() {
         ScriptedNode home = homeThatAnswersFast();
         home.silent = true;
         CompletableFuture<Reply> read = scene.read();
@@ -57,12 +57,12 @@ class HedgingTest {
             scene.read();
             scene.advance(41);
         }
-        long before = scene.calls.tally().hedges();
+        long before = scene.calls.counters().hedges();
         for (int i = 0; i < 64; i++) {
             scene.read();
             scene.advance(41);
         }
-        assertThat(scene.calls.tally().hedges()).isEqualTo(before);
+        assertThat(scene.calls.counters().hedges()).isEqualTo(before);
     }
 
     @Test
@@ -73,8 +73,8 @@ class HedgingTest {
         CompletableFuture<Reply> read = scene.read();
         scene.advance(8);
         assertThat(scene.by(read)).isSameAs(home);
-        assertThat(scene.calls.tally().hedges()).isEqualTo(1);
-        assertThat(scene.calls.tally().hedgesWon()).isZero();
+        assertThat(scene.calls.counters().hedges()).isEqualTo(1);
+        assertThat(scene.calls.counters().hedgesWon()).isZero();
     }
 
     @Test
@@ -117,7 +117,7 @@ class HedgingTest {
 
     /** After a busy time of all nodes, say. */
     @Test
-    void aNodeThatSaysNothingIsLeftAsSoonWhenAllOthersAreSlow() {
+    void silentNodeIsAvoidedAsSoonWhenAllOthersAreSlow() {
         List<ScriptedNode> slow = new ArrayList<>();
         homeThatAnswersFast();
         while (slow.size() < 2) {
@@ -150,19 +150,19 @@ class HedgingTest {
             home.delay = Duration.ZERO;
             assertThat(scene.home()).isSameAs(home);
         }
-        assertThat(scene.calls.tally().hedgesWon()).isEqualTo(5);
+        assertThat(scene.calls.counters().hedgesWon()).isEqualTo(5);
     }
 
     /** Every second read is slow at its first node and quick at the next. */
     @Test
     void hedgesAddATenthToTheLoadAndABurstOfAHundredAtMost() {
         homeThatAnswersFast();
-        CallCounters counters = scene.calls.tally();
+        CallCounters counters = scene.calls.counters();
         long reads = counters.calls();
         long attempts = counters.attempts();
         for (int i = 0; i < 6_000; i++) { // a minute of 100 reads a second
             HostPort home =
-                    scene.cluster.choice().forRead(List.of(), LogIndex.NONE).address(); // another one now and then
+                    scene.cluster.selector().forRead(List.of(), LogIndex.NONE).address(); // another one now and then
             boolean slow = i % 2 == 0; // never two in a row
             scene.nodes.forEach(
                     node -> node.delay = slow && node.address.equals(home) ? Duration.ofMillis(150) : Duration.ZERO);
@@ -199,7 +199,7 @@ class HedgingTest {
         scene.time.freeze(Duration.ofMillis(500));
         assertThat(scene.by(read)).isSameAs(home);
         scene.advance(100);
-        assertThat(scene.calls.tally().hedges()).isZero();
+        assertThat(scene.calls.counters().hedges()).isZero();
     }
 
     /** The leader hangs; until another one is elected, the others know of none. */

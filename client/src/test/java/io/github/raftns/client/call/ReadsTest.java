@@ -129,7 +129,7 @@ class ReadsTest {
     // --- nodes that cannot help
 
     @Test
-    void busyNodesAreNoReasonToFailWhileOneHasRoom() {
+    void busyNodesAreNoReasonToFailWhileOneHasCapacity() {
         ScriptedNode free = scene.third;
         scene.others(free).forEach(node -> node.answer(ResponseCode.SYSTEM_BUSY, FrameworkReplies.OVERLOADED));
         for (int i = 0; i < 50; i++) {
@@ -199,7 +199,7 @@ class ReadsTest {
     }
 
     @Test
-    void nodeOfAnotherKindIsLeft() {
+    void serverThatIsNoRaftnsNodeIsMarkedDown() {
         ScriptedNode home = scene.home();
         home.stamping = false;
         assertThat(scene.home()).isNotSameAs(home);
@@ -216,7 +216,7 @@ class ReadsTest {
     // --- nodes without a leader
 
     @Test
-    void nodeWithoutALeaderIsLeftAndItsAnswerNotTakenWhileAnotherHasOne() {
+    void nodeWithoutALeaderIsAvoidedAndItsAnswerNotTakenWhileAnotherHasOne() {
         ScriptedNode home = scene.home();
         home.loseLeader();
         assertThat(scene.home()).isNotSameAs(home);
@@ -228,7 +228,7 @@ class ReadsTest {
     }
 
     @Test
-    void nodeThatHeardNoLeaderForTooLongIsLeft() {
+    void nodeWithoutLeaderContactForTooLongIsAvoided() {
         ScriptedNode home = scene.home();
         home.ageMillis = 10_001;
         assertThat(scene.home()).isNotSameAs(home);

@@ -52,7 +52,7 @@ class SessionCallerTest {
     }
 
     @Test
-    void noMoreChangesAreUnderWayThanTheWindowHasRoomFor() {
+    void noMoreWritesAreInFlightThanTheWindowAllows() {
         sessions.window = 4;
         scene.first.delay = Duration.ofMillis(10);
         List<CompletableFuture<Reply>> all = new ArrayList<>();
@@ -136,7 +136,7 @@ class SessionCallerTest {
 
     /** The window is full until hardly any time is left. */
     @Test
-    void changeThatWaitedForRoomForTooLongIsNotSentAndSaysSo() {
+    void writeThatWaitedTooLongForTheWindowIsNotSentAndSaysSo() {
         sessions.window = 1;
         sessions.sessionsMax = 1;
         put("before").join();
@@ -156,7 +156,7 @@ class SessionCallerTest {
     }
 
     @Test
-    @SuppressWarnings("FutureReturnValueIgnored") // of one that only takes the room
+    @SuppressWarnings("FutureReturnValueIgnored") // of one that only takes a slot
     void changeThatIsCancelledWhileItWaitsIsNotSent() {
         sessions.window = 1;
         sessions.sessionsMax = 1;
@@ -267,7 +267,7 @@ class SessionCallerTest {
         assertThat(sessions.applied).containsExactly("second");
     }
 
-    /** Each failure at once makes room for the next change, thousands of times. */
+    /** Each failure at once frees a slot for the next change, thousands of times. */
     @Test
     void thousandsOfChangesThatFailAtOnceDoNotPileUpOnOneThread() {
         CompletableFuture<Reply> opening = new CompletableFuture<>();

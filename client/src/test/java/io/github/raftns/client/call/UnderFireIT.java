@@ -9,6 +9,7 @@ import io.github.raftns.client.testing.ScriptedNode;
 import io.github.raftns.client.testing.ScriptedRoutes;
 import io.github.raftns.client.testing.ScriptedSessions;
 import io.github.raftns.client.testing.SocketNode;
+import io.github.raftns.client.testing.Waits;
 import io.github.raftns.rpc.message.FrameworkReplies;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -23,18 +24,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Many threads, real sockets, and nodes that fall ill and recover all the time; one is always well. */
+/** Runs many threads over real sockets while nodes keep failing and recovering. One node is always healthy. */
 class UnderFireIT {
     private static final int THREADS = 8;
     private static final int ROUNDS = 40;
 
     @Test
-    @Timeout(120)
-    void everyCallIsAnsweredAndEveryChangeMadeOnceWhileOneNodeIsWell() throws Exception {
+    @Timeout(5 * Waits.LIMIT_SECONDS)
+    void everyCallIsAnsweredAndEveryWriteAppliedOnceWhileOneNodeIsHealthy() throws Exception {
         List<SocketNode> nodes = List.of(new SocketNode("1"), new SocketNode("2"), new SocketNode("3"));
         ScriptedNode.cluster(nodes.stream().map(node -> node.node).toArray(ScriptedNode[]::new));
         ScriptedRoutes routes = new ScriptedRoutes();
@@ -45,7 +45,7 @@ class UnderFireIT {
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         ClientOptions options = ClientOptions.of(
                         nodes.stream().map(node -> node.node.address.toString()).collect(Collectors.joining(";")))
-                .withTimeout(Duration.ofSeconds(30));
+                .withTimeout(Waits.LIMIT);
         AtomicInteger answered = new AtomicInteger();
         Set<String> written = ConcurrentHashMap.newKeySet();
         boolean[] running = {true};
@@ -60,7 +60,7 @@ class UnderFireIT {
                 SocketNode ill = nodes.get(random.nextInt(3));
                 harm(ill, random.nextInt(5));
                 int before = answered.get();
-                Awaitility.await().until(() -> answered.get() > before + 50);
+                Waits.await().until(() -> answered.get() > before + 50);
                 recover(ill, routes, sessions);
             }
             running[0] = false;

@@ -47,13 +47,13 @@ class WritesTest {
         home.term = 5;
         home.follow(scene.second);
         scene.home();
-        assertThat(scene.cluster.picture().leader().orElseThrow().id()).isEqualTo("2");
+        assertThat(scene.cluster.view().leader().orElseThrow().id()).isEqualTo("2");
 
         home.term = 4;
         home.follow(scene.third);
         scene.home();
-        assertThat(scene.cluster.picture().leader().orElseThrow().id()).isEqualTo("2");
-        assertThat(scene.cluster.picture().term().number()).isEqualTo(5);
+        assertThat(scene.cluster.view().leader().orElseThrow().id()).isEqualTo("2");
+        assertThat(scene.cluster.view().term().number()).isEqualTo(5);
     }
 
     @Test
@@ -77,14 +77,14 @@ class WritesTest {
     }
 
     @Test
-    void leaderThatHangsIsLeftAndTheWriteGoesOnElsewhere() {
+    void leaderThatHangsIsMarkedDownAndTheWriteIsRetriedElsewhere() {
         scene.first.silent = true;
         CompletableFuture<Reply> write = scene.write();
         scene.advance(999);
         assertThat(write).isNotDone();
         scene.advance(1);
         assertThat(scene.by(write)).isNotSameAs(scene.first);
-        assertThat(write.join().doubtful())
+        assertThat(write.join().maybeApplied())
                 .as("the first attempt may have been executed")
                 .isTrue();
         assertThat(scene.standing(scene.first)).isEqualTo(Standing.LEFT);
@@ -92,7 +92,7 @@ class WritesTest {
     }
 
     @Test
-    void leaderThatOwesAnswersIsNotTheFirstToBeAsked() {
+    void unresponsiveLeaderIsNotTheFirstToBeAsked() {
         scene.first.silent = true;
         CompletableFuture<Reply> hurried = scene.calls.call(Call.write(RequestCode.PUT_KV, Duration.ofMillis(300)));
         scene.advance(150);
@@ -110,7 +110,7 @@ class WritesTest {
     }
 
     @Test
-    void leaderThatIsWellMayTakeItsTimeForAChange() {
+    void healthyLeaderMayTakeItsTimeForAWrite() {
         scene.first.holding = true;
         CompletableFuture<Reply> write = scene.calls.call(Call.write(RequestCode.PUT_KV, Duration.ofMinutes(1)));
         scene.advance(19_000);
@@ -121,7 +121,7 @@ class WritesTest {
 
     /** A follower waits for the leader: its silence to a change is not its own. */
     @Test
-    void followerThatWaitsForTheLeaderIsNotLeft() {
+    void followerThatWaitsForTheLeaderIsNotMarkedDown() {
         scene.first.refusing = true;
         scene.net.cut(scene.first);
         scene.others(scene.first).forEach(node -> node.holding = true);
@@ -138,7 +138,7 @@ class WritesTest {
         CompletableFuture<Reply> write = scene.write();
         scene.advance(900);
         assertThat(scene.by(write)).isSameAs(scene.first);
-        assertThat(scene.calls.tally().attempts()).isEqualTo(1);
+        assertThat(scene.calls.counters().attempts()).isEqualTo(1);
     }
 
     /** Another node would answer no sooner. */
@@ -149,7 +149,7 @@ class WritesTest {
         CompletableFuture<Reply> write = scene.write();
         scene.advance(1_400);
         assertThat(scene.by(write)).isSameAs(scene.first);
-        assertThat(scene.calls.tally().hedgesWon()).isZero();
+        assertThat(scene.calls.counters().hedgesWon()).isZero();
     }
 
     @Test
@@ -191,7 +191,7 @@ class WritesTest {
     }
 
     @Test
-    void nodeThatSaysThatTheOutcomeIsUnknownIsTakenAtItsWord() {
+    void nodeThatReportsAnUnknownOutcomeIsBelieved() {
         scene.first.answer(ResponseCode.SYSTEM_BUSY, "outcome unknown, the change may or may not be applied");
         assertThat(scene.failure(scene.writeOnce()).mayHaveBeenApplied()).isTrue();
 
@@ -200,7 +200,7 @@ class WritesTest {
 
         CompletableFuture<Reply> write = scene.write();
         assertThat(scene.by(write)).isNotSameAs(scene.first);
-        assertThat(write.join().doubtful()).isTrue();
+        assertThat(write.join().maybeApplied()).isTrue();
     }
 
     @Test
@@ -208,7 +208,7 @@ class WritesTest {
         scene.first.answer(ResponseCode.SYSTEM_BUSY, FrameworkReplies.OVERLOADED);
         Reply elsewhere = scene.writeOnce().join();
         assertThat(elsewhere.isSuccess()).isTrue();
-        assertThat(elsewhere.doubtful()).isFalse();
+        assertThat(elsewhere.maybeApplied()).isFalse();
 
         scene.first.answer(ResponseCode.NOT_LEADER, "it does not lead");
         assertThat(scene.writeOnce().join().isSuccess()).isTrue();
@@ -232,7 +232,7 @@ class WritesTest {
 
     /** An election ends when hardly any time is left. */
     @Test
-    void writeIsNotSentWhenNobodyWouldHearWhatBecameOfIt() {
+    void writeIsNotSentWhenItsReplyWouldComeTooLate() {
         scene.nodes.forEach(node -> node.answer(ResponseCode.NOT_LEADER, "an election"));
         CompletableFuture<Reply> write = scene.write();
         scene.advance(2_720);
@@ -244,7 +244,7 @@ class WritesTest {
     }
 
     @Test
-    void writeUnderWayAtTheDeadlineMayHaveBeenApplied() {
+    void writeInFlightAtTheDeadlineMayHaveBeenApplied() {
         scene.nodes.forEach(node -> node.script = request -> Response.error(ResponseCode.NOT_LEADER, "no"));
         scene.second.silent = true;
         CompletableFuture<Reply> write = scene.write();

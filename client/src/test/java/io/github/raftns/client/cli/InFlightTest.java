@@ -14,33 +14,33 @@ class InFlightTest {
     private final List<Integer> items = IntStream.range(0, 20).boxed().toList();
     private final List<String> taken = new ArrayList<>();
     private int asked;
-    private int mostUnderWay;
+    private int mostInFlight;
 
     @Test
-    void noMoreThanTheLimitAreUnderWayAndAnswersComeInOrder() {
+    void noMoreThanTheLimitAreInFlightAndAnswersComeInOrder() {
         InFlight.ask(items, MAX, this::ask, (item, answer) -> taken.add(item + answer));
 
-        assertThat(mostUnderWay).isEqualTo(MAX);
+        assertThat(mostInFlight).isEqualTo(MAX);
         assertThat(taken)
                 .containsExactlyElementsOf(
                         items.stream().map(item -> item + "!").toList());
     }
 
     @Test
-    void afterANoNothingIsAskedButWhatIsUnderWayIsHandedOver() {
+    void afterAStopNothingIsSentButRequestsInFlightAreDelivered() {
         InFlight.ask(items, MAX, this::ask, (item, answer) -> {
             taken.add(item + answer);
             return item < 2;
         });
 
-        // the question after the second answer is the last one
+        // the request after the second answer is the last one
         assertThat(asked).isEqualTo(MAX + 2);
         assertThat(taken).containsExactly("0!", "1!", "2!", "3!", "4!", "5!");
     }
 
     private CompletableFuture<String> ask(int item) {
         asked++;
-        mostUnderWay = Math.max(mostUnderWay, asked - taken.size());
+        mostInFlight = Math.max(mostInFlight, asked - taken.size());
         return CompletableFuture.completedFuture("!");
     }
 }

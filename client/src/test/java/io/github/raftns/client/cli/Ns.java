@@ -1,5 +1,7 @@
 package io.github.raftns.client.cli;
 
+import io.github.raftns.client.testing.Waits;
+import io.github.raftns.testkit.FreePorts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -9,7 +11,21 @@ import java.util.stream.Collectors;
 
 /** One run of {@code ns} and what came of it. */
 record Ns(int code, String out, String err) {
-    static Ns run(String... args) {
+    private static final int UNUSED_PORT = FreePorts.one();
+
+    /**
+     * Runs the command. The default address is replaced by a port that this JVM has reserved, and the default timeout
+     * by one that a loaded machine does not reach.
+     */
+    static Ns run(String... given) {
+        List<String> all = new ArrayList<>(Arrays.asList(given));
+        if (!all.contains("--address")) {
+            all.addAll(List.of("--address", "127.0.0.1:" + UNUSED_PORT));
+        }
+        if (!all.contains("--timeout")) {
+            all.addAll(List.of("--timeout", Waits.LIMIT_SECONDS + "s"));
+        }
+        String[] args = all.toArray(new String[0]);
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int code = NsMain.run(new PrintWriter(out, true), new PrintWriter(err, true), args);

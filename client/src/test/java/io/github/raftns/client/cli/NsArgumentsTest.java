@@ -2,6 +2,7 @@ package io.github.raftns.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.testkit.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,10 +69,11 @@ class NsArgumentsTest {
 
     @Test
     void whatNamesAllNodesStandsAlone() {
-        Ns ns = Ns.run("status", "--address", "dns:///ns.example:9876,127.0.0.1:9876");
+        int port = FreePorts.one();
+        Ns ns = Ns.run("status", "--address", "dns:///localhost:" + port + ",127.0.0.1:" + port);
 
         assertThat(ns.code()).isEqualTo(1);
-        assertThat(ns.err()).startsWith("ns: 'dns:///ns.example:9876' names all nodes");
+        assertThat(ns.err()).startsWith("ns: 'dns:///localhost:" + port + "' names all nodes");
         assertThat(ns.err().lines()).hasSize(1);
     }
 

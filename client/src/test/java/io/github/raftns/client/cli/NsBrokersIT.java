@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -74,13 +76,15 @@ class NsBrokersIT {
 
         Ns table = Ns.ask(cluster.all(), "brokers");
         Ns json = Ns.ask(cluster.all(), "brokers", "--json");
+        long ageAfterwards = System.currentTimeMillis() - since;
 
         String date =
                 Instant.ofEpochMilli(since).truncatedTo(ChronoUnit.SECONDS).toString();
         assertThat(table.lines().get(1)).contains("wiped 3 h ago (" + date + ")");
-        assertThat(json.out())
-                .contains("\"maskSinceMillis\":" + since, "\"maskSince\":\"" + date + "\"")
-                .containsPattern("\"maskAgeMillis\":108\\d{5}[,}]");
+        assertThat(json.out()).contains("\"maskSinceMillis\":" + since, "\"maskSince\":\"" + date + "\"");
+        Matcher age = Pattern.compile("\"maskAgeMillis\":(\\d+)[,}]").matcher(json.out());
+        assertThat(age.find()).isTrue();
+        assertThat(Long.parseLong(age.group(1))).isBetween(Duration.ofHours(3).toMillis(), ageAfterwards);
     }
 
     @Test

@@ -210,7 +210,7 @@ class NsImportKvIT {
         assertThat(stopped.code()).isEqualTo(1);
         assertThat(stopped.err())
                 .contains("n/k040 was not confirmed by " + cluster.node(1).address())
-                .contains("it answers code 2: system busy; run the same again");
+                .contains("it answers code 2: system busy; fix that and run the command again");
         assertThat(stopped.out()).contains("100 items: 40 written", " not tried");
         assertThat(cluster.node(1).puts.get()).isLessThan(60);
 

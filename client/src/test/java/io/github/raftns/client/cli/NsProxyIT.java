@@ -1,11 +1,12 @@
 package io.github.raftns.client.cli;
 
+import static io.github.raftns.client.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.client.testing.AddressPage;
 import io.github.raftns.client.testing.ScriptedNode;
 import io.github.raftns.client.testing.SocketNode;
+import io.github.raftns.client.testing.Waits;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.client.RpcConnection;
@@ -36,9 +37,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** {@code ns proxy} as a process, between a stock client and scripted nodes. */
-@Timeout(120)
+@Timeout(3 * Waits.LIMIT_SECONDS)
 class NsProxyIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final int ENDED_BY_SIGTERM = 128 + 15;
 
     private final List<AutoCloseable> open = new ArrayList<>();
@@ -54,7 +54,12 @@ class NsProxyIT {
     void aBusyAddressIsSaidInOneLine() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + taken.getLocalPort();
-            Ns ns = Ns.run("proxy", "--listen", address, "--address", "127.0.0.1:1");
+            Ns ns = Ns.run(
+                    "proxy",
+                    "--listen",
+                    address,
+                    "--address",
+                    node("1").node.address.toString());
 
             assertThat(ns.code()).isEqualTo(1);
             assertThat(ns.err()).startsWith("ns: cannot listen on ").contains(address, "in use");
@@ -65,7 +70,12 @@ class NsProxyIT {
 
     @Test
     void anAddressOfAnotherMachineIsSaidInOneLine() {
-        Ns ns = Ns.run("proxy", "--listen", "192.0.2.1:9876", "--address", "127.0.0.1:1");
+        Ns ns = Ns.run(
+                "proxy",
+                "--listen",
+                "192.0.2.1:9876",
+                "--address",
+                node("1").node.address.toString());
 
         assertThat(ns.code()).isEqualTo(1);
         assertThat(ns.err()).startsWith("ns: cannot listen on ").contains("192.0.2.1:9876");
@@ -78,7 +88,12 @@ class NsProxyIT {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String free = "127.0.0.1:" + FreePorts.one();
             String busy = "127.0.0.1:" + taken.getLocalPort();
-            Ns ns = Ns.run("proxy", "--listen", free + "," + busy, "--address", "127.0.0.1:1");
+            Ns ns = Ns.run(
+                    "proxy",
+                    "--listen",
+                    free + "," + busy,
+                    "--address",
+                    node("1").node.address.toString());
 
             assertThat(ns.code()).isEqualTo(1);
             assertThat(ns.err()).startsWith("ns: cannot listen on ").contains(busy);
@@ -94,17 +109,22 @@ class NsProxyIT {
         open.add(page);
         HostPort one = new HostPort("127.0.0.1", FreePorts.one());
         HostPort other = new HostPort("127.0.0.1", FreePorts.one());
-        Process proxy = start(one + "," + other, page.url());
+        Process proxy = start(one + "," + other, page.url(), Waits.LIMIT);
         assertThat(proxy.inputReader().readLine())
                 .startsWith("proxy on " + one + ", " + other + " for the cluster at " + page.url());
 
-        assertThat(ask(connect(one)).get(20, TimeUnit.SECONDS).isSuccess()).isTrue();
-        assertThat(ask(connect(other)).get(20, TimeUnit.SECONDS).isSuccess()).isTrue();
+        assertThat(ask(connect(one)).get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS).isSuccess())
+                .isTrue();
+        assertThat(ask(connect(other))
+                        .get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS)
+                        .isSuccess())
+                .isTrue();
     }
 
     @Test
     void aProxyIsNotItsOwnCluster() {
-        Ns ns = Ns.run("proxy", "--listen", "127.0.0.1:9876", "--address", "127.0.0.1:9876");
+        String address = "127.0.0.1:" + FreePorts.one();
+        Ns ns = Ns.run("proxy", "--listen", address, "--address", address);
 
         assertThat(ns.code()).isEqualTo(1);
         assertThat(ns.err()).contains("where the proxy itself is to listen; name the nodes with --address");
@@ -117,25 +137,26 @@ class NsProxyIT {
         List<SocketNode> nodes = List.of(node("1"), node("2"));
         ScriptedNode.cluster(nodes.get(0).node, nodes.get(1).node);
         HostPort address = new HostPort("127.0.0.1", FreePorts.one());
-        Process proxy = start(address, nodes);
+        Process proxy = start(address, nodes, Waits.LIMIT);
         // "yet" on a machine that has no time for a new process
         assertThat(proxy.inputReader().readLine())
                 .startsWith("proxy on " + address + " for the cluster at " + nodes.get(0).node.address + ", "
                         + nodes.get(1).node.address);
 
         RpcConnection client = connect(address);
-        assertThat(ask(client).get(20, TimeUnit.SECONDS).isSuccess()).isTrue();
+        assertThat(ask(client).get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS).isSuccess())
+                .isTrue();
         nodes.forEach(node -> {
             node.node.requests.clear();
             node.node.delay = Duration.ofMillis(500);
         });
-        CompletableFuture<IncomingResponse> asked = client.send(lookup("U"), PATIENCE);
-        await().atMost(PATIENCE).until(() -> nodes.stream().anyMatch(node -> !node.node.requests.isEmpty()));
+        CompletableFuture<IncomingResponse> asked = client.send(lookup("U"), Waits.LIMIT);
+        await().until(() -> nodes.stream().anyMatch(node -> !node.node.requests.isEmpty()));
         proxy.destroy();
 
-        assertThat(asked.get(20, TimeUnit.SECONDS).isSuccess()).isTrue();
-        client.onClose().get(20, TimeUnit.SECONDS);
-        assertThat(proxy.waitFor(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(asked.get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS).isSuccess()).isTrue();
+        client.onClose().get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS);
+        assertThat(proxy.waitFor(Waits.LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(proxy.exitValue()).isEqualTo(ENDED_BY_SIGTERM);
     }
 
@@ -145,21 +166,22 @@ class NsProxyIT {
         SocketNode node = node("1");
         ScriptedNode.cluster(node.node);
         HostPort address = new HostPort("127.0.0.1", FreePorts.one());
-        Process proxy = start(address, List.of(node));
+        Process proxy = start(address, List.of(node), Duration.ofSeconds(1)); // it must run out below
         assertThat(proxy.inputReader().readLine()).startsWith("proxy on ");
-        IncomingResponse first = ask(connect(address)).get(20, TimeUnit.SECONDS);
+        IncomingResponse first =
+                await().ignoreExceptions().until(() -> ask(connect(address)).get(), IncomingResponse::isSuccess);
         node.kill();
 
         RpcConnection client = connect(address);
-        assertThat(ask(client).get(20, TimeUnit.SECONDS)).isEqualTo(first);
-        CompletableFuture<IncomingResponse> unknown = client.send(lookup("another"), PATIENCE);
-        assertThat(unknown).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(RpcException.class);
-        client.onClose().get(20, TimeUnit.SECONDS);
+        assertThat(ask(client).get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS)).isEqualTo(first);
+        CompletableFuture<IncomingResponse> unknown = client.send(lookup("another"), Waits.LIMIT);
+        assertThat(unknown).failsWithin(Waits.LIMIT).withThrowableThat().withCauseInstanceOf(RpcException.class);
+        client.onClose().get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS);
 
         node.restart();
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(connect(address)
-                        .send(lookup("another"), PATIENCE)
-                        .get(20, TimeUnit.SECONDS)
+        await().ignoreExceptions().untilAsserted(() -> assertThat(connect(address)
+                        .send(lookup("another"), Waits.LIMIT)
+                        .get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS)
                         .isSuccess())
                 .isTrue());
     }
@@ -170,17 +192,20 @@ class NsProxyIT {
         return node;
     }
 
-    private Process start(HostPort address, List<SocketNode> nodes) throws IOException {
+    private Process start(HostPort address, List<SocketNode> nodes, Duration timeout) throws IOException {
         return start(
                 address.toString(),
-                nodes.stream().map(node -> node.node.address.toString()).collect(Collectors.joining(",")));
+                nodes.stream().map(node -> node.node.address.toString()).collect(Collectors.joining(",")),
+                timeout);
     }
 
-    private Process start(String listen, String cluster) throws IOException {
+    private Process start(String listen, String cluster, Duration timeout) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                         Path.of(System.getProperty("raftns.basedir"), "bin", "ns")
                                 .toString(),
                         "proxy",
+                        "--timeout",
+                        timeout.toMillis() + "ms",
                         "--listen",
                         listen,
                         "--address",
@@ -206,11 +231,11 @@ class NsProxyIT {
             loops.close();
             time.close();
         });
-        return client.connect(address, PATIENCE).get(20, TimeUnit.SECONDS);
+        return client.connect(address, Waits.LIMIT).get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS);
     }
 
     private static CompletableFuture<IncomingResponse> ask(RpcConnection client) {
-        return client.send(lookup("T"), PATIENCE);
+        return client.send(lookup("T"), Waits.LIMIT);
     }
 
     private static OutgoingRequest lookup(String topic) {

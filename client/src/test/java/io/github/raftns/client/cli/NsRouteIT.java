@@ -3,6 +3,7 @@ package io.github.raftns.client.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.testing.AddressPage;
+import io.github.raftns.client.testing.Waits;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,9 +60,12 @@ class NsRouteIT {
     void nodesAreFoundWhereAPageNamesThem() throws IOException {
         try (AddressPage page = new AddressPage(
                 cluster.node(1).address() + ";" + cluster.node(2).address())) {
-            Ns ns = Ns.run("route", "T", "--json", "--timeout", "500ms", "--address", page.url());
-            assertThat(ns.err()).isEmpty();
-            assertThat(ns.lines()).containsExactly(ROUTE);
+            // the search for nodes takes its whole timeout, since fake nodes do not stamp their responses
+            Waits.withGrowingTimeout(millis -> {
+                Ns ns = Ns.run("route", "T", "--json", "--timeout", millis + "ms", "--address", page.url());
+                assertThat(ns.err()).isEmpty();
+                assertThat(ns.lines()).containsExactly(ROUTE);
+            });
 
             page.text = "\n";
             Ns nobody = Ns.run("route", "T", "--timeout", "500ms", "--address", page.url());

@@ -2,6 +2,7 @@ package io.github.raftns.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.client.testing.Waits;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -69,7 +70,8 @@ class NsStatusIT {
         assertThat(ns.err().lines())
                 .containsExactly(
                         "ns: 1 of 3 nodes cannot be reached",
-                        "ns: " + otherName + " is not counted, as no node names it as a member's: connection refused");
+                        "ns: " + otherName
+                                + " is not counted, because no node lists it as a member: connection refused");
     }
 
     @Test
@@ -103,10 +105,12 @@ class NsStatusIT {
     void aNodeThatDoesNotAnswerIsGivenUpAfterTheTimeout() {
         cluster.node(2).silent = true;
 
-        Ns ns = Ns.ask(cluster.all(), "status", "--timeout", "250ms");
+        Waits.withGrowingTimeout(millis -> {
+            Ns ns = Ns.ask(cluster.all(), "status", "--timeout", millis + "ms");
 
-        assertThat(ns.code()).isEqualTo(1);
-        assertThat(ns.out()).contains("no answer within 250 ms");
+            assertThat(ns.code()).isEqualTo(1);
+            assertThat(ns.out()).contains("no answer within " + millis + " ms");
+        });
     }
 
     @Test

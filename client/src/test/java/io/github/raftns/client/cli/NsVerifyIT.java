@@ -82,7 +82,10 @@ class NsVerifyIT {
 
         assertThat(ns.code()).isEqualTo(1);
         assertThat(ns.err())
-                .contains("no index is known to all nodes", "keeps digests of 12 to 12", "keeps digests of 10 to 10");
+                .contains(
+                        "the nodes have no digest at a common index",
+                        "keeps digests of 12 to 12",
+                        "keeps digests of 10 to 10");
     }
 
     @Test

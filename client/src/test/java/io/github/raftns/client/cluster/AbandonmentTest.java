@@ -8,6 +8,7 @@ import io.github.raftns.client.call.Call;
 import io.github.raftns.client.call.Reply;
 import io.github.raftns.client.testing.Scene;
 import io.github.raftns.client.testing.ScriptedNode;
+import io.github.raftns.client.testing.Waits;
 import io.github.raftns.rpc.message.RequestCode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ class AbandonmentTest {
     private final Scene scene = Scene.started();
 
     @Test
-    void nodeThatLetsOneAttemptTimeOutIsLeftAtOnceAndItsConnectionClosed() {
+    void nodeThatLetsOneAttemptTimeOutIsMarkedDownAndDisconnected() {
         ScriptedNode home = scene.home();
         home.silent = true;
         scene.read();
@@ -80,7 +81,7 @@ class AbandonmentTest {
     }
 
     @Test
-    void questionsToALeftNodeComeAtIntervalsThatGrowFromATenthOfASecondToFive() {
+    void probesOfADownNodeComeAtIntervalsThatGrowFromATenthOfASecondToFive() {
         ScriptedNode gone = scene.first;
         gone.refusing = true;
         scene.net.cut(gone);
@@ -141,7 +142,7 @@ class AbandonmentTest {
 
     /** As after a pause of the network: all answers are late at once. */
     @Test
-    void whereAllAreSilentNobodyIsKnownToDoBetterAndNoneIsLeft() {
+    void noNodeIsMarkedDownWhileAllAreSilent() {
         scene.home();
         scene.advance(1);
         scene.nodes.forEach(node -> node.silent = true);
@@ -173,7 +174,7 @@ class AbandonmentTest {
 
     /** As by a network that drops what it does not know any more. */
     @Test
-    void silentNodeIsReachedByANewConnectionWhenTheOldOneIsLostWithoutAWord() {
+    void silentNodeIsReachedByANewConnectionWhenTheOldOneIsHalfOpen() {
         Scene alone = new Scene();
         ScriptedNode.cluster(alone.first);
         alone.start(alone.first.address);
@@ -245,7 +246,7 @@ class AbandonmentTest {
 
     /** They find nobody again, and must not be woken for that. */
     @Test
-    @Timeout(20)
+    @Timeout(Waits.LIMIT_SECONDS)
     void thousandsOfCallsThatWaitAreWokenOnceAtATime() {
         scene.nodes.forEach(node -> {
             node.refusing = true;
@@ -256,7 +257,7 @@ class AbandonmentTest {
             waiting.add(scene.read());
         }
         for (int i = 0; i < 10; i++) {
-            scene.calls.lookAgain();
+            scene.calls.wakeWaiting();
         }
         scene.advance(1_200);
         scene.third.refusing = false;
@@ -286,7 +287,7 @@ class AbandonmentTest {
     }
 
     @Test
-    void listenersHearWhatIsThoughtOfNodesAndWhy() {
+    void listenersReceiveHealthChangesWithTheirReasons() {
         ScriptedNode home = scene.home();
         home.silent = true;
         scene.read();

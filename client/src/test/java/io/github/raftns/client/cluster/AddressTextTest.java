@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.raftns.client.leader.AddressSource;
 import io.github.raftns.client.testing.AddressPage;
+import io.github.raftns.client.testing.ManualTime;
+import io.github.raftns.client.testing.Waits;
 import io.github.raftns.rpc.client.HostResolver;
 import io.github.raftns.rpc.client.WebText;
 import io.github.raftns.rpc.model.HostPort;
-import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.transport.EventLoops;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AddressTextTest {
     private final EventLoops loops = EventLoops.start("address-test", 1);
-    private final SystemTime time = new SystemTime("address-test-timers");
+    private final ManualTime time = new ManualTime(); // never moved, so no timeout fires
     private final HostResolver resolver = new HostResolver(time, 4, this::lookUp);
     private final WebText web = new WebText(loops, time, resolver);
     private volatile InetAddress[] nodes = {};
@@ -40,7 +41,6 @@ class AddressTextTest {
     void close() {
         resolver.close();
         loops.close();
-        time.close();
     }
 
     @Test
@@ -104,6 +104,6 @@ class AddressTextTest {
     }
 
     private static List<HostPort> get(AddressSource source) throws Exception {
-        return source.addresses().get(10, TimeUnit.SECONDS);
+        return source.addresses().get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS);
     }
 }

@@ -18,7 +18,7 @@ class AwakeClockTest {
     }
 
     @Test
-    void standsStillWhileTheProcessDoes() {
+    void stopsWhileTheProcessIsPaused() {
         time.advance(Duration.ofSeconds(1));
         time.freeze(Duration.ofMinutes(1));
         time.advance(Duration.ofSeconds(1));

@@ -30,7 +30,7 @@ class DedicatedConnectionsTest {
     }
 
     @Test
-    void nodeThatIsLeftByAnybodyEndsIt() {
+    void connectionEndsWhenAnybodyMarksItsNodeDown() {
         DedicatedConnection pinned = open(Target.WELL);
         ScriptedNode node = node(pinned);
         node.silent = true;
@@ -46,7 +46,7 @@ class DedicatedConnectionsTest {
     }
 
     @Test
-    void userWhoFindsTheNodeIllMakesTheClientLeaveIt() {
+    void abandoningTheConnectionMarksItsNodeDown() {
         DedicatedConnection pinned = open(Target.WELL);
         ScriptedNode node = node(pinned);
         node.silent = true;
@@ -56,7 +56,7 @@ class DedicatedConnectionsTest {
     }
 
     @Test
-    void onlyNodeIsAskedBeforeItIsLeft() {
+    void onlyNodeIsProbedBeforeItIsMarkedDown() {
         scene.others(scene.third).forEach(node -> {
             node.refusing = true;
             scene.net.cut(node);

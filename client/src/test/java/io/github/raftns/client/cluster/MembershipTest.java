@@ -58,9 +58,9 @@ class MembershipTest {
         scene.advance(10_000);
         assertThat(scene.addresses())
                 .containsExactlyInAnyOrder(scene.first.address, scene.second.address, fourth.address);
-        int asked = scene.third.questions.size();
+        int asked = scene.third.probes.size();
         scene.advance(120_000);
-        assertThat(scene.third.questions).hasSize(asked);
+        assertThat(scene.third.probes).hasSize(asked);
         assertThat(scene.standing(fourth)).isEqualTo(Standing.WELL);
     }
 
@@ -70,9 +70,9 @@ class MembershipTest {
         scene.second.refusing = true;
         scene.net.cut(scene.second);
         scene.advance(60_000);
-        int asked = scene.third.questions.size();
+        int asked = scene.third.probes.size();
         scene.advance(600_000);
-        assertThat(scene.third.questions.size() - asked).isLessThan(3);
+        assertThat(scene.third.probes.size() - asked).isLessThan(3);
         assertThat(scene.addresses()).doesNotContain(scene.third.address);
     }
 

@@ -1,7 +1,7 @@
 package io.github.raftns.client.observe;
 
+import static io.github.raftns.client.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.client.api.ClientStatistics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

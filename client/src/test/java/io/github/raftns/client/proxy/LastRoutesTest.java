@@ -15,7 +15,7 @@ class LastRoutesTest {
     private final LastRoutes routes = new LastRoutes(new ManualTime(), 10 * 2_024);
 
     @Test
-    void thoseNotAskedForLongestGoFirstWhenRoomIsShort() {
+    void leastRecentlyUsedRoutesAreEvictedFirst() {
         for (int i = 0; i < 10; i++) {
             put(i);
         }
@@ -27,7 +27,7 @@ class LastRoutesTest {
     }
 
     @Test
-    void roomIsGivenBack() {
+    void capacityIsGivenBack() {
         for (int round = 0; round < 100; round++) {
             for (int i = 0; i < 10; i++) {
                 put(i);

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** One broker and a scripted cluster, in time that the test moves. */
 @SuppressWarnings("FutureReturnValueIgnored") // of what only makes something happen
 class BrokerRegistrationTest {
-    private static final Duration BEAT = Duration.ofSeconds(5);
+    private static final Duration HEARTBEAT = Duration.ofSeconds(5);
     private static final BrokerProfile PROFILE = BrokerProfile.of(new BrokerIdentity(
             new ClusterName("C"), new BrokerName("broker-a"), BrokerId.MASTER, new BrokerAddress("10.0.0.1:10911")));
 
@@ -62,13 +62,13 @@ class BrokerRegistrationTest {
     // ---- registered once, and kept so
 
     @Test
-    void itIsRegisteredOnceAndThenBeatsAreAllThatIsSent() {
+    void itIsRegisteredOnceAndThenOnlyHeartbeatsAreSent() {
         BrokerRegistration registration = begin(topic("a", 4));
 
         assertThat(cluster.topics.values()).containsExactly(topic("a", 4));
         assertThat(cluster.codes()).containsExactly(RequestCode.REGISTER_BROKER);
         for (int i = 0; i < 10; i++) {
-            time.advance(BEAT);
+            time.advance(HEARTBEAT);
             assertThat(cluster.codes()).containsExactly(RequestCode.QUERY_DATA_VERSION);
         }
         RegistrationStatus status = registration.status();
@@ -98,7 +98,7 @@ class BrokerRegistrationTest {
     }
 
     @Test
-    void beatsComeAsTheNodeSuggestsWithinReason() {
+    void heartbeatsComeAsTheNodeSuggestsWithinLimits() {
         cluster.beatMillis = "10000";
         begin();
         cluster.codes();
@@ -139,30 +139,30 @@ class BrokerRegistrationTest {
 
     @Test
     void aLargeTableGoesInPartsThatNameTheRegistration() {
-        ReportedTopic[] topics = IntStream.range(0, 2 * HeldTopics.PART_MAX + 1)
+        ReportedTopic[] topics = IntStream.range(0, 2 * BrokerTopics.PART_MAX + 1)
                 .mapToObj(i -> topic("topic-" + i, 4))
                 .toArray(ReportedTopic[]::new);
         begin(topics);
         List<Call> calls = cluster.takeCalls();
         assertThat(calls)
                 .extracting(call -> cluster.table(call).topics().size())
-                .containsExactly(0, HeldTopics.PART_MAX, HeldTopics.PART_MAX, 1);
+                .containsExactly(0, BrokerTopics.PART_MAX, BrokerTopics.PART_MAX, 1);
         assertThat(calls).extracting(call -> call.fields().get(Marker.EPOCH)).containsExactly(null, "1", "1", "1");
         assertThat(cluster.topics.values()).containsExactlyInAnyOrder(topics);
     }
 
     @Test
-    void whatChangesWhileItIsBeingSaidIsSaidAgain() {
+    void aTopicThatChangesWhileItIsInFlightIsSentAgain() {
         List<CompletableFuture<Reply>> late = new ArrayList<>();
         BrokerRegistration registration = begin(topic("a", 4));
-        cluster.illness = call -> {
+        cluster.fault = call -> {
             late.add(new CompletableFuture<>());
             return late.get(late.size() - 1);
         };
         registration.update(List.of(topic("a", 5)));
         CompletableFuture<Void> last = registration.update(List.of(topic("a", 6)));
         assertThat(late).as("one request at a time").hasSize(1);
-        cluster.illness = null;
+        cluster.fault = null;
         late.get(0).complete(cluster.well(cluster.takeCalls().get(1)).join());
         assertThat(last).isCompleted();
         assertThat(cluster.topics.values()).containsExactly(topic("a", 6));
@@ -173,7 +173,7 @@ class BrokerRegistrationTest {
         begin(topic("a", 4), topic("b", 4));
         cluster.epoch = 0;
         cluster.topics.clear();
-        time.advance(BEAT);
+        time.advance(HEARTBEAT);
         assertThat(cluster.topics).hasSize(2);
         assertThat(cluster.epoch).isEqualTo(2);
         assertThat(heard).extracting(RegistrationStatus::epoch).containsExactly(new Epoch(1), new Epoch(2));
@@ -194,9 +194,9 @@ class BrokerRegistrationTest {
         begin();
         cluster.takeCalls();
         cluster.version = DataVersion.INITIAL;
-        time.advance(BEAT);
+        time.advance(HEARTBEAT);
         assertThat(cluster.codes()).containsExactly(RequestCode.QUERY_DATA_VERSION, RequestCode.REGISTER_BROKER);
-        time.advance(BEAT);
+        time.advance(HEARTBEAT);
         assertThat(cluster.codes()).containsExactly(RequestCode.QUERY_DATA_VERSION);
     }
 
@@ -207,7 +207,7 @@ class BrokerRegistrationTest {
         registration.update(List.of(topic("a", 8)));
         cluster.well(old);
         assertThat(cluster.topics.values()).containsExactly(topic("a", 4));
-        time.advance(BEAT);
+        time.advance(HEARTBEAT);
         assertThat(cluster.topics.values()).containsExactly(topic("a", 8));
         assertThat(registration.status().epoch()).isEqualTo(new Epoch(1));
     }
@@ -217,26 +217,26 @@ class BrokerRegistrationTest {
     /** Everything that a registration stands on, failing in every way it can. */
     @SuppressWarnings("ImmutableEnumChecker") // what begins a fault is a lambda without state
     enum Fault {
-        NO_NODE_ANSWERS(test -> test.cluster.illness = call -> CompletableFuture.failedFuture(
+        NO_NODE_ANSWERS(test -> test.cluster.fault = call -> CompletableFuture.failedFuture(
                 new NameServerException(Reason.NO_ANSWER, "no node: host unknown", true, List.of()))),
-        THE_CLIENT_IS_OVERLOADED(test -> test.cluster.illness = call ->
+        THE_CLIENT_IS_OVERLOADED(test -> test.cluster.fault = call ->
                 CompletableFuture.failedFuture(new NameServerException(Reason.OVERLOADED, "full", false, List.of()))),
-        THE_CALLER_THROWS(test -> test.cluster.illness = call -> {
+        THE_CALLER_THROWS(test -> test.cluster.fault = call -> {
             throw new RejectedExecutionException("closed");
         }),
-        THE_CALLER_THROWS_AN_ERROR(test -> test.cluster.illness = call -> {
+        THE_CALLER_THROWS_AN_ERROR(test -> test.cluster.fault = call -> {
             throw new StackOverflowError();
         }),
         THE_CALLER_FAILS_WITH_AN_ERROR(
-                test -> test.cluster.illness = call -> CompletableFuture.failedFuture(new AssertionError())),
-        THE_CALLER_FORGETS_THE_CALL(test -> test.cluster.illness = call -> new CompletableFuture<>()),
-        THE_CALLER_GIVES_NOTHING(test -> test.cluster.illness = call -> null),
-        THE_ANSWER_IS_NONE(test -> test.cluster.illness = call -> CompletableFuture.completedFuture(null)),
-        THE_ANSWER_IS_UNREADABLE(test -> test.cluster.illness = call -> CompletableFuture.completedFuture(
+                test -> test.cluster.fault = call -> CompletableFuture.failedFuture(new AssertionError())),
+        THE_CALLER_FORGETS_THE_CALL(test -> test.cluster.fault = call -> new CompletableFuture<>()),
+        THE_CALLER_GIVES_NOTHING(test -> test.cluster.fault = call -> null),
+        THE_ANSWER_IS_NONE(test -> test.cluster.fault = call -> CompletableFuture.completedFuture(null)),
+        THE_ANSWER_IS_UNREADABLE(test -> test.cluster.fault = call -> CompletableFuture.completedFuture(
                 Registrar.answer(0, new TreeMap<>(Map.of(Marker.EPOCH, "x", Marker.BEAT, "soon"))))),
-        THE_CLUSTER_REFUSES(test -> test.cluster.illness = call ->
+        THE_CLUSTER_REFUSES(test -> test.cluster.fault = call ->
                 CompletableFuture.completedFuture(Registrar.answer(ResponseCode.SYSTEM_ERROR, new TreeMap<>()))),
-        THE_CLUSTER_KNOWS_NOBODY(test -> test.cluster.illness = call ->
+        THE_CLUSTER_KNOWS_NOBODY(test -> test.cluster.fault = call ->
                 CompletableFuture.completedFuture(Registrar.answer(ResponseCode.UNKNOWN_EPOCH, new TreeMap<>()))),
         THE_CLOCK_FAILS(test -> test.clock = () -> {
             throw new IllegalStateException("no time");
@@ -261,7 +261,7 @@ class BrokerRegistrationTest {
 
     @ParameterizedTest
     @EnumSource
-    void theBeatOutlivesEveryFault(Fault fault) {
+    void heartbeatsSurviveEveryFault(Fault fault) {
         BrokerRegistration registration = begin(topic("a", 4));
         fault.begin.accept(this);
         for (int minute = 0; minute < 10; minute++) {
@@ -272,13 +272,13 @@ class BrokerRegistrationTest {
         assertThat(cluster.takeCalls().size()).as("calls in ten minutes").isGreaterThan(calls ? 60 : 0);
 
         heal();
-        time.advance(BEAT.multipliedBy(2));
+        time.advance(HEARTBEAT.multipliedBy(2));
         assertThat(cluster.epoch).isPositive();
         assertThat(cluster.topics.values()).containsExactly(topic("a", 4));
         assertThat(registration.status().phase()).isEqualTo(Phase.REGISTERED);
         assertThat(registration.status().problem()).isEmpty();
         cluster.takeCalls();
-        time.advance(BEAT.multipliedBy(12));
+        time.advance(HEARTBEAT.multipliedBy(12));
         assertThat(cluster.codes()).hasSize(12).containsOnly(RequestCode.QUERY_DATA_VERSION);
     }
 
@@ -292,22 +292,22 @@ class BrokerRegistrationTest {
         BrokerRegistration registration = begin(topic("a", 4));
         time.advance(Duration.ofMinutes(1));
         heal();
-        time.advance(BEAT.multipliedBy(2));
+        time.advance(HEARTBEAT.multipliedBy(2));
         assertThat(registration.status().phase()).isEqualTo(Phase.REGISTERED);
         assertThat(cluster.topics.values()).containsExactly(topic("a", 4));
     }
 
     private void heal() {
-        cluster.illness = null;
+        cluster.fault = null;
         clock = time;
         listeners = Runnable::run;
         listener = heard::add;
     }
 
     @Test
-    void beatsGoOnWhileNewTopicsAreRefused() {
+    void heartbeatsContinueWhileNewTopicsAreRefused() {
         BrokerRegistration registration = begin(topic("a", 4));
-        cluster.illness = call -> call.code() == RequestCode.REGISTER_BROKER
+        cluster.fault = call -> call.code() == RequestCode.REGISTER_BROKER
                 ? CompletableFuture.completedFuture(Registrar.answer(ResponseCode.SYSTEM_ERROR, new TreeMap<>()))
                 : cluster.well(call);
         CompletableFuture<Void> update = registration.update(List.of(topic("a", 4), topic("b", 4)));
@@ -323,15 +323,15 @@ class BrokerRegistrationTest {
         assertThat(update).isNotDone();
         assertThat(heard).as("a problem that stays is told once").hasSize(2);
 
-        cluster.illness = null;
-        time.advance(BEAT);
+        cluster.fault = null;
+        time.advance(HEARTBEAT);
         assertThat(update).isCompleted();
         assertThat(heard).last().extracting(RegistrationStatus::problem).isEqualTo(Optional.empty());
     }
 
     @Test
     void attemptsThatFailComeEverLaterUpToTheBeat() {
-        cluster.illness = call -> CompletableFuture.failedFuture(new IllegalStateException());
+        cluster.fault = call -> CompletableFuture.failedFuture(new IllegalStateException());
         begin();
         time.advance(Duration.ofSeconds(4));
         assertThat(cluster.codes()).hasSizeBetween(4, 6);
@@ -342,7 +342,7 @@ class BrokerRegistrationTest {
     // ---- the end
 
     @Test
-    void aGoodbyeNamesTheEpochAndIsTheLastThatIsHeard() {
+    void unregisterNamesTheEpochAndIsTheLastRequest() {
         BrokerRegistration registration = begin(topic("a", 4));
         cluster.takeCalls();
         registration.close();
@@ -350,7 +350,7 @@ class BrokerRegistrationTest {
         assertThat(calls).extracting(Call::code).containsExactly(RequestCode.UNREGISTER_BROKER);
         assertThat(calls.get(0).fields()).containsEntry(Marker.EPOCH, "1");
         assertThat(cluster.epoch).isZero();
-        assertThat(registration.leave(BEAT)).isCompletedWithValue(Farewell.HEARD);
+        assertThat(registration.leave(HEARTBEAT)).isCompletedWithValue(Farewell.HEARD);
         assertThat(heard).last().extracting(RegistrationStatus::phase).isEqualTo(Phase.LEFT);
         assertThat(registration.status().epoch()).isEqualTo(Epoch.NONE);
         assertThat(time.pending()).as("periodic tasks").isZero();
@@ -358,15 +358,15 @@ class BrokerRegistrationTest {
     }
 
     @Test
-    void aGoodbyeThatNobodyConfirmsEndsInTimeAndSaysSo() {
+    void unconfirmedUnregisterEndsInTimeAndSaysSo() {
         BrokerRegistration registration = begin(topic("a", 4));
-        cluster.illness = call -> new CompletableFuture<>();
+        cluster.fault = call -> new CompletableFuture<>();
         CompletableFuture<Void> update = registration.update(List.of(topic("b", 4)));
-        CompletableFuture<Farewell> farewell = registration.leave(Duration.ofSeconds(2));
+        CompletableFuture<Farewell> unregistered = registration.leave(Duration.ofSeconds(2));
         time.advance(Duration.ofMillis(1_900));
-        assertThat(farewell).isNotDone();
+        assertThat(unregistered).isNotDone();
         time.advance(Duration.ofMillis(200));
-        assertThat(farewell).isCompletedWithValue(Farewell.MAYBE_UNHEARD);
+        assertThat(unregistered).isCompletedWithValue(Farewell.MAYBE_UNHEARD);
         assertThat(update).isCompletedExceptionally();
         cluster.takeCalls();
         time.advance(Duration.ofMinutes(1));
@@ -374,66 +374,66 @@ class BrokerRegistrationTest {
     }
 
     @Test
-    void aGoodbyeIsTriedAgainWhileThereIsTime() {
+    void unregisterIsRetriedWhileThereIsTime() {
         BrokerRegistration registration = begin();
-        cluster.illness = call -> CompletableFuture.failedFuture(new IllegalStateException());
-        CompletableFuture<Farewell> farewell = registration.leave(BEAT);
+        cluster.fault = call -> CompletableFuture.failedFuture(new IllegalStateException());
+        CompletableFuture<Farewell> unregistered = registration.leave(HEARTBEAT);
         time.advance(Duration.ofSeconds(1));
-        cluster.illness = null;
+        cluster.fault = null;
         time.advance(Duration.ofSeconds(1));
-        assertThat(farewell).isCompletedWithValue(Farewell.HEARD);
+        assertThat(unregistered).isCompletedWithValue(Farewell.HEARD);
         assertThat(cluster.epoch).isZero();
     }
 
     @Test
-    void aBeatUnderWayDelaysNoGoodbyeAndAReportDoes() {
+    void unregisterWaitsForAReportInFlightButNotForAHeartbeat() {
         BrokerRegistration registration = begin(topic("a", 4));
         List<Runnable> pending = new ArrayList<>();
-        cluster.illness = call -> {
+        cluster.fault = call -> {
             CompletableFuture<Reply> reply = new CompletableFuture<>();
             pending.add(() -> reply.complete(cluster.well(call).join()));
             return reply;
         };
         registration.update(List.of(topic("a", 8)));
         cluster.takeCalls();
-        CompletableFuture<Farewell> farewell = registration.leave(BEAT);
+        CompletableFuture<Farewell> unregistered = registration.leave(HEARTBEAT);
         assertThat(cluster.takeCalls()).isEmpty();
-        cluster.illness = null;
+        cluster.fault = null;
         pending.get(0).run();
-        assertThat(farewell).isCompletedWithValue(Farewell.HEARD);
+        assertThat(unregistered).isCompletedWithValue(Farewell.HEARD);
         assertThat(cluster.epoch).isZero();
     }
 
     @Test
-    void aBrokerThatMayHaveBeenRegisteredSaysGoodbyeToWhateverItIs() {
-        cluster.illness = call -> {
+    void aBrokerThatMayHaveBeenRegisteredUnregistersWithoutAnEpoch() {
+        cluster.fault = call -> {
             cluster.well(call);
             return CompletableFuture.failedFuture(
                     new NameServerException(Reason.NO_ANSWER, "the answer was lost", true, List.of()));
         };
         BrokerRegistration registration = begin();
         assertThat(cluster.epoch).isPositive();
-        cluster.illness = null;
-        assertThat(registration.leave(BEAT)).isCompletedWithValue(Farewell.HEARD);
+        cluster.fault = null;
+        assertThat(registration.leave(HEARTBEAT)).isCompletedWithValue(Farewell.HEARD);
         assertThat(cluster.epoch).isZero();
     }
 
     @Test
     void aBrokerThatNeverWasRegisteredHasNothingToTakeBack() {
-        cluster.illness = call -> CompletableFuture.failedFuture(
+        cluster.fault = call -> CompletableFuture.failedFuture(
                 new NameServerException(Reason.OVERLOADED, "nothing was sent", false, List.of()));
         BrokerRegistration registration = begin();
         cluster.takeCalls();
-        assertThat(registration.leave(BEAT)).isCompletedWithValue(Farewell.HEARD);
+        assertThat(registration.leave(HEARTBEAT)).isCompletedWithValue(Farewell.HEARD);
         assertThat(cluster.takeCalls()).isEmpty();
     }
 
     @Test
-    void withAClosedClientThereIsNobodyToSayGoodbyeWith() {
+    void aClosedClientCannotUnregister() {
         BrokerRegistration registration = begin();
-        cluster.illness = call ->
+        cluster.fault = call ->
                 CompletableFuture.failedFuture(new NameServerException(Reason.CLOSED, "closed", false, List.of()));
-        assertThat(registration.leave(BEAT)).isCompletedWithValue(Farewell.MAYBE_UNHEARD);
+        assertThat(registration.leave(HEARTBEAT)).isCompletedWithValue(Farewell.MAYBE_UNHEARD);
     }
 
     private static ReportedTopic topic(String name, int queues) {

@@ -44,7 +44,7 @@ class LongOutageTest {
                 status -> {});
     }
 
-    /** Every connection ends and no name can be resolved: the accident in which brokers went offline for good. */
+    /** Every connection ends and no name can be resolved: the fault in which brokers went offline for good. */
     @Test
     void aMinuteWithoutDnsAndConnectionsCostsABeatOrTwo() {
         BrokerRegistration registration = begin();
@@ -63,7 +63,7 @@ class LongOutageTest {
     }
 
     @Test
-    void beatsGoElsewhereWhenTheirNodeHangs() {
+    void heartbeatsGoElsewhereWhenTheirNodeHangs() {
         BrokerRegistration registration = begin();
         for (ScriptedNode hung : scene.nodes) {
             hung.silent = true;

@@ -1,8 +1,8 @@
 package io.github.raftns.client.registration;
 
+import static io.github.raftns.client.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.registration.RegistrationStatus.Phase;
@@ -17,7 +17,6 @@ import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
-import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -25,12 +24,11 @@ import org.junit.jupiter.api.Test;
 
 /** As a broker uses it, over real sockets. */
 class RegisteredByTheClientIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final BrokerProfile BROKER = BrokerProfile.of(new BrokerIdentity(
             new ClusterName("C"), new BrokerName("b"), BrokerId.MASTER, new BrokerAddress("10.0.0.1:10911")));
 
     @Test
-    void aClientThatIsClosedSaysGoodbyeForTheBrokersItRegistered() {
+    void closingTheClientUnregistersItsBrokers() {
         Registrar registrar = new Registrar();
         Queue<Phase> phases = new ConcurrentLinkedQueue<>();
         try (SocketNode node = new SocketNode("1")) {
@@ -39,7 +37,7 @@ class RegisteredByTheClientIT {
             BrokerRegistration registration;
             try (NameServerClient client = NameServerClient.connect(node.node.address.toString())) {
                 registration = client.register(BROKER, List.of(), status -> phases.add(status.phase()));
-                await().atMost(PATIENCE).until(() -> registration.status().phase() == Phase.REGISTERED);
+                await().until(() -> registration.status().phase() == Phase.REGISTERED);
                 assertThatThrownBy(() -> client.register(BROKER, List.of(), status -> {}))
                         .isInstanceOf(IllegalStateException.class)
                         .hasMessageContaining("b/0 is registered by this client already");
@@ -51,7 +49,7 @@ class RegisteredByTheClientIT {
             }
             assertThat(registrar.epoch).isZero();
             assertThat(registration.status().phase()).isEqualTo(Phase.LEFT);
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(phases).contains(Phase.LEFT));
+            await().untilAsserted(() -> assertThat(phases).contains(Phase.LEFT));
         }
     }
 

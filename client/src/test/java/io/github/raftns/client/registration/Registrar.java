@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The cluster as a broker sees it: knows one broker, by the rules that nodes keep, and is ill in the way that the test
+ * The cluster as a broker sees it: knows one broker, by the rules that nodes keep, and fails in the way that the test
  * says. For one thread.
  */
 final class Registrar implements Caller {
@@ -45,13 +45,13 @@ final class Registrar implements Caller {
     DataVersion version = DataVersion.INITIAL;
     /** What nodes suggest; empty = they do not. */
     String beatMillis = "";
-    /** Instead of the answer that a well cluster gives; null = it is well. */
-    Caller illness;
+    /** Instead of the answer that a healthy cluster gives; null = it is healthy. */
+    Caller fault;
 
     @Override
     public CompletableFuture<Reply> call(Call call) {
         calls.add(call);
-        return illness == null ? well(call) : illness.call(call);
+        return fault == null ? well(call) : fault.call(call);
     }
 
     /** Does what is asked and answers. */
@@ -70,8 +70,8 @@ final class Registrar implements Caller {
     private Response take(int code, SortedMap<String, String> fields, EncodedBody body) {
         return switch (code) {
             case RequestCode.REGISTER_BROKER -> register(fields, body);
-            case RequestCode.QUERY_DATA_VERSION -> beat(fields, body);
-            case RequestCode.UNREGISTER_BROKER -> goodbye(fields);
+            case RequestCode.QUERY_DATA_VERSION -> heartbeat(fields, body);
+            case RequestCode.UNREGISTER_BROKER -> unregister(fields);
             default -> throw new AssertionError("a broker asks for " + code);
         };
     }
@@ -115,7 +115,7 @@ final class Registrar implements Caller {
         return response(ResponseCode.SUCCESS, new TreeMap<>(Map.of(Marker.EPOCH, Long.toString(epoch))));
     }
 
-    private Response beat(SortedMap<String, String> asked, EncodedBody body) {
+    private Response heartbeat(SortedMap<String, String> asked, EncodedBody body) {
         if (!isKnown(asked)) {
             return response(ResponseCode.UNKNOWN_EPOCH, new TreeMap<>());
         }
@@ -127,7 +127,7 @@ final class Registrar implements Caller {
         }
     }
 
-    private Response goodbye(SortedMap<String, String> asked) {
+    private Response unregister(SortedMap<String, String> asked) {
         if (asked.containsKey(Marker.EPOCH) && !isKnown(asked)) {
             return response(ResponseCode.UNKNOWN_EPOCH, new TreeMap<>());
         }

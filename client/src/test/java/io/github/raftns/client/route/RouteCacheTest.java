@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.api.Route;
 import io.github.raftns.client.api.Stamp;
-import io.github.raftns.client.route.RouteCache.Kept;
+import io.github.raftns.client.route.RouteCache.CachedRoute;
 import io.github.raftns.rpc.message.TopicRoute;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.LogIndex;
@@ -19,7 +19,7 @@ class RouteCacheTest {
     private final RouteCache cache = new RouteCache(100_000);
 
     @Test
-    void routeNotAskedForLongestGoesFirstWhenRoomIsShort() {
+    void leastRecentlyUsedRouteIsEvictedFirst() {
         for (int i = 0; i < 10; i++) {
             cache.put(kept("T" + i, i, 2_000));
             cache.get("T0");
@@ -33,7 +33,7 @@ class RouteCacheTest {
     }
 
     @Test
-    void routeLargerThanAllTheRoomIsNotKept() {
+    void routeLargerThanTheCacheIsNotCached() {
         cache.put(kept("small", 1, 10));
         cache.put(kept("huge", 2, 200_000));
         assertThat(cache.get("huge")).isNull();
@@ -43,7 +43,7 @@ class RouteCacheTest {
 
     @Test
     void answerFromFurtherBackChangesNothing() {
-        Kept newer = kept("T", 20, 10);
+        CachedRoute newer = kept("T", 20, 10);
         cache.put(newer);
         cache.put(kept("T", 19, 10));
         assertThat(cache.get("T")).isEqualTo(newer);
@@ -58,14 +58,14 @@ class RouteCacheTest {
         cache.put(kept("T", 20, 2_000));
         cache.clear();
         assertThat(cache.get("T")).isNull();
-        Kept other = kept("T", 1, 10);
+        CachedRoute other = kept("T", 1, 10);
         cache.put(other);
         assertThat(cache.get("T")).isSameAs(other);
     }
 
-    private static Kept kept(String topic, long index, int bytes) {
+    private static CachedRoute kept(String topic, long index, int bytes) {
         TopicRoute details = new TopicRoute(List.of(), List.of(), new TreeMap<>(), new TreeMap<>(), null);
-        return new Kept(new Route(topic, details, EncodedBody.owning(new byte[bytes]), "tag"), stamp(index), 0);
+        return new CachedRoute(new Route(topic, details, EncodedBody.owning(new byte[bytes]), "tag"), stamp(index), 0);
     }
 
     private static Stamp stamp(long index) {

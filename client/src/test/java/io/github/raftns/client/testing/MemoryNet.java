@@ -51,16 +51,18 @@ public final class MemoryNet implements Dialer {
 
     /** Ends the node's connections, as its process does when it ends. */
     public void cut(ScriptedNode node) {
-        List.copyOf(wires).stream().filter(wire -> wire.node == node).forEach(Transport::close);
+        List.copyOf(wires).stream().filter(transport -> transport.node == node).forEach(Transport::close);
     }
 
     /** Swallows whatever is sent by the node's present connections, which stay open. */
     public void forgetConnections(ScriptedNode node) {
-        wires.stream().filter(wire -> wire.node == node).forEach(wire -> wire.forgotten = true);
+        wires.stream().filter(transport -> transport.node == node).forEach(transport -> transport.forgotten = true);
     }
 
     public long connections(ScriptedNode node) {
-        return wires.stream().filter(wire -> wire.node == node && wire.isOpen()).count();
+        return wires.stream()
+                .filter(transport -> transport.node == node && transport.isOpen())
+                .count();
     }
 
     @Override
@@ -78,9 +80,9 @@ public final class MemoryNet implements Dialer {
                     () -> made.completeExceptionally(
                             new RpcException(Kind.NOT_CONNECTED, "no connection to " + address + " in time")));
         } else {
-            MemoryWire wire = new MemoryWire(node);
-            wires.add(wire);
-            made.complete(wire);
+            MemoryWire transport = new MemoryWire(node);
+            wires.add(transport);
+            made.complete(transport);
         }
         return made;
     }

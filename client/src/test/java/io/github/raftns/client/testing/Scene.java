@@ -59,7 +59,7 @@ public final class Scene {
         ClusterLimits limits = ClusterLimits.of(TIMEOUT, Duration.ofSeconds(10));
         cluster = new Cluster(net, source, limits, time, time, new Events());
         calls = new Calls(cluster, time, time, CALLS_MAX);
-        cluster.start(calls::lookAgain);
+        cluster.start(calls::wakeWaiting);
     }
 
     public CompletableFuture<Reply> read() {
@@ -104,7 +104,7 @@ public final class Scene {
     }
 
     public Standing standing(ScriptedNode node) {
-        return cluster.picture().nodes().stream()
+        return cluster.view().nodes().stream()
                 .filter(view -> view.address().equals(node.address))
                 .findFirst()
                 .orElseThrow()
@@ -112,7 +112,7 @@ public final class Scene {
     }
 
     public List<HostPort> addresses() {
-        return cluster.picture().nodes().stream().map(node -> node.address()).toList();
+        return cluster.view().nodes().stream().map(node -> node.address()).toList();
     }
 
     public void advance(long millis) {

@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * A node that does what the test says: answers anything with its own id as the body, is slow, silent, behind, busy, names
- * leaders. How requests reach it is the business of {@link MemoryNet} or {@link SocketNode}. Any thread.
+ * A node that does what the test says: answers anything with its own id as the body, is slow, silent, behind, busy,
+ * names leaders. How requests reach it is the business of {@link MemoryNet} or {@link SocketNode}. Any thread.
  */
 public final class ScriptedNode {
     public final String id;
@@ -31,7 +31,7 @@ public final class ScriptedNode {
     public volatile Duration delay = Duration.ZERO;
     /** Takes connections and requests, and says nothing: a process that was stopped. */
     public volatile boolean silent;
-    /** Answers questions for its status and nothing else. */
+    /** Answers probes and nothing else. */
     public volatile boolean holding;
     /** Nobody listens. */
     public volatile boolean refusing;
@@ -50,16 +50,16 @@ public final class ScriptedNode {
 
     public volatile List<ScriptedNode> members = List.of();
 
-    /** What is answered to all but questions for the status; before it is stamped. */
+    /** What is answered to all but probes; before it is stamped. */
     public volatile Function<IncomingRequest, Response> script;
 
-    /** All but questions for the status. */
+    /** All but probes. */
     public final Queue<IncomingRequest> requests = new ConcurrentLinkedQueue<>();
 
     /** Requests that it got while it said nothing. */
     public final AtomicInteger ignored = new AtomicInteger();
 
-    public final Queue<IncomingRequest> questions = new ConcurrentLinkedQueue<>();
+    public final Queue<IncomingRequest> probes = new ConcurrentLinkedQueue<>();
 
     public ScriptedNode(String id, HostPort address) {
         this.id = id;
@@ -115,7 +115,7 @@ public final class ScriptedNode {
     /** Called by what carries the requests. */
     public Response take(IncomingRequest request) {
         if (request.code() == RequestCode.NODE_STATUS) {
-            questions.add(request);
+            probes.add(request);
             return stamped(Response.ok(EncodedBody.owning(status().toByteArray())));
         }
         String cluster = request.extFields().get(Marker.CLUSTER);

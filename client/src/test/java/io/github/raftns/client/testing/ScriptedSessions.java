@@ -28,7 +28,7 @@ public final class ScriptedSessions implements Function<IncomingRequest, Respons
     public int sessionsMax = 4_096;
     /** Sessions that were asked for, refused ones included. */
     public int asked;
-    /** Numbers under way at once, at most. */
+    /** Numbers in flight at once, at most. */
     public long widest;
 
     private final Map<String, Response> results = new HashMap<>();

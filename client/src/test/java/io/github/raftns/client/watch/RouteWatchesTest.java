@@ -6,6 +6,7 @@ import io.github.raftns.client.api.RouteListener;
 import io.github.raftns.client.api.RouteUpdate;
 import io.github.raftns.client.api.RouteWatch;
 import io.github.raftns.client.testing.ManualTime;
+import io.github.raftns.client.testing.Waits;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.TopicName;
 import java.time.Duration;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class RouteWatchesTest {
-    private static final Duration A_WHILE = Duration.ofSeconds(7); // longer than any rest
+    private static final Duration A_WHILE = Duration.ofSeconds(7); // longer than any backoff
 
     private final ManualTime time = new ManualTime();
     private final WatchedCluster cluster = new WatchedCluster();
@@ -134,7 +135,7 @@ class RouteWatchesTest {
     }
 
     @Test
-    void aPictureInPartsIsToldOnce() {
+    void aSnapshotInPartsIsDeliveredOnce() {
         Diary diary = new Diary();
         watches.watch(null, diary, Runnable::run);
         cluster.routes.putAll(Map.of("T", "t1", "U", "u1"));
@@ -148,9 +149,9 @@ class RouteWatchesTest {
         assertThat(diary.tags).isEqualTo(cluster.routes);
     }
 
-    /** Each wants a picture of its own, and if each began one anew nobody would see any to its end. */
+    /** Each wants a snapshot of its own, and if each began one anew nobody would see any to its end. */
     @Test
-    void watchesThatBeginWhileAPictureIsToldWaitForItsEnd() {
+    void watchesThatBeginDuringASnapshotWaitForItsEnd() {
         cluster.routes.putAll(Map.of("T", "t1", "U", "u1"));
         cluster.holdsReplies = true;
         Diary first = new Diary();
@@ -196,7 +197,7 @@ class RouteWatchesTest {
     }
 
     @Test
-    void whatGoesWhileItIsToldIsToldToHaveGone() {
+    void aTopicDeletedDuringDeliveryIsReportedAsDeleted() {
         cluster.routes.putAll(Map.of("T", "t1", "U", "u1"));
         Deque<Runnable> waiting = new ArrayDeque<>();
         Diary diary = new Diary();
@@ -273,7 +274,7 @@ class RouteWatchesTest {
     }
 
     @Test
-    void aPictureThatWasAskedForBeforeSaysNothingOfTopicsThatCameAfter() {
+    void anEarlierSnapshotSaysNothingOfTopicsAddedLater() {
         cluster.routes.putAll(Map.of("T", "t1", "U", "u1"));
         cluster.holdsReplies = true;
         Diary first = new Diary();
@@ -294,7 +295,7 @@ class RouteWatchesTest {
     }
 
     @Test
-    void aNodeThatSaysNothingIsLeftAndOneThatBeatsIsNot() {
+    void aSilentNodeIsAbandonedAndOneThatSendsKeepalivesIsNot() {
         watches.watch(topics("T"), update -> {}, Runnable::run);
         for (int beat = 0; beat < 20; beat++) {
             time.advance(WatchedCluster.BEAT);
@@ -309,7 +310,7 @@ class RouteWatchesTest {
     }
 
     @Test
-    void aNodeThatRefusesOrEndsAWatchIsLeftAndAskedLessAndLessOften() {
+    void aWatchThatIsRefusedOrEndedIsRetriedWithBackoff() {
         Diary diary = new Diary();
         watches.watch(topics("T"), diary, Runnable::run);
         cluster.refusal = ResponseCode.BEHIND;
@@ -368,8 +369,9 @@ class RouteWatchesTest {
 
     @Test
     void moreTopicsThanANodeTakesAreWatchedAsAll() {
-        String[] many =
-                IntStream.range(0, Feed.TOPICS_MAX + 1).mapToObj(i -> "T" + i).toArray(String[]::new);
+        String[] many = IntStream.range(0, WatchStream.TOPICS_MAX + 1)
+                .mapToObj(i -> "T" + i)
+                .toArray(String[]::new);
         Diary diary = new Diary();
         watches.watch(topics(many), diary, Runnable::run);
         cluster.change("Other", "o1");
@@ -394,7 +396,7 @@ class RouteWatchesTest {
         watches.watch(topics("T"), update -> heard.countDown());
         watches.watch(topics("T"), update -> heard.countDown());
 
-        assertThat(heard.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(heard.await(Waits.LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
         release.countDown();
     }
 

@@ -132,7 +132,7 @@ class KeptRegistrationIT {
                 time,
                 new ClusterListener() {});
         Calls calls = new Calls(nodes, time, time, 100);
-        nodes.start(calls::lookAgain);
+        nodes.start(calls::wakeWaiting);
         return calls;
     }
 

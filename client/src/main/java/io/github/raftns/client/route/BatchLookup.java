@@ -11,7 +11,7 @@ import io.github.raftns.client.call.Call;
 import io.github.raftns.client.call.CallbackDispatcher;
 import io.github.raftns.client.call.Caller;
 import io.github.raftns.client.call.Reply;
-import io.github.raftns.client.route.RouteCache.Kept;
+import io.github.raftns.client.route.RouteCache.CachedRoute;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -37,13 +37,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * One lookup of many topics: in one round trip as a rule, in more where the answers would be too long for one. One thread
- * at a time.
+ * Looks up the routes of many topics, in one round trip unless they do not fit into one response. One thread at a time.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
-final class ManyTopics {
-    /** Questions in one request; a node answers no more at once. */
-    private static final int QUESTIONS_MAX = 1_000;
+final class BatchLookup {
+    /** Topics in one request; a node answers no more at once. */
+    private static final int TOPICS_MAX = 1_000;
 
     private final Routes routes;
     private final Caller caller;
@@ -60,7 +59,7 @@ final class ManyTopics {
     private Stamp oldest;
 
     /** @param topics each once */
-    ManyTopics(
+    BatchLookup(
             Routes routes,
             Caller caller,
             MonotonicClock clock,
@@ -98,25 +97,26 @@ final class ManyTopics {
     }
 
     private void askForMany(Duration time) {
-        List<String> topics = left.stream().limit(QUESTIONS_MAX).toList();
-        LookupTopics.Builder questions = LookupTopics.newBuilder();
-        Map<String, Kept> known = new HashMap<>();
+        List<String> topics = left.stream().limit(TOPICS_MAX).toList();
+        LookupTopics.Builder request = LookupTopics.newBuilder();
+        Map<String, CachedRoute> known = new HashMap<>();
         for (String topic : topics) {
-            Kept kept = routes.known(topic);
+            CachedRoute kept = routes.known(topic);
             known.put(topic, kept);
-            questions.addTopics(TopicQuestion.newBuilder()
+            request.addTopics(TopicQuestion.newBuilder()
                     .setTopic(topic)
                     .setTag(kept == null ? "" : kept.route().tag()));
         }
         Call call = Call.read(RequestCode.LOOKUP_TOPICS, freshness, time)
-                .with(EncodedBody.owning(questions.build().toByteArray()));
+                .with(EncodedBody.owning(request.build().toByteArray()));
         goOnAfter(caller.ask(call, reply -> {
             take(call, reply, topics, known);
             return reply.stamp();
         }));
     }
 
-    private void take(Call call, Reply reply, List<String> topics, Map<String, Kept> known) throws BodyException {
+    private void take(Call call, Reply reply, List<String> topics, Map<String, CachedRoute> known)
+            throws BodyException {
         if (!reply.isSuccess()) {
             throw reply.refusal(call);
         }
@@ -127,7 +127,7 @@ final class ManyTopics {
         for (int i = 0; i < answers.size(); i++) {
             String topic = left.remove();
             TopicAnswer answer = answers.get(i);
-            Kept kept = known.get(topic);
+            CachedRoute kept = known.get(topic);
             if (answer.getCode() == ResponseCode.SUCCESS) {
                 EncodedBody json = EncodedBody.owning(answer.getRoute().toByteArray());
                 found.put(topic, routes.changed(topic, json, answer.getTag(), reply.stamp()));

@@ -29,53 +29,53 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one watch that this client has at a node, for all who watch here. Whatever becomes of the node, the next attempt is
- * scheduled, and goes on after the last index that was heard.
+ * Maintains the one watch that this client has at a node, on behalf of all local watches. After any failure it
+ * schedules another attempt, which resumes after the last index received.
  *
  * <pre>
  * state       leaves when                                              to
  * IDLE        somebody watches                                         SEARCHING
  * SEARCHING   a node is connected to                                   WATCHING
- *             none is                                                  RESTING
- * WATCHING    the connection ends, the node ends the watch, refuses    RESTING
- *             one, or says nothing for more than two beats
- * RESTING     the rest is over                                         SEARCHING
+ *             none is                                                  BACKOFF
+ * WATCHING    the connection ends, the node ends the watch, refuses    BACKOFF
+ *             one, or misses two keepalives
+ * BACKOFF     the delay is up                                          SEARCHING
  * any         nobody watches any more                                  IDLE
  * </pre>
  *
- * <p>Any thread; guarded by itself, and nothing is sent or told while it is held.
+ * <p>Any thread. It is guarded by its own lock, and neither sends nor calls its listener while holding it.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // what comes of it is looked at where it matters
-final class Feed {
+final class WatchStream {
     /** Of one search for a node; another follows. */
     private static final Duration SEARCH = Duration.ofSeconds(5);
 
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
 
-    /** How often it looks whether the node still speaks. */
-    static final Duration LOOK = Duration.ofSeconds(1);
+    /** How often the node's silence is checked. */
+    static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     /** A node takes no longer list; with more, all topics are watched. */
     static final int TOPICS_MAX = 1_024;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
+    private static final Logger LOG = LoggerFactory.getLogger(WatchStream.class);
 
     private final Connections connections;
     private final Timers timers;
     private final MonotonicClock clock;
-    private final Audience audience;
-    private final Backoff rest = new Backoff();
+    private final Listener listener;
+    private final Backoff backoff = new Backoff();
 
     // guarded by this
     private Wanted wanted = new Wanted(0, Set.of());
     private Link link; // null while idle or resting
-    private boolean resting;
-    private long index; // everything up to it was told of the topics of...
-    private long told; // ...the wanted of this number
+    private boolean backingOff;
+    private long index; // everything up to it was delivered for the topics of...
+    private long snapshotOf; // ...the wanted of this number
     private long watches; // numbers given to watches
 
-    /** Who is told. Called on event loops, one call at a time for each connection; must not block. */
-    interface Audience {
+    /** Receives what the node pushes. Called on event loops, one call at a time for each connection; must not block. */
+    interface Listener {
         /** @param tags of topics that have changed; empty where there is no route any more */
         void changed(long index, Map<TopicName, String> tags);
 
@@ -84,11 +84,11 @@ final class Feed {
          * @param gap whether what happened before is not known
          * @param wanted which {@link #want} it answers
          */
-        void picture(long index, Map<TopicName, String> tags, boolean gap, long wanted);
+        void snapshot(long index, Map<TopicName, String> tags, boolean gap, long wanted);
     }
 
     /**
-     * @param number higher whenever topics came that were not watched before: their picture is to be told
+     * @param number higher whenever topics came that were not watched before: a snapshot of them is needed
      * @param topics null for all
      */
     private record Wanted(long number, Set<TopicName> topics) {
@@ -102,21 +102,21 @@ final class Feed {
     }
 
     /** One watch at a node. */
-    private record Asked(long watch, Wanted wanted, long after) {}
+    private record NodeWatch(long watch, Wanted wanted, long after) {}
 
-    Feed(Connections connections, Timers timers, MonotonicClock clock, Audience audience) {
+    WatchStream(Connections connections, Timers timers, MonotonicClock clock, Listener listener) {
         this.connections = connections;
         this.timers = timers;
         this.clock = clock;
-        this.audience = audience;
+        this.listener = listener;
     }
 
     /**
-     * From now on these are to be watched; {@link #goOn} sees to it.
+     * From now on these are to be watched; {@link #advance} sees to it.
      *
      * @param topics null for all
      * @param more whether there may be some that were not watched before
-     * @return a number that grows; a picture of this or a higher one has all these topics
+     * @return a number that grows; a snapshot of this or a higher one has all these topics
      */
     synchronized long want(Set<TopicName> topics, boolean more) {
         wanted = new Wanted(wanted.number() + (more ? 1 : 0), topics);
@@ -124,13 +124,13 @@ final class Feed {
     }
 
     /** Does whatever is to be done next. */
-    void goOn() {
+    void advance() {
         Link current;
         boolean search = false;
         boolean idle;
         synchronized (this) {
             idle = wanted.isNothing();
-            if (!idle && link == null && !resting) {
+            if (!idle && link == null && !backingOff) {
                 link = new Link();
                 search = true;
             }
@@ -151,7 +151,7 @@ final class Feed {
         }
     }
 
-    /** What was heard so far is another cluster's; what its node may still say is not listened to. */
+    /** Drops the position and the connection, because they belong to a cluster that was replaced. */
     void startAnew() {
         Link former;
         synchronized (this) {
@@ -166,14 +166,14 @@ final class Feed {
         }
     }
 
-    /** Looks whether the node still speaks; to be called every {@link #LOOK}. */
-    void look() {
+    /** Abandons a node that has been silent for too long. To be called every {@link #CHECK_INTERVAL}. */
+    void checkTimeout() {
         Link current;
         synchronized (this) {
             current = link;
         }
         if (current != null) {
-            current.look();
+            current.checkTimeout();
         }
     }
 
@@ -185,15 +185,15 @@ final class Feed {
                 return;
             }
             link = null;
-            resting = true;
-            pause = rest.next();
+            backingOff = true;
+            pause = backoff.next();
         }
         LOG.debug("the watch goes on in {} ms: {}", pause.toMillis(), reason);
         timers.after(pause, () -> {
             synchronized (this) {
-                resting = false;
+                backingOff = false;
             }
-            goOn();
+            advance();
         });
     }
 
@@ -201,10 +201,10 @@ final class Feed {
     private final class Link {
         // guarded by the feed
         private DedicatedConnection connection;
-        private Asked asked; // the last one
+        private NodeWatch asked; // the last one
         private boolean asking;
-        private Map<TopicName, String> picture; // as far as it was told; null when none is under way
-        private long heardNanos;
+        private Map<TopicName, String> snapshot; // the parts so far; null when none is being received
+        private long receivedNanos;
         private long silenceNanosMax;
 
         void search() {
@@ -219,11 +219,11 @@ final class Feed {
 
         private void begin(DedicatedConnection found) {
             boolean wantedStill;
-            synchronized (Feed.this) {
+            synchronized (WatchStream.this) {
                 wantedStill = link == this;
                 connection = found;
                 silenceNanosMax = ASK_TIMEOUT.multipliedBy(2).toNanos(); // until the node says how often it speaks
-                heardNanos = clock.nanoTime();
+                receivedNanos = clock.nanoTime();
             }
             if (!wantedStill) {
                 found.close();
@@ -235,23 +235,24 @@ final class Feed {
         }
 
         /**
-         * The node is to watch what is wanted now; one question at a time, and none while a picture is still to be told: as
-         * each begins a new one, whoever begins many watches would never see any to its end.
+         * Sends the wanted topics to the node. One request is in flight at a time, and none while a snapshot is
+         * incomplete: each request starts a new snapshot, so a client that starts many watches would never receive a
+         * whole one.
          */
         void ask() {
-            Asked before;
-            Asked next;
+            NodeWatch before;
+            NodeWatch next;
             Set<TopicName> topics;
-            synchronized (Feed.this) {
-                if (connection == null || asking || link != this || awaitsPicture()) {
+            synchronized (WatchStream.this) {
+                if (connection == null || asking || link != this || awaitsSnapshot()) {
                     return;
                 }
                 before = asked;
                 topics = wanted.topics() == null || wanted.topics().size() > TOPICS_MAX ? Set.of() : wanted.topics();
                 watches++;
-                asked = new Asked(watches, wanted, told == wanted.number() ? index : 0);
+                asked = new NodeWatch(watches, wanted, snapshotOf == wanted.number() ? index : 0);
                 asking = true;
-                picture = null;
+                snapshot = null;
                 next = asked;
             }
             WatchRequest.Builder request =
@@ -261,8 +262,10 @@ final class Feed {
                     .whenComplete((reply, fault) -> asked(next, before, reply, fault));
         }
 
-        private boolean awaitsPicture() {
-            return asked != null && asked.after() == 0 && told != asked.wanted().number();
+        private boolean awaitsSnapshot() {
+            return asked != null
+                    && asked.after() == 0
+                    && snapshotOf != asked.wanted().number();
         }
 
         private CompletableFuture<IncomingResponse> send(int code, byte[] body) {
@@ -271,13 +274,14 @@ final class Feed {
             return connection.send(OutgoingRequest.of(code, fields, EncodedBody.owning(body)), ASK_TIMEOUT);
         }
 
-        private void asked(Asked next, Asked before, IncomingResponse reply, Throwable fault) {
+        private void asked(NodeWatch next, NodeWatch before, IncomingResponse reply, Throwable fault) {
             if (fault != null || !reply.isSuccess()) {
-                leave("it begins no watch: " + (fault != null ? fault : "code " + reply.code() + " " + reply.remark()));
+                leave("it did not start the watch: "
+                        + (fault != null ? fault : "code " + reply.code() + " " + reply.remark()));
                 return;
             }
             boolean again;
-            synchronized (Feed.this) {
+            synchronized (WatchStream.this) {
                 asking = false;
                 silenceNanosMax = beat(reply).multipliedBy(2).plus(ASK_TIMEOUT).toNanos();
                 again = !wanted.equals(next.wanted());
@@ -288,7 +292,7 @@ final class Feed {
                         WatchEnd.newBuilder().setWatch(before.watch()).build().toByteArray());
             }
             if (again) {
-                goOn();
+                advance();
             }
         }
 
@@ -301,18 +305,18 @@ final class Feed {
             }
         }
 
-        // --- what the node tells; event loop
+        // --- what the node pushes; event loop
 
         private CompletionStage<Response> answer(IncomingRequest request) {
             try {
-                hear(RoutesChanged.parseFrom(request.body().buffer()));
+                onPush(RoutesChanged.parseFrom(request.body().buffer()));
                 return CompletableFuture.completedFuture(Response.ok());
             } catch (InvalidProtocolBufferException unreadable) {
                 return CompletableFuture.failedFuture(unreadable);
             }
         }
 
-        private void hear(RoutesChanged message) {
+        private void onPush(RoutesChanged message) {
             Map<TopicName, String> tags = new HashMap<>();
             boolean whole;
             boolean gap;
@@ -320,16 +324,16 @@ final class Feed {
             long wantedThen;
             boolean behind;
             boolean again;
-            synchronized (Feed.this) {
-                heardNanos = clock.nanoTime();
+            synchronized (WatchStream.this) {
+                receivedNanos = clock.nanoTime();
                 if (link != this || asked == null || message.getWatch() != asked.watch()) {
                     return; // of a watch that another one has replaced
                 }
                 if (message.getReset()) {
-                    picture = new HashMap<>();
+                    snapshot = new HashMap<>();
                 }
-                whole = picture != null;
-                Map<TopicName, String> into = whole ? picture : tags;
+                whole = snapshot != null;
+                Map<TopicName, String> into = whole ? snapshot : tags;
                 for (TopicChange change : message.getChangesList()) {
                     TopicName topic = new TopicName(change.getTopic());
                     if (!wanted.has(topic)) {
@@ -341,7 +345,7 @@ final class Feed {
                         into.put(topic, change.getTag());
                     }
                 }
-                // of others than those who know nothing yet it would take back what they were told
+                // a snapshot from a node that is behind would roll back the existing watches
                 behind = whole && !message.getMore() && asked.after() == 0 && message.getIndex() < index;
                 if (message.getMore() || message.getEnded() || behind) {
                     whole = false;
@@ -351,40 +355,40 @@ final class Feed {
                     index = upTo;
                 }
                 wantedThen = asked.wanted().number();
-                gap = told == wantedThen; // there was a picture of them before
+                gap = snapshotOf == wantedThen; // there was a snapshot of them before
                 if (whole) {
-                    tags = picture;
-                    picture = null;
-                    told = wantedThen;
+                    tags = snapshot;
+                    snapshot = null;
+                    snapshotOf = wantedThen;
                 }
                 again = whole && !wanted.equals(asked.wanted());
                 if (!behind) {
-                    rest.over();
+                    backoff.reset();
                 }
             }
             if (message.getEnded()) {
-                leave("it hears no leader");
+                leave("it has no contact with a leader");
             } else if (behind) {
-                leave("it is behind what was heard before");
+                leave("it is behind the last index received");
             } else if (whole) {
-                audience.picture(upTo, tags, gap, wantedThen);
+                listener.snapshot(upTo, tags, gap, wantedThen);
                 if (again) {
-                    goOn();
+                    advance();
                 }
             } else if (!tags.isEmpty() || !message.getMore()) {
-                audience.changed(upTo, tags);
+                listener.changed(upTo, tags);
             }
         }
 
         // --- the end
 
-        void look() {
+        void checkTimeout() {
             boolean silent;
-            synchronized (Feed.this) {
-                silent = connection != null && clock.nanoTime() - heardNanos > silenceNanosMax;
+            synchronized (WatchStream.this) {
+                silent = connection != null && clock.nanoTime() - receivedNanos > silenceNanosMax;
             }
             if (silent) {
-                String reason = "it tells its watchers nothing";
+                String reason = "it sends neither changes nor keepalives";
                 connection.abandon(reason); // and so does whoever else asks it here, until it answers again
                 leave(reason);
             }
@@ -397,7 +401,7 @@ final class Feed {
 
         void close() {
             DedicatedConnection open;
-            synchronized (Feed.this) {
+            synchronized (WatchStream.this) {
                 open = connection;
             }
             if (open != null) {

@@ -9,8 +9,11 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Reads the stamp of an answer. Remembers the last leader's text, which nearly every answer repeats. Any thread. */
-final class Stamps {
+/**
+ * Parses the {@link Stamp} from the ext-fields of a response. It caches the last leader, which nearly every response
+ * repeats. Any thread.
+ */
+final class StampParser {
     private record Read(String text, Optional<Member> leader) {}
 
     private volatile Read last = new Read("", Optional.empty());

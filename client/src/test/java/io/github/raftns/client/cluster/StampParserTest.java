@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class StampsTest {
-    private final Stamps stamps = new Stamps();
+class StampParserTest {
+    private final StampParser stamps = new StampParser();
 
     @Test
     void allFieldsAreRead() {
@@ -26,7 +26,7 @@ class StampsTest {
     }
 
     @Test
-    void nodeMayHaveNoLeaderAndNeverHaveHeardOne() {
+    void nodeMayHaveNoLeaderAndNoLeaderContactEver() {
         SortedMap<String, String> fields = fields();
         fields.remove(Marker.LEADER);
         fields.put(Marker.AGE, "-1");

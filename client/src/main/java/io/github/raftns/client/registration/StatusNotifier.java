@@ -9,40 +9,40 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells one listener how things stand, one call at a time and always the newest: a slow listener misses what was between,
- * and holds up nobody but itself. Any thread.
+ * Delivers the latest status to one listener, one call at a time. A slow listener misses intermediate states and delays
+ * nobody else. Any thread.
  */
-final class Notices<T> {
-    private static final Logger LOG = LoggerFactory.getLogger(Notices.class);
+final class StatusNotifier<T> {
+    private static final Logger LOG = LoggerFactory.getLogger(StatusNotifier.class);
 
     private final Supplier<T> newest;
     private final Consumer<T> listener;
     private final Executor threads;
-    private final AtomicInteger untold = new AtomicInteger();
+    private final AtomicInteger pending = new AtomicInteger();
 
-    Notices(Supplier<T> newest, Consumer<T> listener, Executor threads) {
+    StatusNotifier(Supplier<T> newest, Consumer<T> listener, Executor threads) {
         this.newest = newest;
         this.listener = listener;
         this.threads = threads;
     }
 
-    /** There is something new, and perhaps nothing else for weeks: whatever the threads do with it, it is told. */
-    void tell() {
-        if (untold.getAndIncrement() == 0) {
+    /** Schedules a delivery. It happens even if the executor rejects it, since the next change may be weeks away. */
+    void signal() {
+        if (pending.getAndIncrement() == 0) {
             CallbackDispatcher.run(threads, this::run);
         }
     }
 
     @SuppressWarnings("IllegalCatch") // the listener is the user's
     private void run() {
-        int told;
+        int seen;
         do {
-            told = untold.get();
+            seen = pending.get();
             try {
                 listener.accept(newest.get());
             } catch (Throwable fault) {
                 LOG.warn("a listener failed", fault);
             }
-        } while (!untold.compareAndSet(told, 0));
+        } while (!pending.compareAndSet(seen, 0));
     }
 }

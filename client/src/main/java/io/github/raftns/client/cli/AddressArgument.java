@@ -6,21 +6,21 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * One entry of {@code --address}: a node, or what names the nodes.
+ * Holds one entry of {@code --address}: a node, or a DNS name or URL that lists the nodes.
  *
  * @param text as the native client reads it
  * @param node empty when the nodes must be looked up
  */
-record ClusterPlace(String text, Optional<HostPort> node) {
-    ClusterPlace {
+record AddressArgument(String text, Optional<HostPort> node) {
+    AddressArgument {
         Objects.requireNonNull(text, "text");
         Objects.requireNonNull(node, "node");
     }
 
     /** @throws IllegalArgumentException when it is neither */
-    static ClusterPlace parse(String text) {
+    static AddressArgument parse(String text) {
         return text.contains("://")
-                ? new ClusterPlace(ClientOptions.of(text).addresses(), Optional.empty())
-                : new ClusterPlace(text, Optional.of(HostPort.parse(text)));
+                ? new AddressArgument(ClientOptions.of(text).addresses(), Optional.empty())
+                : new AddressArgument(text, Optional.of(HostPort.parse(text)));
     }
 }

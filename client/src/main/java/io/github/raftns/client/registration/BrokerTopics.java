@@ -11,10 +11,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * The topics that a broker holds, and which of them the cluster has still to hear of. Guarded by its owner.
- */
-final class HeldTopics {
+/** Holds a broker's topics, and tracks those that the cluster has not yet acknowledged. Guarded by the registration. */
+final class BrokerTopics {
     /** Of one request: far below what a frame may have, whatever the topics are. */
     static final int PART_MAX = 1_000;
 
@@ -22,10 +20,10 @@ final class HeldTopics {
     private static final int PERMISSION_BITS = 15;
 
     private final NavigableMap<TopicName, ReportedTopic> held = new TreeMap<>();
-    private final SortedSet<TopicName> unsaid = new TreeSet<>();
+    private final SortedSet<TopicName> unacknowledged = new TreeSet<>();
 
     /**
-     * The cluster takes what stock brokers send as it is, and clients would be told it.
+     * Validates the topics here, because the cluster accepts whatever stock brokers send and passes it on to clients.
      *
      * @throws IllegalArgumentException naming the topic and what is wrong with it
      */
@@ -45,10 +43,10 @@ final class HeldTopics {
     }
 
     /**
-     * Takes these instead of those held before. Who is not among them any more is said no more; it stays in the routes
-     * until it is deleted there, as with any broker.
+     * Replaces the topics. One that is omitted is no longer sent; it stays in the routes until it is deleted there, as
+     * with any broker.
      *
-     * @return whether there is anything new to say
+     * @return whether there is anything new to send
      */
     boolean replace(Collection<ReportedTopic> topics) {
         NavigableMap<TopicName, ReportedTopic> next = new TreeMap<>();
@@ -61,31 +59,31 @@ final class HeldTopics {
         });
         held.clear();
         held.putAll(next);
-        unsaid.retainAll(next.keySet());
-        unsaid.addAll(changed);
+        unacknowledged.retainAll(next.keySet());
+        unacknowledged.addAll(changed);
         return !changed.isEmpty();
     }
 
-    /** The cluster may know nothing of them. */
-    void sayAllAgain() {
-        unsaid.addAll(held.keySet());
+    /** Marks all topics as unacknowledged. */
+    void resendAll() {
+        unacknowledged.addAll(held.keySet());
     }
 
-    /** What is to be said next; empty when all is said. */
+    /** Returns the topics for the next request; empty if all are acknowledged. */
     List<ReportedTopic> part() {
-        return unsaid.stream().limit(PART_MAX).map(held::get).toList();
+        return unacknowledged.stream().limit(PART_MAX).map(held::get).toList();
     }
 
-    /** A node has acknowledged these. Those changed meanwhile are still to be said. */
+    /** A node has acknowledged these. Those changed meanwhile must still be sent. */
     void acknowledged(List<ReportedTopic> part) {
         for (ReportedTopic topic : part) {
             if (topic.equals(held.get(topic.name()))) {
-                unsaid.remove(topic.name());
+                unacknowledged.remove(topic.name());
             }
         }
     }
 
-    int unsaid() {
-        return unsaid.size();
+    int unacknowledged() {
+        return unacknowledged.size();
     }
 }

@@ -14,40 +14,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the source of addresses again and again, whatever happens to a look; a failed one changes nothing. Any thread.
+ * Polls the {@link AddressSource}, one poll at a time and each with a deadline. A poll that fails changes nothing. Any
+ * thread.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
-final class AddressBook {
-    private static final Logger LOG = LoggerFactory.getLogger(AddressBook.class);
+final class AddressPoller {
+    private static final Logger LOG = LoggerFactory.getLogger(AddressPoller.class);
 
-    private static final Duration LOOK_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(10);
 
     private final AddressSource source;
     private final Timers timers;
     private final Consumer<List<HostPort>> reader;
-    private final AtomicBoolean looking = new AtomicBoolean();
+    private final AtomicBoolean polling = new AtomicBoolean();
 
     private volatile String problem = "the source of addresses has not answered yet";
 
-    AddressBook(AddressSource source, Timers timers, Consumer<List<HostPort>> reader) {
+    AddressPoller(AddressSource source, Timers timers, Consumer<List<HostPort>> reader) {
         this.source = source;
         this.timers = timers;
         this.reader = reader;
     }
 
-    /** Looks now, unless a look is under way; returns at once. */
-    void look() {
-        if (!looking.compareAndSet(false, true)) {
+    /** Starts a poll unless one is in flight, and returns at once. */
+    void poll() {
+        if (!polling.compareAndSet(false, true)) {
             return;
         }
         CompletableFuture<List<HostPort>> answer = ask().copy();
         Timers.Timer deadline = timers.after(
-                LOOK_TIMEOUT,
+                POLL_TIMEOUT,
                 () -> answer.completeExceptionally(
-                        new TimeoutException("no answer within " + LOOK_TIMEOUT.toSeconds() + " s")));
+                        new TimeoutException("no answer within " + POLL_TIMEOUT.toSeconds() + " s")));
         answer.whenComplete((addresses, fault) -> {
             deadline.cancel();
-            looking.set(false);
+            polling.set(false);
             if (fault != null) {
                 failed(String.valueOf(fault.getCause() == null ? fault : fault.getCause()));
             } else if (addresses == null || addresses.isEmpty()) {
@@ -59,12 +60,12 @@ final class AddressBook {
         });
     }
 
-    /** Why the last look found nothing; empty when it did. */
+    /** Why the last poll found nothing; empty when it did. */
     String problem() {
         return problem;
     }
 
-    @SuppressWarnings("IllegalCatch") // a source is its author's code: whatever it throws, the next look comes
+    @SuppressWarnings("IllegalCatch") // a source is its author's code: whatever it throws, polling continues
     private CompletableFuture<List<HostPort>> ask() {
         try {
             return Objects.requireNonNull(source.addresses(), "it gives no future");

@@ -21,7 +21,9 @@ import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.client.WebText;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.SystemTime;
+import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.rpc.transport.EventLoops;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -32,16 +34,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Everything that is made for one client, and the order in which it ends. Any thread. */
-final class Parts {
+/** Builds the components and threads of one client, and closes them in order. Any thread. */
+final class ClientComponents {
     /** For closing the session; nobody is harmed when that fails. */
-    private static final Duration FAREWELL = Duration.ofMillis(500);
+    private static final Duration SESSION_CLOSE_TIMEOUT = Duration.ofMillis(500);
 
     private final ClientOptions options;
     private final Observers observers;
     private final EventLoops loops = EventLoops.start("raftns-client", 1);
-    private final SystemTime time = new SystemTime("raftns-client-timer");
-    private final RpcClient rpc = new RpcClient(loops, time, ClientLimits.defaults());
+    private final SystemTime time;
+    private final RpcClient rpc;
     private final AddressSource source;
     private final Cluster cluster;
     private final Calls calls;
@@ -51,12 +53,20 @@ final class Parts {
     private final Set<BrokerRegistration> registrations = ConcurrentHashMap.newKeySet();
     private final Set<NameServerProxy> proxies = ConcurrentHashMap.newKeySet();
 
-    private Parts(ClientOptions options) {
+    private ClientComponents(
+            ClientOptions options, SystemTime time, Timers clusterTimers, MonotonicClock clusterClock) {
         this.options = options;
+        this.time = time;
+        rpc = new RpcClient(loops, time, ClientLimits.defaults());
         observers = new Observers(options.listeners(), time, this::startAnew);
         source = source();
         cluster = new Cluster(
-                Dialer.over(rpc), source, ClusterLimits.of(options.timeout(), options.ageMax()), time, time, observers);
+                Dialer.over(rpc),
+                source,
+                ClusterLimits.of(options.timeout(), options.ageMax()),
+                clusterTimers,
+                clusterClock,
+                observers);
         calls = new Calls(cluster, time, time, options.callsMax());
         changes = new SessionCaller(calls, time, time);
         routes = new Routes(calls, time, options.cacheBytesMax());
@@ -64,10 +74,17 @@ final class Parts {
                 new RouteWatches(new RouteWatches.Ports(cluster.connections(), routes::lookUp, time, cluster.awake()));
     }
 
-    static Parts started(ClientOptions options) {
-        Parts parts = new Parts(options);
-        parts.cluster.start(parts.calls::lookAgain);
-        return parts;
+    static ClientComponents started(ClientOptions options) {
+        SystemTime time = new SystemTime("raftns-client-timer");
+        return started(options, time, time, time);
+    }
+
+    /** Takes over {@code time}, and runs discovery and node health on the given timers and clock. */
+    static ClientComponents started(
+            ClientOptions options, SystemTime time, Timers clusterTimers, MonotonicClock clusterClock) {
+        ClientComponents components = new ClientComponents(options, time, clusterTimers, clusterClock);
+        components.cluster.start(components.calls::wakeWaiting);
+        return components;
     }
 
     private AddressSource source() {
@@ -86,7 +103,7 @@ final class Parts {
 
     AsyncNameServer async() {
         return new AsyncNameServer(
-                new AsyncNameServer.Ways(calls, changes, routes),
+                new AsyncNameServer.Backends(calls, changes, routes),
                 Freshness.seen(),
                 options.timeout(),
                 options.callbacks());
@@ -102,7 +119,7 @@ final class Parts {
                     key + " is registered by this client already: update or close that registration");
         }
         BrokerRegistration registration = BrokerRegistration.begin(
-                new BrokerRegistration.Ports(calls.vital(), time, time, time, options.callbacks()),
+                new BrokerRegistration.Ports(calls.unlimited(), time, time, time, options.callbacks()),
                 broker,
                 topics,
                 listener);
@@ -119,7 +136,9 @@ final class Parts {
         return proxy;
     }
 
-    /** Another cluster answers at the addresses of the former one, and its history has nothing to do with that one's. */
+    /**
+     * Another cluster answers at the addresses of the former one, and its history has nothing to do with that one's.
+     */
     private void startAnew() {
         routes.forget();
         changes.forget();
@@ -130,24 +149,24 @@ final class Parts {
 
     ClientStatistics statistics() {
         return new ClientStatistics(
-                calls.tally().calls(),
-                calls.tally().attempts(),
-                calls.tally().hedges(),
-                calls.tally().hedgesWon(),
-                calls.tally().failures(),
+                calls.counters().calls(),
+                calls.counters().attempts(),
+                calls.counters().hedges(),
+                calls.counters().hedgesWon(),
+                calls.counters().failures(),
                 observers.nodesLeft(),
                 observers.leaderChanges(),
                 routes.served(),
                 routes.keptFor());
     }
 
-    /** Those who say goodbye first, then what carries their words. */
-    @SuppressWarnings("FutureReturnValueIgnored") // whether brokers said goodbye is waited for by closing them
+    /** Unregisters brokers and closes sessions first, then the connections and threads that carry those requests. */
+    @SuppressWarnings("FutureReturnValueIgnored") // closing the registrations waits for the result
     void close() {
         registrations.forEach(registration -> registration.leave(BrokerRegistration.GOODBYE_MAX));
         registrations.forEach(BrokerRegistration::close);
         watches.close();
-        changes.close(FAREWELL).join();
+        changes.close(SESSION_CLOSE_TIMEOUT).join();
         calls.close();
         try {
             source.close(); // may be the user's

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * the client's rules cost, and not its machine. The cluster changes all the time, and followers hear of a change when the
  * next one comes.
  */
-class LookupsThroughAccidentsTest {
+class LookupsUnderFaultsTest {
     private static final Duration PACE = Duration.ofMillis(2);
     private static final int LOOKUPS_BETWEEN_CHANGES = 10;
     private static final Duration P999_MAX = Duration.ofMillis(150);
@@ -34,7 +34,7 @@ class LookupsThroughAccidentsTest {
     private int failed;
     private ScriptedNode leader = scene.first;
 
-    LookupsThroughAccidentsTest() {
+    LookupsUnderFaultsTest() {
         ScriptedRoutes script = new ScriptedRoutes();
         script.brokers.put(TOPIC.value(), "broker-a");
         for (ScriptedNode node : scene.nodes) {
