@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.handler;
 
+import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.admission.Permit;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ControllerRequest;
@@ -7,6 +8,8 @@ import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.SequencedWrite;
 import io.github.raftns.namesrv.command.Write;
 import io.github.raftns.namesrv.controller.FinalOutcomes;
+import io.github.raftns.namesrv.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.view.RouteView;
@@ -32,10 +35,14 @@ import org.slf4j.LoggerFactory;
 final class AdminWrites {
     private static final Logger LOG = LoggerFactory.getLogger(AdminWrites.class);
 
-    private final HandlerDependencies handlerContext;
+    private final LeadershipWatch leadership;
+    private final WriteSubmitter submitter;
+    private final AdmissionController admission;
 
-    AdminWrites(HandlerDependencies handlerContext) {
-        this.handlerContext = handlerContext;
+    AdminWrites(LeadershipWatch leadership, WriteSubmitter submitter, AdmissionController admission) {
+        this.leadership = leadership;
+        this.submitter = submitter;
+        this.admission = admission;
     }
 
     /**
@@ -50,10 +57,10 @@ final class AdminWrites {
             return;
         }
         SequencedWrite sequenced = new SequencedWrite(number.get(), write);
-        Optional<Outcome> settled = FinalOutcomes.find(context.view(), sequenced);
-        if (settled.isPresent()) {
-            context.reply(answer(context, settled.get(), success, OutcomeReply::nativeFailure));
-        } else if (handlerContext.leadership().current().hasLeader()) {
+        Optional<Outcome> known = FinalOutcomes.find(context.view(), sequenced);
+        if (known.isPresent()) {
+            context.reply(answer(context, known.get(), success, OutcomeReply::nativeFailure));
+        } else if (leadership.current().hasLeader()) {
             submit(context, sequenced, success, OutcomeReply::nativeFailure);
         } else {
             // its sender finds a leader itself, and may know a node that hears one
@@ -71,17 +78,16 @@ final class AdminWrites {
             Command command,
             BiFunction<RouteView, Outcome, Response> success,
             Function<Outcome, Response> failure) {
-        Optional<Permit> permit = handlerContext.admission().control(context.heldBytes());
+        Optional<Permit> permit = admission.control(context.heldBytes());
         if (permit.isEmpty()) {
             context.reply(OutcomeReply.overloaded());
             return;
         }
         context.releaseView();
-        handlerContext
-                .submitter()
+        submitter
                 .submit(
                         new ControllerRequest.Direct(command),
-                        handlerContext.submitter().limits().adminTimeout())
+                        submitter.limits().adminTimeout())
                 .thenAccept(outcome -> {
                     context.refreshView();
                     context.reply(answer(context, outcome, success, failure));

@@ -22,26 +22,25 @@ final class ConfigHandler {
     /** Stock's own text. */
     static final String LOCKED = "Can not update config in black list.";
 
-    private final HandlerDependencies handlerContext;
+    private final NodeConfiguration configuration;
     private final AdminWrites writes;
 
-    ConfigHandler(HandlerDependencies handlerContext, AdminWrites writes) {
-        this.handlerContext = handlerContext;
+    ConfigHandler(NodeConfiguration configuration, AdminWrites writes) {
+        this.configuration = configuration;
         this.writes = writes;
     }
 
     /** 319: what holds on this node. */
     void read(RequestContext context) {
-        context.reply(Response.ok(PropertiesBody.encode(handlerContext
-                .configuration()
-                .values(context.view().configuration().settings()))));
+        context.reply(Response.ok(PropertiesBody.encode(
+                configuration.values(context.view().configuration().settings()))));
     }
 
     /** 318: answered once the change shows here. */
     void update(RequestContext context, UpdateConfigRequest request) {
         SortedMap<ClusterSetting, Boolean> switches;
         try {
-            switches = handlerContext.configuration().validate(request.properties());
+            switches = configuration.validate(request.properties());
         } catch (ConfigRefused refused) {
             LOG.warn(
                     "event=config-refused from={} reason=\"{}\"", context.peer().remoteAddress(), refused.getMessage());

@@ -1,6 +1,8 @@
 package io.github.raftns.namesrv.handler;
 
+import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.admission.Permit;
+import io.github.raftns.namesrv.read.ReadBarrier;
 import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
@@ -33,10 +35,12 @@ final class FreshReads {
     /** Whatever a sender says: a client that waits for longer had better ask another node. */
     static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
-    private final HandlerDependencies handlerContext;
+    private final ReadBarrier readBarrier;
+    private final AdmissionController admission;
 
-    FreshReads(HandlerDependencies handlerContext) {
-        this.handlerContext = handlerContext;
+    FreshReads(ReadBarrier readBarrier, AdmissionController admission) {
+        this.readBarrier = readBarrier;
+        this.admission = admission;
     }
 
     /** @param read answers the exchange; runs now, later or never */
@@ -61,14 +65,13 @@ final class FreshReads {
             read.run();
             return;
         }
-        Optional<Permit> permit = handlerContext.admission().waitingRead(context.heldBytes());
+        Optional<Permit> permit = admission.waitingRead(context.heldBytes());
         if (permit.isEmpty()) {
             context.reply(OutcomeReply.overloaded());
             return;
         }
         context.releaseView();
-        handlerContext
-                .readBarrier()
+        readBarrier
                 .await(policy(asked), timeout(asked))
                 .whenComplete((fresh, late) -> permit.get().close())
                 .handleAsync(

@@ -1,12 +1,137 @@
 package io.github.raftns.namesrv.handler;
 
+import io.github.raftns.namesrv.registration.BrokerWriteQueue;
+import io.github.raftns.namesrv.registration.FingerprintCache;
+import io.github.raftns.namesrv.registration.HeartbeatHandler;
+import io.github.raftns.namesrv.registration.LeaseRenewals;
+import io.github.raftns.namesrv.registration.QueryDataVersionHandler;
+import io.github.raftns.namesrv.registration.RegisterBrokerHandler;
+import io.github.raftns.namesrv.registration.RegistrationOffers;
+import io.github.raftns.namesrv.registration.RegistrationProcessor;
+import io.github.raftns.namesrv.registration.RegistrationReplies;
+import io.github.raftns.namesrv.registration.StaleRequestGuard;
+import io.github.raftns.namesrv.registration.TopicTableReader;
+import io.github.raftns.namesrv.registration.UnregisterBrokerHandler;
 import io.github.raftns.namesrv.request.HandlerLimits;
+import io.github.raftns.namesrv.request.RequestContextFactory;
 
-/** Builds the request handlers of a node and the {@link RequestRouter} in front of them. */
+/**
+ * Builds the request handlers of a node and the {@link RequestRouter} in front of them. It is the only class that reads
+ * {@link HandlerDependencies}: each handler is given just the components that it uses.
+ */
 public final class HandlerWiring {
-    private HandlerWiring() {}
+    private final HandlerDependencies node;
+    private final HandlerLimits limits;
 
+    // Shared between handlers.
+    private final RequestContextFactory contexts;
+    private final LeaseRenewals renewals;
+    private final StaleRequestGuard staleRequests;
+    private final WorkerReplies workerReplies;
+    private final AdminWrites adminWrites;
+
+    private HandlerWiring(HandlerDependencies node, HandlerLimits limits) {
+        this.node = node;
+        this.limits = limits;
+        this.contexts = new RequestContextFactory(
+                node.nodeInfo().self().id().value(), node.views(), node.leadership(), node.leaderAge(), node.clock());
+        this.renewals = new LeaseRenewals(
+                node.leaderAge(),
+                node.submitter(),
+                node.liveness(),
+                node.clock(),
+                node.metrics(),
+                limits.renewalFreshness());
+        this.staleRequests = new StaleRequestGuard(node.pauseDetector(), node.clock());
+        this.workerReplies = new WorkerReplies(node.workers());
+        this.adminWrites = new AdminWrites(node.leadership(), node.submitter(), node.admission());
+    }
+
+    /** Returns a router with its own set of handlers and empty caches. */
     public static RequestRouter createRouter(HandlerDependencies dependencies, HandlerLimits limits) {
-        return new RequestRouter(dependencies, limits);
+        return new HandlerWiring(dependencies, limits).router();
+    }
+
+    private RequestRouter router() {
+        return new RequestRouter(
+                node.nodeInfo().clusterId(),
+                contexts,
+                connectionTracker(),
+                new FreshReads(node.readBarrier(), node.admission()),
+                handlers());
+    }
+
+    private RequestRouter.Handlers handlers() {
+        return new RequestRouter.Handlers(
+                registerBrokerHandler(),
+                new UnregisterBrokerHandler(node.submitter(), node.admission(), node.clock(), renewals, staleRequests),
+                new QueryDataVersionHandler(node.liveness(), renewals),
+                new HeartbeatHandler(node.liveness(), renewals),
+                new LookupRouteHandler(node.leaderAge(), node.admission(), node.timers(), node.metrics(), limits),
+                new NativeLookups(
+                        node.isolation(),
+                        node.eventLoopLag(),
+                        node.admission(),
+                        node.clock(),
+                        node.metrics(),
+                        workerReplies),
+                new ListingHandler(node.admission(), workerReplies),
+                nativeHandler(),
+                new KvHandler(adminWrites),
+                new PermissionHandler(adminWrites),
+                new TopicHandler(adminWrites),
+                new ConfigHandler(node.configuration(), adminWrites));
+    }
+
+    private RegisterBrokerHandler registerBrokerHandler() {
+        FingerprintCache fingerprints = new FingerprintCache(limits.cachedFingerprints());
+        RegistrationOffers offers = new RegistrationOffers(
+                node.views(), node.leadership(), node.submitter(), node.clock(), node.timers(), limits.offeredBytes());
+        RegistrationReplies replies = new RegistrationReplies(node.liveness(), node.metrics(), renewals);
+        RegistrationProcessor processor = new RegistrationProcessor(
+                node.views(),
+                node.submitter(),
+                node.workers(),
+                renewals,
+                fingerprints,
+                new TopicTableReader(node.decoder()),
+                offers,
+                new BrokerWriteQueue(node.views(), node.submitter(), node.clock(), node.timers(), node.workers()),
+                replies);
+        return new RegisterBrokerHandler(
+                contexts,
+                node.admission(),
+                node.liveness(),
+                renewals,
+                staleRequests,
+                fingerprints,
+                offers,
+                processor,
+                replies);
+    }
+
+    private NativeHandler nativeHandler() {
+        NativeReplies replies = new NativeReplies(
+                node.nodeInfo(), node.leadership(), node.leaderAge(), node.condition(), node.liveness(), node.audit());
+        return new NativeHandler(
+                node.leadership(),
+                node.submitter(),
+                node.admission(),
+                limits.sessionIdle(),
+                replies,
+                workerReplies,
+                new WatchHandler(node.watches()));
+    }
+
+    private ConnectionTracker connectionTracker() {
+        return new ConnectionTracker(
+                node.views(),
+                node.liveness(),
+                node.isolation(),
+                node.pauseDetector(),
+                node.eventLoopLag(),
+                node.watches(),
+                node.clock(),
+                renewals.abandoned());
     }
 }

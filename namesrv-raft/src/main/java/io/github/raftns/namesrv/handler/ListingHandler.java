@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.handler;
 
+import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.admission.Permit;
 import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.namesrv.request.OutcomeReply;
@@ -25,12 +26,12 @@ final class ListingHandler {
     /** Stock's own word. */
     private static final Response DISABLED = Response.error(ResponseCode.SYSTEM_ERROR, "disable");
 
-    private final HandlerDependencies handlerContext;
+    private final AdmissionController admission;
     private final WorkerReplies workerReplies;
 
-    ListingHandler(HandlerDependencies handlerContext) {
-        this.handlerContext = handlerContext;
-        this.workerReplies = new WorkerReplies(handlerContext.workers());
+    ListingHandler(AdmissionController admission, WorkerReplies workerReplies) {
+        this.admission = admission;
+        this.workerReplies = workerReplies;
     }
 
     void clusterInfo(RequestContext context) {
@@ -78,7 +79,7 @@ final class ListingHandler {
             context.reply(Response.ok(body.apply(context.view())));
             return;
         }
-        Optional<Permit> permit = handlerContext.admission().listing();
+        Optional<Permit> permit = admission.listing();
         if (permit.isEmpty()) {
             context.reply(OutcomeReply.overloaded());
             return;

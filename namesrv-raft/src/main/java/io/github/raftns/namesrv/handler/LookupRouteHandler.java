@@ -1,7 +1,10 @@
 package io.github.raftns.namesrv.handler;
 
+import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.admission.Permit;
+import io.github.raftns.namesrv.leadership.LeaderAge;
 import io.github.raftns.namesrv.metrics.LookupResult;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.view.RouteView;
@@ -9,6 +12,7 @@ import io.github.raftns.rpc.message.FrameworkReplies;
 import io.github.raftns.rpc.message.LookupRouteRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.time.Timers;
 import java.util.Optional;
 
 /**
@@ -19,11 +23,22 @@ import java.util.Optional;
  * for an unknown topic is held, looked at once more, and its connection closed, which moves its sender to another node.
  */
 final class LookupRouteHandler {
-    private final HandlerDependencies handlerContext;
+    private final LeaderAge leaderAge;
+    private final AdmissionController admission;
+    private final Timers timers;
+    private final NodeMetrics metrics;
     private final HandlerLimits limits;
 
-    LookupRouteHandler(HandlerDependencies handlerContext, HandlerLimits limits) {
-        this.handlerContext = handlerContext;
+    LookupRouteHandler(
+            LeaderAge leaderAge,
+            AdmissionController admission,
+            Timers timers,
+            NodeMetrics metrics,
+            HandlerLimits limits) {
+        this.leaderAge = leaderAge;
+        this.admission = admission;
+        this.timers = timers;
+        this.metrics = metrics;
         this.limits = limits;
     }
 
@@ -31,22 +46,22 @@ final class LookupRouteHandler {
         if (tryAnswer(context, request) || context.header().oneway()) {
             return;
         }
-        Optional<Permit> place = handlerContext.admission().waitingRead(0);
-        if (place.isEmpty()) {
-            handlerContext.metrics().lookup(LookupResult.CLOSED);
+        Optional<Permit> permit = admission.waitingRead(0);
+        if (permit.isEmpty()) {
+            metrics.lookup(LookupResult.CLOSED);
             context.closeInstead();
             return;
         }
-        handlerContext.metrics().lookup(LookupResult.HELD);
+        metrics.lookup(LookupResult.HELD);
         context.releaseView();
-        handlerContext.timers().after(limits.unknownTopicHold(), () -> retry(context, request, place.get()));
+        timers.after(limits.unknownTopicHold(), () -> retry(context, request, permit.get()));
     }
 
-    private void retry(RequestContext context, LookupRouteRequest request, Permit place) {
-        place.close();
+    private void retry(RequestContext context, LookupRouteRequest request, Permit permit) {
+        permit.close();
         context.refreshView();
         if (!tryAnswer(context, request)) {
-            handlerContext.metrics().lookup(LookupResult.CLOSED);
+            metrics.lookup(LookupResult.CLOSED);
             context.closeInstead();
         }
     }
@@ -61,10 +76,10 @@ final class LookupRouteHandler {
             route = route(context.refreshView(), request); // what made this node sure may have brought the topic
         }
         if (route.isPresent()) {
-            handlerContext.metrics().lookup(LookupResult.FOUND);
+            metrics.lookup(LookupResult.FOUND);
             context.reply(Response.ok(route.get()));
         } else {
-            handlerContext.metrics().lookup(LookupResult.UNKNOWN_TOPIC);
+            metrics.lookup(LookupResult.UNKNOWN_TOPIC);
             context.reply(FrameworkReplies.unknownTopic(request.topic().value()));
         }
         return true;
@@ -75,7 +90,7 @@ final class LookupRouteHandler {
     }
 
     private boolean hasRecentLeaderContact() {
-        long age = handlerContext.leaderAge().millis();
+        long age = leaderAge.millis();
         return age >= 0 && age <= limits.maxStaleness().toMillis();
     }
 }

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.handler;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.admission.Permit;
 import io.github.raftns.namesrv.command.CloseSession;
 import io.github.raftns.namesrv.command.Command;
@@ -9,6 +10,8 @@ import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.MarkState;
 import io.github.raftns.namesrv.command.OpenSession;
 import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.message.NativeRequest;
@@ -34,19 +37,30 @@ import java.util.function.Supplier;
  * and sessions go through the log. Status and digests are answered inline, tables and recounts on a worker.
  */
 final class NativeHandler {
-    private final HandlerDependencies handlerContext;
+    private final LeadershipWatch leadership;
+    private final WriteSubmitter submitter;
+    private final AdmissionController admission;
     private final Duration sessionIdle;
     private final NativeReplies replies;
     private final WorkerReplies workerReplies;
     private final WatchHandler watches;
 
     /** @param sessionIdle unused for so long, a session may be evicted */
-    NativeHandler(HandlerDependencies handlerContext, Duration sessionIdle) {
-        this.handlerContext = handlerContext;
+    NativeHandler(
+            LeadershipWatch leadership,
+            WriteSubmitter submitter,
+            AdmissionController admission,
+            Duration sessionIdle,
+            NativeReplies replies,
+            WorkerReplies workerReplies,
+            WatchHandler watches) {
+        this.leadership = leadership;
+        this.submitter = submitter;
+        this.admission = admission;
         this.sessionIdle = sessionIdle;
-        this.replies = new NativeReplies(handlerContext);
-        this.workerReplies = new WorkerReplies(handlerContext.workers());
-        this.watches = new WatchHandler(handlerContext.watches());
+        this.replies = replies;
+        this.workerReplies = workerReplies;
+        this.watches = watches;
     }
 
     void handle(RequestContext context, NativeRequest request) {
@@ -60,9 +74,7 @@ final class NativeHandler {
                     EncodedBody.owning(replies.status(context.view()).toByteArray())));
             return;
         }
-        Optional<Permit> permit = isRecount(request.code())
-                ? handlerContext.admission().recount()
-                : handlerContext.admission().nativeRequest();
+        Optional<Permit> permit = isRecount(request.code()) ? admission.recount() : admission.nativeRequest();
         if (permit.isEmpty()) {
             context.reply(OutcomeReply.overloaded());
             return;
@@ -146,17 +158,16 @@ final class NativeHandler {
 
     /** Native senders find a leader themselves: without one they are told at once instead of being held. */
     private void submit(RequestContext context, Permit permit, Command command, Function<Outcome, Response> success) {
-        if (!handlerContext.leadership().current().hasLeader()) {
+        if (!leadership.current().hasLeader()) {
             permit.close();
             context.reply(OutcomeReply.nativeFailure(new Outcome.NotLeader("")));
             return;
         }
         context.releaseView();
-        handlerContext
-                .submitter()
+        submitter
                 .submit(
                         new ControllerRequest.Direct(command),
-                        handlerContext.submitter().limits().nativeTimeout())
+                        submitter.limits().nativeTimeout())
                 .whenComplete((outcome, fault) -> {
                     permit.close();
                     context.reply(outcome.isSuccess() ? success.apply(outcome) : OutcomeReply.nativeFailure(outcome));

@@ -1,9 +1,12 @@
 package io.github.raftns.namesrv.handler;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.admission.Permit;
 import io.github.raftns.namesrv.health.EventLoopLagMonitor;
+import io.github.raftns.namesrv.health.IsolationMonitor;
 import io.github.raftns.namesrv.metrics.LookupResult;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.view.RouteView;
@@ -15,6 +18,7 @@ import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.wire.LookupTopics;
 import io.github.raftns.rpc.wire.TopicQuestion;
 import java.util.List;
@@ -40,12 +44,26 @@ final class NativeLookups {
     /** So short a question names a few dozen topics: encoding them all takes less than a millisecond. */
     static final int INLINE_BYTES_MAX = 2 << 10;
 
-    private final HandlerDependencies handlerContext;
+    private final IsolationMonitor isolation;
+    private final EventLoopLagMonitor eventLoopLag;
+    private final AdmissionController admission;
+    private final MonotonicClock clock;
+    private final NodeMetrics metrics;
     private final WorkerReplies workerReplies;
 
-    NativeLookups(HandlerDependencies handlerContext) {
-        this.handlerContext = handlerContext;
-        this.workerReplies = new WorkerReplies(handlerContext.workers());
+    NativeLookups(
+            IsolationMonitor isolation,
+            EventLoopLagMonitor eventLoopLag,
+            AdmissionController admission,
+            MonotonicClock clock,
+            NodeMetrics metrics,
+            WorkerReplies workerReplies) {
+        this.isolation = isolation;
+        this.eventLoopLag = eventLoopLag;
+        this.admission = admission;
+        this.clock = clock;
+        this.metrics = metrics;
+        this.workerReplies = workerReplies;
     }
 
     /** 105, with a tag in request and reply. A lookup with a zone has none. */
@@ -53,13 +71,13 @@ final class NativeLookups {
         if (shedIfLagging(context)) {
             return;
         }
-        boolean sure = isUpToDate(context); // first: what made this node sure may have brought the topic
+        boolean upToDate = isUpToDate(context); // first: what made this node sure may have brought the topic
         RouteView view = context.refreshView();
         Optional<EncodedBody> route = view.route(request.topic(), request.standardJson(), request.zone());
         if (route.isEmpty()) {
-            handlerContext.metrics().lookup(sure ? LookupResult.UNKNOWN_TOPIC : LookupResult.UNSURE);
+            metrics.lookup(upToDate ? LookupResult.UNKNOWN_TOPIC : LookupResult.UNSURE);
             context.reply(
-                    sure
+                    upToDate
                             ? FrameworkReplies.unknownTopic(request.topic().value())
                             : Response.error(
                                     ResponseCode.BEHIND,
@@ -72,12 +90,12 @@ final class NativeLookups {
             String tag = view.routeTag(request.topic());
             fields.put(Marker.TAG, tag);
             if (tag.equals(context.header().marks().tag())) {
-                handlerContext.metrics().lookup(LookupResult.NOT_CHANGED);
+                metrics.lookup(LookupResult.NOT_CHANGED);
                 context.reply(new Response(ResponseCode.NOT_CHANGED, null, fields, EncodedBody.EMPTY));
                 return;
             }
         }
-        handlerContext.metrics().lookup(LookupResult.FOUND);
+        metrics.lookup(LookupResult.FOUND);
         context.reply(Response.ok(fields, route.get()));
     }
 
@@ -95,16 +113,16 @@ final class NativeLookups {
 
     /** In the lane of lists, which keep workers from registrations as well. */
     private void onWorker(RequestContext context, NativeRequest request) {
-        Optional<Permit> permit = handlerContext.admission().listing();
+        Optional<Permit> permit = admission.listing();
         if (permit.isEmpty()) {
             context.reply(OutcomeReply.overloaded());
             return;
         }
         context.releaseView();
-        long since = handlerContext.clock().nanoTime();
+        long since = clock.nanoTime();
         workerReplies.respond(context, permit.get(), () -> {
-            if (handlerContext.clock().nanoTime() - since > EventLoopLagMonitor.LONG.toNanos()) {
-                handlerContext.admission().shedOldRead();
+            if (clock.nanoTime() - since > EventLoopLagMonitor.LONG.toNanos()) {
+                admission.shedOldRead();
                 return OutcomeReply.overloaded();
             }
             return answer(context, request);
@@ -118,28 +136,28 @@ final class NativeLookups {
         } catch (InvalidProtocolBufferException malformed) {
             return unreadable(malformed.getMessage());
         }
-        boolean sure = isUpToDate(context);
+        boolean upToDate = isUpToDate(context);
         RouteView view = context.refreshView();
         TopicAnswersBody answers = new TopicAnswersBody();
         for (TopicQuestion question : questions.subList(0, Math.min(questions.size(), TOPICS_MAX))) {
             Optional<TopicName> topic = topic(question);
             Optional<EncodedBody> route = topic.flatMap(named -> view.route(named, true, null));
             if (route.isEmpty()) {
-                boolean surely = sure || topic.isEmpty();
-                handlerContext.metrics().lookup(surely ? LookupResult.UNKNOWN_TOPIC : LookupResult.UNSURE);
-                answers.add(surely ? ResponseCode.TOPIC_NOT_EXIST : ResponseCode.BEHIND, "");
+                boolean certain = upToDate || topic.isEmpty();
+                metrics.lookup(certain ? LookupResult.UNKNOWN_TOPIC : LookupResult.UNSURE);
+                answers.add(certain ? ResponseCode.TOPIC_NOT_EXIST : ResponseCode.BEHIND, "");
                 continue;
             }
             String tag = view.routeTag(topic.get());
             if (tag.equals(question.getTag())) {
-                handlerContext.metrics().lookup(LookupResult.NOT_CHANGED);
+                metrics.lookup(LookupResult.NOT_CHANGED);
                 answers.add(ResponseCode.NOT_CHANGED, tag);
                 continue;
             }
             if (answers.routeBytes() > 0 && answers.routeBytes() + route.get().length() > ROUTE_BYTES_MAX) {
                 break;
             }
-            handlerContext.metrics().lookup(LookupResult.FOUND);
+            metrics.lookup(LookupResult.FOUND);
             answers.add(tag, route.get());
         }
         return Response.ok(answers.joined());
@@ -162,16 +180,16 @@ final class NativeLookups {
     private boolean isUpToDate(RequestContext context) {
         return (context.header().marked()
                         && context.header().marks().freshness().linearizable())
-                || !handlerContext.isolation().isLeaderSilent();
+                || !isolation.isLeaderSilent();
     }
 
     /** Says so, too: the time it would take to answer is better spent on those who still wait. */
     private boolean shedIfLagging(RequestContext context) {
-        boolean old = handlerContext.eventLoopLag().isLong();
-        if (old) {
-            handlerContext.admission().shedOldRead();
+        boolean lagging = eventLoopLag.isLong();
+        if (lagging) {
+            admission.shedOldRead();
             context.reply(OutcomeReply.overloaded());
         }
-        return old;
+        return lagging;
     }
 }

@@ -3,8 +3,11 @@ package io.github.raftns.namesrv.handler;
 import io.github.raftns.namesrv.command.GroupRecord;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.health.NodeCondition;
+import io.github.raftns.namesrv.leadership.LeaderAge;
 import io.github.raftns.namesrv.leadership.Leadership;
+import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.leadership.Member;
+import io.github.raftns.namesrv.liveness.BrokerActivity;
 import io.github.raftns.namesrv.liveness.BrokerLiveness;
 import io.github.raftns.namesrv.liveness.ProbePath;
 import io.github.raftns.namesrv.read.StateAudit;
@@ -25,37 +28,54 @@ import io.github.raftns.rpc.wire.WriteMask;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Builds the bodies of native replies from what the rooms say. Any thread. */
 final class NativeReplies {
-    private final HandlerDependencies handlerContext;
+    private final NodeInfo nodeInfo;
+    private final LeadershipWatch leadership;
+    private final LeaderAge leaderAge;
+    private final Supplier<NodeCondition> condition;
+    private final BrokerActivity liveness;
+    private final StateAudit audit;
 
-    NativeReplies(HandlerDependencies handlerContext) {
-        this.handlerContext = handlerContext;
+    NativeReplies(
+            NodeInfo nodeInfo,
+            LeadershipWatch leadership,
+            LeaderAge leaderAge,
+            Supplier<NodeCondition> condition,
+            BrokerActivity liveness,
+            StateAudit audit) {
+        this.nodeInfo = nodeInfo;
+        this.leadership = leadership;
+        this.leaderAge = leaderAge;
+        this.condition = condition;
+        this.liveness = liveness;
+        this.audit = audit;
     }
 
     NodeStatus status(RouteView view) {
-        NodeInfo facts = handlerContext.nodeInfo();
-        Leadership belief = handlerContext.leadership().current();
-        NodeCondition condition = handlerContext.condition().get();
+
+        Leadership raft = leadership.current();
+        NodeCondition health = condition.get();
         NodeStatus.Builder status = NodeStatus.newBuilder()
-                .setClusterId(facts.clusterId())
-                .setNodeId(facts.self().id().value())
-                .setRemotingAddress(facts.self().remoting().toString())
-                .setRaftAddress(facts.self().raft().toString())
-                .setRole(belief.role().name())
-                .setTerm(belief.term().number())
-                .setLeaderId(belief.leader().map(leader -> leader.id().value()).orElse(""))
+                .setClusterId(nodeInfo.clusterId())
+                .setNodeId(nodeInfo.self().id().value())
+                .setRemotingAddress(nodeInfo.self().remoting().toString())
+                .setRaftAddress(nodeInfo.self().raft().toString())
+                .setRole(raft.role().name())
+                .setTerm(raft.term().number())
+                .setLeaderId(raft.leader().map(leader -> leader.id().value()).orElse(""))
                 .setAppliedIndex(view.at().index().value())
                 .setDigest(view.at().digest().toString())
-                .setLeaderAgeMillis(handlerContext.leaderAge().millis())
+                .setLeaderAgeMillis(leaderAge.millis())
                 .setBrokers(view.brokerCount())
                 .setTopics(view.topicCount())
-                .setProcessId(facts.processId())
-                .setVersion(facts.version())
-                .setReady(condition.ready())
-                .addAllTroubles(condition.troubles());
-        for (Member member : facts.members()) {
+                .setProcessId(nodeInfo.processId())
+                .setVersion(nodeInfo.version())
+                .setReady(health.ready())
+                .addAllTroubles(health.troubles());
+        for (Member member : nodeInfo.members()) {
             status.addMembers(NodeMember.newBuilder()
                     .setNodeId(member.id().value())
                     .setRemotingAddress(member.remoting().toString())
@@ -65,11 +85,10 @@ final class NativeReplies {
     }
 
     DigestReply digestAt(long index) {
-        StateAudit.Range known = handlerContext.audit().known();
+        StateAudit.Range known = audit.known();
         DigestReply.Builder reply =
                 DigestReply.newBuilder().setOldestIndex(known.oldest()).setNewestIndex(known.newest());
-        handlerContext.audit().digestAt(index).ifPresent(digest -> reply.setKnown(true)
-                .setDigest(digest));
+        audit.digestAt(index).ifPresent(digest -> reply.setKnown(true).setDigest(digest));
         return reply.build();
     }
 
@@ -97,7 +116,7 @@ final class NativeReplies {
     }
 
     RecountReply recount(long index) {
-        Optional<StateAudit.Recount> recount = handlerContext.audit().recount(index);
+        Optional<StateAudit.Recount> recount = audit.recount(index);
         if (recount.isEmpty()) {
             return RecountReply.getDefaultInstance();
         }
@@ -112,7 +131,7 @@ final class NativeReplies {
     }
 
     BucketReply bucket(long index, int bucket) {
-        Optional<StateAudit.Bucket> found = handlerContext.audit().bucket(index, bucket);
+        Optional<StateAudit.Bucket> found = audit.bucket(index, bucket);
         if (found.isEmpty()) {
             return BucketReply.getDefaultInstance();
         }
@@ -124,7 +143,7 @@ final class NativeReplies {
     }
 
     private BrokerRow broker(GroupView group, MemberRecord member) {
-        BrokerLiveness liveness = handlerContext.liveness().describe(member.key(), member.epoch());
+        BrokerLiveness lease = liveness.describe(member.key(), member.epoch());
         GroupRecord.Mask mask = group.row().mask();
         MemberRecord.Fence fence = member.fence();
         return BrokerRow.newBuilder()
@@ -141,13 +160,13 @@ final class NativeReplies {
                 .setZone(member.zone() == null ? "" : member.zone())
                 .setActingMaster(member.actingMaster() == ActingMaster.ENABLED)
                 .setTopics(group.topicCount())
-                .setLeaseLeftMillis(liveness.leaseLeftMillis())
-                .setHeardAgeMillis(liveness.contactAgeMillis())
-                .setHeardBy(liveness.contactNode())
+                .setLeaseLeftMillis(lease.leaseLeftMillis())
+                .setHeardAgeMillis(lease.contactAgeMillis())
+                .setHeardBy(lease.contactNode())
                 .setMaskSinceMillis(mask == null ? 0 : mask.sinceMillis())
-                .setPathProven(liveness.path() == ProbePath.ADDRESS)
-                .setAnswersOnChannel(liveness.path() == ProbePath.CHANNEL)
-                .setNotes(liveness.notes())
+                .setPathProven(lease.path() == ProbePath.ADDRESS)
+                .setAnswersOnChannel(lease.path() == ProbePath.CHANNEL)
+                .setNotes(lease.notes())
                 .setFenced(fence != null)
                 .setFencedSinceMillis(fence == null ? 0 : fence.sinceMillis())
                 .setFenceCause(

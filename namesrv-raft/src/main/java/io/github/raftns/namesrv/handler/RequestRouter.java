@@ -1,14 +1,11 @@
 package io.github.raftns.namesrv.handler;
 
-import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.registration.HeartbeatHandler;
-import io.github.raftns.namesrv.registration.LeaseRenewals;
 import io.github.raftns.namesrv.registration.QueryDataVersionHandler;
 import io.github.raftns.namesrv.registration.RegisterBrokerHandler;
 import io.github.raftns.namesrv.registration.UnregisterBrokerHandler;
-import io.github.raftns.namesrv.request.BrokerConnection;
-import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.request.RequestContextFactory;
 import io.github.raftns.rpc.message.ChangePermissionRequest;
 import io.github.raftns.rpc.message.ClusterInfoRequest;
 import io.github.raftns.rpc.message.ClusterTopicsRequest;
@@ -42,68 +39,56 @@ import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Ending;
 import io.github.raftns.rpc.server.Peer;
 import io.github.raftns.rpc.server.RequestHandler;
-import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Hands each request to the handler of its kind, and tells liveness what connections say of brokers: that they speak,
- * whatever they say, and that they ended. Called by {@code rpc.server} on event loops.
- */
+/** CLASS */
 public final class RequestRouter implements RequestHandler {
     private static final Logger LOG = LoggerFactory.getLogger(RequestRouter.class);
 
-    /** How often a connection's frames are noted as signs of life; reports go out no more often. */
-    private static final Duration SIGN_INTERVAL = Duration.ofMillis(500);
+    /** The handlers that requests are dispatched to. */
+    record Handlers(
+            RegisterBrokerHandler registerBroker,
+            UnregisterBrokerHandler unregisterBroker,
+            QueryDataVersionHandler queryDataVersion,
+            HeartbeatHandler heartbeat,
+            LookupRouteHandler lookupRoute,
+            NativeLookups nativeLookups,
+            ListingHandler listings,
+            NativeHandler nativeCodes,
+            KvHandler kv,
+            PermissionHandler permissions,
+            TopicHandler topics,
+            ConfigHandler config) {}
 
-    private final HandlerDependencies handlerContext;
-    private final RegisterBrokerHandler registerBroker;
-    private final UnregisterBrokerHandler unregisterBroker;
-    private final LookupRouteHandler lookupRoute;
-    private final NativeLookups nativeLookups;
+    private final String clusterId;
+    private final RequestContextFactory contexts;
+    private final ConnectionTracker connections;
     private final FreshReads reads;
-    private final ListingHandler listings;
-    private final QueryDataVersionHandler queryDataVersion;
-    private final HeartbeatHandler heartbeat;
-    private final NativeHandler nativeCodes;
-    private final KvHandler kv;
-    private final PermissionHandler permissions;
-    private final TopicHandler topics;
-    private final ConfigHandler config;
-    private final LeaseRenewals renewals;
+    private final Handlers handlers;
 
-    RequestRouter(HandlerDependencies handlerContext, HandlerLimits limits) {
-        this.handlerContext = handlerContext;
-        this.renewals = new LeaseRenewals(handlerContext, limits.renewalFreshness());
-        this.registerBroker = new RegisterBrokerHandler(handlerContext, limits, renewals);
-        this.unregisterBroker = new UnregisterBrokerHandler(handlerContext, renewals);
-        this.lookupRoute = new LookupRouteHandler(handlerContext, limits);
-        this.nativeLookups = new NativeLookups(handlerContext);
-        this.reads = new FreshReads(handlerContext);
-        this.listings = new ListingHandler(handlerContext);
-        this.queryDataVersion = new QueryDataVersionHandler(handlerContext, renewals);
-        this.heartbeat = new HeartbeatHandler(handlerContext, renewals);
-        this.nativeCodes = new NativeHandler(handlerContext, limits.sessionIdle());
-        AdminWrites writes = new AdminWrites(handlerContext);
-        this.kv = new KvHandler(writes);
-        this.permissions = new PermissionHandler(writes);
-        this.topics = new TopicHandler(writes);
-        this.config = new ConfigHandler(handlerContext, writes);
+    RequestRouter(
+            String clusterId,
+            RequestContextFactory contexts,
+            ConnectionTracker connections,
+            FreshReads reads,
+            Handlers handlers) {
+        this.clusterId = clusterId;
+        this.contexts = contexts;
+        this.connections = connections;
+        this.reads = reads;
+        this.handlers = handlers;
     }
 
     @Override
     public void handle(Call call) {
         if (isForAnotherCluster(call)) {
-            call.reply(Response.error(
-                    ResponseCode.OTHER_CLUSTER,
-                    "this node belongs to cluster " + handlerContext.nodeInfo().clusterId()));
+            call.reply(Response.error(ResponseCode.OTHER_CLUSTER, "this node belongs to cluster " + clusterId));
             return;
         }
-        call.request().accept(new Dispatch(new RequestContext(call, handlerContext)));
-        BrokerConnection connection = BrokerConnection.find(call.peer());
-        if (connection != null) {
-            signOfLife(connection); // after the request itself: a renewal asks how long its broker was silent
-        }
+        call.request().accept(new Dispatch(contexts.create(call)));
+        // Only after the dispatch: a handler needs to see how long the broker was silent before this request.
+        connections.requestReceived(call.peer());
     }
 
     @Override
@@ -111,55 +96,22 @@ public final class RequestRouter implements RequestHandler {
         // native brokers do not repeat their tables
         return !call.header().marked()
                 && call.request() instanceof RegisterBrokerRequest request
-                && registerBroker.renewByBeginning(call, request, missingBytes);
+                && handlers.registerBroker().renewByBeginning(call, request, missingBytes);
     }
 
     private boolean isForAnotherCluster(Call call) {
         String named = call.header().marked() ? call.header().marks().cluster() : null;
-        return named != null && !named.equals(handlerContext.nodeInfo().clusterId());
-    }
-
-    private void signOfLife(BrokerConnection connection) {
-        BrokerConnection.Registered heard =
-                connection.takeDueHeartbeat(handlerContext.clock().nanoTime(), SIGN_INTERVAL.toNanos());
-        if (heard != null) {
-            MemberRecord member = handlerContext.views().view().member(heard.broker());
-            if (member != null && member.epoch().equals(heard.epoch())) {
-                handlerContext.liveness().recordHeartbeat(heard.broker(), heard.epoch());
-            }
-        }
+        return named != null && !named.equals(clusterId);
     }
 
     @Override
     public void opened(Peer peer) {
-        handlerContext.isolation().opened(peer);
+        connections.opened(peer);
     }
 
     @Override
     public void closed(Peer peer, Ending ending) {
-        handlerContext.isolation().closed(peer);
-        handlerContext.watches().closed(peer);
-        BrokerConnection connection = BrokerConnection.find(peer);
-        if (connection != null) {
-            boolean counts = counts(connection, ending);
-            connection.markClosed(renewals.abandoned(), counts);
-            handlerContext.liveness().closed(peer.connectionId(), counts);
-        }
-    }
-
-    /**
-     * Whether the end of the connection may mean the end of its brokers (design D11). It does not where they had reason
-     * to give this node up: no answer for too long, a late or bad one shortly before, a standstill, an event loop that
-     * is seconds behind, or a node that hears no leader and may be the one that is cut off. Nor does it ever of native
-     * brokers, which change nodes as they see fit: one that ends without a goodbye is found by its silence.
-     */
-    private boolean counts(BrokerConnection connection, Ending ending) {
-        return ending.byPeer()
-                && !connection.isNative()
-                && !connection.replies().hasRecentFailure(handlerContext.clock().nanoTime())
-                && !handlerContext.pauseDetector().isRecent()
-                && !handlerContext.eventLoopLag().wasLateRecently()
-                && !handlerContext.isolation().isLeaderSilent();
+        connections.closed(peer, ending);
     }
 
     /** Stock's own text. */
@@ -167,6 +119,7 @@ public final class RequestRouter implements RequestHandler {
         return Response.error(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, " request type " + code + " not supported");
     }
 
+    /** Has one method for each kind of request, which calls its handler. */
     private final class Dispatch implements RequestVisitor<Void> {
         private final RequestContext context;
 
@@ -176,13 +129,13 @@ public final class RequestRouter implements RequestHandler {
 
         @Override
         public Void on(RegisterBrokerRequest request) {
-            registerBroker.handle(context, request);
+            handlers.registerBroker().handle(context, request);
             return null;
         }
 
         @Override
         public Void on(UnregisterBrokerRequest request) {
-            reads.whenEpochApplied(context, () -> unregisterBroker.handle(context, request));
+            reads.whenEpochApplied(context, () -> handlers.unregisterBroker().handle(context, request));
             return null;
         }
 
@@ -191,11 +144,11 @@ public final class RequestRouter implements RequestHandler {
                 "IllegalCatch") // R5: a stock producer reacts to any error code by creating the topic elsewhere
         public Void on(LookupRouteRequest request) {
             if (context.header().marked()) {
-                reads.whenFresh(context, () -> nativeLookups.lookUpOne(context, request));
+                reads.whenFresh(context, () -> handlers.nativeLookups().lookUpOne(context, request));
                 return null;
             }
             try {
-                lookupRoute.handle(context, request);
+                handlers.lookupRoute().handle(context, request);
             } catch (RuntimeException fault) {
                 LOG.error("event=lookup-failed topic={}", request.topic(), fault);
                 context.closeInstead();
@@ -205,19 +158,19 @@ public final class RequestRouter implements RequestHandler {
 
         @Override
         public Void on(ClusterInfoRequest request) {
-            reads.whenFresh(context, () -> listings.clusterInfo(context));
+            reads.whenFresh(context, () -> handlers.listings().clusterInfo(context));
             return null;
         }
 
         @Override
         public Void on(TopicListRequest request) {
-            reads.whenFresh(context, () -> listings.topicList(context));
+            reads.whenFresh(context, () -> handlers.listings().topicList(context));
             return null;
         }
 
         @Override
         public Void on(QueryDataVersionRequest request) {
-            reads.whenEpochApplied(context, () -> queryDataVersion.handle(context, request));
+            reads.whenEpochApplied(context, () -> handlers.queryDataVersion().handle(context, request));
             return null;
         }
 
@@ -231,7 +184,7 @@ public final class RequestRouter implements RequestHandler {
 
         @Override
         public Void on(HeartbeatRequest request) {
-            reads.whenEpochApplied(context, () -> heartbeat.handle(context, request));
+            reads.whenEpochApplied(context, () -> handlers.heartbeat().handle(context, request));
             return null;
         }
 
@@ -239,58 +192,58 @@ public final class RequestRouter implements RequestHandler {
         public Void on(NativeRequest request) {
             switch (request.code()) {
                 case RequestCode.LOOKUP_TOPICS -> reads.whenFresh(
-                        context, () -> nativeLookups.lookUpMany(context, request));
+                        context, () -> handlers.nativeLookups().lookUpMany(context, request));
                 case RequestCode.DIGEST_AT,
                         RequestCode.BROKER_TABLE,
                         RequestCode.RECOUNT,
                         RequestCode.RECOUNT_BUCKET,
                         RequestCode.KV_NAMESPACES -> reads.whenFresh(
-                        context, () -> nativeCodes.handle(context, request));
+                        context, () -> handlers.nativeCodes().handle(context, request));
                     // what a node says of itself is asked to find out how fresh it is
-                default -> nativeCodes.handle(context, request);
+                default -> handlers.nativeCodes().handle(context, request);
             }
             return null;
         }
 
         @Override
         public Void on(PutKvRequest request) {
-            kv.put(context, request);
+            handlers.kv().put(context, request);
             return null;
         }
 
         @Override
         public Void on(GetKvRequest request) {
-            reads.whenFresh(context, () -> kv.get(context, request));
+            reads.whenFresh(context, () -> handlers.kv().get(context, request));
             return null;
         }
 
         @Override
         public Void on(DeleteKvRequest request) {
-            kv.delete(context, request);
+            handlers.kv().delete(context, request);
             return null;
         }
 
         @Override
         public Void on(ListKvRequest request) {
-            reads.whenFresh(context, () -> kv.list(context, request));
+            reads.whenFresh(context, () -> handlers.kv().list(context, request));
             return null;
         }
 
         @Override
         public Void on(ChangePermissionRequest request) {
-            permissions.handle(context, request);
+            handlers.permissions().handle(context, request);
             return null;
         }
 
         @Override
         public Void on(DeleteTopicRequest request) {
-            topics.delete(context, request);
+            handlers.topics().delete(context, request);
             return null;
         }
 
         @Override
         public Void on(RegisterTopicRequest request) {
-            topics.put(context, request);
+            handlers.topics().put(context, request);
             return null;
         }
 
@@ -302,31 +255,31 @@ public final class RequestRouter implements RequestHandler {
 
         @Override
         public Void on(ClusterTopicsRequest request) {
-            reads.whenFresh(context, () -> listings.clusterTopics(context, request));
+            reads.whenFresh(context, () -> handlers.listings().clusterTopics(context, request));
             return null;
         }
 
         @Override
         public Void on(SystemTopicsRequest request) {
-            reads.whenFresh(context, () -> listings.systemTopics(context));
+            reads.whenFresh(context, () -> handlers.listings().systemTopics(context));
             return null;
         }
 
         @Override
         public Void on(UnitTopicsRequest request) {
-            reads.whenFresh(context, () -> listings.unitTopics(context, request));
+            reads.whenFresh(context, () -> handlers.listings().unitTopics(context, request));
             return null;
         }
 
         @Override
         public Void on(UpdateConfigRequest request) {
-            config.update(context, request);
+            handlers.config().update(context, request);
             return null;
         }
 
         @Override
         public Void on(ReadConfigRequest request) {
-            config.read(context);
+            handlers.config().read(context);
             return null;
         }
 

@@ -6,18 +6,21 @@ import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.controller.ControllerLimits;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
-import io.github.raftns.namesrv.handler.HandlerDependencies;
+import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
@@ -39,17 +42,26 @@ import java.util.concurrent.RejectedExecutionException;
  *
  * <p>Any thread; compares on the workers.
  */
-final class BrokerWriteQueue {
+public final class BrokerWriteQueue {
     private static final int MAX_DIFF_ATTEMPTS = 3;
 
     /** For one that was read too late: the hold is that much shorter than any broker's patience. */
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
 
-    private final HandlerDependencies handlerContext;
+    private final RouteViewHolder views;
+    private final WriteSubmitter submitter;
+    private final MonotonicClock clock;
+    private final Timers timers;
+    private final Executor workers;
     private final PerBrokerQueue queues = new PerBrokerQueue(ControllerLimits.DEFAULT.waitingPerBroker());
 
-    BrokerWriteQueue(HandlerDependencies handlerContext) {
-        this.handlerContext = handlerContext;
+    public BrokerWriteQueue(
+            RouteViewHolder views, WriteSubmitter submitter, MonotonicClock clock, Timers timers, Executor workers) {
+        this.views = views;
+        this.submitter = submitter;
+        this.clock = clock;
+        this.timers = timers;
+        this.workers = workers;
     }
 
     /** A registration on its way. Any thread, one at a time. */
@@ -95,82 +107,80 @@ final class BrokerWriteQueue {
      *
      * @param difference of the changes from what this node shows
      */
-    CompletionStage<Outcome> submit(Write errand, RegistrationDifference difference) {
-        long now = handlerContext.clock().nanoTime();
-        long hold = handlerContext.submitter().limits().registrationTimeout().toNanos();
-        long left = Math.min(hold, errand.deadlineNanos() - now);
+    CompletionStage<Outcome> submit(Write write, RegistrationDifference difference) {
+        long now = clock.nanoTime();
+        long hold = submitter.limits().registrationTimeout().toNanos();
+        long left = Math.min(hold, write.deadlineNanos() - now);
         long deadline = now + Math.max(left, MIN_TIMEOUT.toNanos());
-        TimedWrite way = new TimedWrite(errand, deadline);
-        BrokerSender broker = BrokerSender.of(errand.changes().broker());
-        boolean inTurn = difference.isSmall() || queues.any(broker); // a whole table joins those that wait
-        CompletionStage<Outcome> outcome = inTurn ? enqueue(broker, way, difference) : send(way, difference, 1);
+        TimedWrite timed = new TimedWrite(write, deadline);
+        BrokerSender broker = BrokerSender.of(write.changes().broker());
+        boolean queued = difference.isSmall() || queues.any(broker); // a whole table joins those that wait
+        CompletionStage<Outcome> outcome = queued ? enqueue(broker, timed, difference) : send(timed, difference, 1);
         return outcome.exceptionally(BrokerWriteQueue::overloaded);
     }
 
-    private CompletionStage<Outcome> enqueue(BrokerSender broker, TimedWrite way, RegistrationDifference difference) {
-        Optional<CompletableFuture<Void>> place = queues.enter(broker);
-        if (place.isEmpty()) {
+    private CompletionStage<Outcome> enqueue(BrokerSender broker, TimedWrite timed, RegistrationDifference difference) {
+        Optional<CompletableFuture<Void>> entered = queues.enter(broker);
+        if (entered.isEmpty()) {
             return CompletableFuture.completedStage(new Outcome.Overloaded("changes of one broker"));
         }
-        CompletableFuture<Void> turn = place.get();
+        CompletableFuture<Void> slot = entered.get();
         CompletionStage<Outcome> outcome =
-                turn.isDone() ? turn.thenCompose(now -> send(way, difference, 1)) : diffWhenFirst(turn, way);
-        return outcome.whenComplete((word, fault) -> queues.leave(broker, turn));
+                slot.isDone() ? slot.thenCompose(now -> send(timed, difference, 1)) : diffWhenFirst(slot, timed);
+        return outcome.whenComplete((result, fault) -> queues.leave(broker, slot));
     }
 
     /** Waits for half of its time at most: in a line that only grows, each would get its turn when it is too late. */
-    private CompletionStage<Outcome> diffWhenFirst(CompletableFuture<Void> turn, TimedWrite way) {
-        Timers.Timer patience = handlerContext.timers().after(timeLeft(way).dividedBy(2), () -> turn.complete(null));
-        return turn.thenRun(patience::cancel).thenComposeAsync(now -> diffAndSend(way, 1), handlerContext.workers());
+    private CompletionStage<Outcome> diffWhenFirst(CompletableFuture<Void> slot, TimedWrite timed) {
+        Timers.Timer timer = timers.after(timeLeft(timed).dividedBy(2), () -> slot.complete(null));
+        return slot.thenRun(timer::cancel).thenComposeAsync(now -> diffAndSend(timed, 1), workers);
     }
 
     /** @param compared how often the state was another one, and once more */
-    private CompletionStage<Outcome> send(TimedWrite way, RegistrationDifference difference, int compared) {
-        Write errand = way.write();
-        if (compared > MAX_DIFF_ATTEMPTS || !difference.isSmall()) {
-            return submitToLeader(way, new ControllerRequest.Register(errand.whole(), null, errand.hash()));
+    private CompletionStage<Outcome> send(TimedWrite timed, RegistrationDifference difference, int attempt) {
+        Write write = timed.write();
+        if (attempt > MAX_DIFF_ATTEMPTS || !difference.isSmall()) {
+            return submitToLeader(timed, new ControllerRequest.Register(write.whole(), null, write.hash()));
         }
-        return submitToLeader(way, new ControllerRequest.Register(difference.of(errand.changes()), difference.base()))
+        return submitToLeader(timed, new ControllerRequest.Register(difference.of(write.changes()), difference.base()))
                 .thenCompose(outcome -> {
                     if (outcome instanceof Outcome.Applied applied) {
-                        errand.markApplied(applied.index());
+                        write.markApplied(applied.index());
                     }
                     return isOutOfDate(outcome)
-                            ? catchUpAndRetry(way, compared + 1)
+                            ? catchUpAndRetry(timed, attempt + 1)
                             : CompletableFuture.completedStage(outcome);
                 });
     }
 
-    private CompletionStage<Outcome> submitToLeader(TimedWrite way, ControllerRequest request) {
-        return handlerContext.submitter().submit(request, timeLeft(way), way.write()::isWanted);
+    private CompletionStage<Outcome> submitToLeader(TimedWrite timed, ControllerRequest request) {
+        return submitter.submit(request, timeLeft(timed), timed.write()::isWanted);
     }
 
     private static boolean isOutOfDate(Outcome outcome) {
         return outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.BASE_MOVED;
     }
 
-    private CompletionStage<Outcome> catchUpAndRetry(TimedWrite way, int compared) {
-        return handlerContext
-                .submitter()
-                .catchUp(timeLeft(way))
-                .handle((shown, late) -> late == null ? compared : MAX_DIFF_ATTEMPTS + 1)
-                .thenComposeAsync(count -> diffAndSend(way, count), handlerContext.workers());
+    private CompletionStage<Outcome> catchUpAndRetry(TimedWrite timed, int attempt) {
+        return submitter
+                .catchUp(timeLeft(timed))
+                .handle((caughtUp, late) -> late == null ? attempt : MAX_DIFF_ATTEMPTS + 1)
+                .thenComposeAsync(count -> diffAndSend(timed, count), workers);
     }
 
-    private CompletionStage<Outcome> diffAndSend(TimedWrite way, int compared) {
-        RouteView view = handlerContext.views().view();
-        RegistrationDifference difference = way.write().diff(view);
-        if (difference.isEmpty() && way.write().canAnswerLocally()) {
-            way.write().markApplied(difference.base().revision());
+    private CompletionStage<Outcome> diffAndSend(TimedWrite timed, int attempt) {
+        RouteView view = views.view();
+        RegistrationDifference difference = timed.write().diff(view);
+        if (difference.isEmpty() && timed.write().canAnswerLocally()) {
+            timed.write().markApplied(difference.base().revision());
             return CompletableFuture.completedStage(
                     new Outcome.Unchanged(view.at().index()));
         }
-        return send(way, difference, compared);
+        return send(timed, difference, attempt);
     }
 
-    private Duration timeLeft(TimedWrite way) {
-        return Duration.ofNanos(
-                Math.max(1, way.deadlineNanos() - handlerContext.clock().nanoTime()));
+    private Duration timeLeft(TimedWrite timed) {
+        return Duration.ofNanos(Math.max(1, timed.deadlineNanos() - clock.nanoTime()));
     }
 
     private static Outcome overloaded(Throwable fault) {

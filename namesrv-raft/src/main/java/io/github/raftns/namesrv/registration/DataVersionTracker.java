@@ -59,9 +59,9 @@ final class DataVersionTracker {
         DataVersion version = registration.table().version();
         synchronized (seen) {
             Seen before = seen.get(content);
-            int moves = before == null || before.version().equals(version) ? 0 : before.bumps() + 1;
-            seen.put(content, new Seen(version, moves));
-            return moves > BUMPS_TOLERATED;
+            int bumps = before == null || before.version().equals(version) ? 0 : before.bumps() + 1;
+            seen.put(content, new Seen(version, bumps));
+            return bumps > BUMPS_TOLERATED;
         }
     }
 

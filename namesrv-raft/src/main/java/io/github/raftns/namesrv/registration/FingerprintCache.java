@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.registration;
 
+import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.rpc.codec.RegistrationFingerprint;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.LogIndex;
@@ -22,7 +23,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>Any thread: event loops ask without a lock, workers add. Losing a race costs a parse, never a wrong answer.
  */
 public final class FingerprintCache {
-    public static final int PER_BROKER_MAX = 128;
+    /** One for each chunk of the largest split registration that is recognised. */
+    static final int PER_BROKER_MAX = HandlerLimits.CHUNKS_MAX;
 
     private final int totalMax;
     private final ConcurrentMap<BrokerKey, Broker> brokers = new ConcurrentHashMap<>();
@@ -30,7 +32,7 @@ public final class FingerprintCache {
     private final AtomicLong uses = new AtomicLong();
 
     /** @param totalMax fingerprints of all brokers together */
-    FingerprintCache(int totalMax) {
+    public FingerprintCache(int totalMax) {
         if (totalMax < PER_BROKER_MAX) {
             throw new IllegalArgumentException("at least " + PER_BROKER_MAX + " must fit, not " + totalMax);
         }

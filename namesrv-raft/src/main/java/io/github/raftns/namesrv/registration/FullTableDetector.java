@@ -32,10 +32,10 @@ final class FullTableDetector {
     static List<TopicName> missingTopics(RouteView view, Registration registration) {
         Set<TopicName> reported = new HashSet<>();
         registration.table().topics().forEach(topic -> reported.add(topic.name()));
-        List<TopicName> lacking =
+        List<TopicName> missing =
                 new ArrayList<>(view.topicsOf(registration.broker().name()));
-        lacking.removeIf(reported::contains);
-        return lacking;
+        missing.removeIf(reported::contains);
+        return missing;
     }
 
     private static boolean couldBeWhole(Registration registration) {

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.registration;
 
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.handler.HandlerDependencies;
+import io.github.raftns.namesrv.liveness.BrokerActivity;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.message.HeartbeatRequest;
 import io.github.raftns.rpc.message.Response;
@@ -19,11 +19,11 @@ import java.util.TreeMap;
  * <p>A native broker names the epoch it beats for, is told when that has gone, and when to beat next.
  */
 public final class HeartbeatHandler {
-    private final HandlerDependencies handlerContext;
+    private final BrokerActivity liveness;
     private final LeaseRenewals renewals;
 
-    public HeartbeatHandler(HandlerDependencies handlerContext, LeaseRenewals renewals) {
-        this.handlerContext = handlerContext;
+    public HeartbeatHandler(BrokerActivity liveness, LeaseRenewals renewals) {
+        this.liveness = liveness;
         this.renewals = renewals;
     }
 
@@ -35,19 +35,19 @@ public final class HeartbeatHandler {
                     context.namedEpoch() == null ? Response.ok() : NativeHeartbeats.unknownEpoch(context.namedEpoch()));
             return;
         }
-        boolean doubtful = renewals.needsConfirmation(context.connection(), member);
-        handlerContext.liveness().recordHeartbeat(member.key(), member.epoch());
-        if (!doubtful) {
+        boolean needsConfirmation = renewals.needsConfirmation(context.connection(), member);
+        liveness.recordHeartbeat(member.key(), member.epoch());
+        if (!needsConfirmation) {
             context.reply(success(context, member));
             return;
         }
         context.releaseView();
-        renewals.confirm(context, member).thenAccept(word -> {
-            if (word.isSuccess()) {
+        renewals.confirm(context, member).thenAccept(outcome -> {
+            if (outcome.isSuccess()) {
                 context.refreshView();
                 context.reply(success(context, member));
-            } else if (!(word instanceof Outcome.Refused)) {
-                context.reply(context.failure(word));
+            } else if (!(outcome instanceof Outcome.Refused)) {
+                context.reply(context.failure(outcome));
             } else if (context.namedEpoch() == null) {
                 context.closeInstead();
             } else {

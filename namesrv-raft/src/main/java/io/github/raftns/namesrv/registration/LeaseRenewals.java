@@ -3,10 +3,12 @@ package io.github.raftns.namesrv.registration;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.handler.HandlerDependencies;
+import io.github.raftns.namesrv.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.leadership.LeaderAge;
 import io.github.raftns.namesrv.liveness.BrokerActivity;
 import io.github.raftns.namesrv.liveness.ChannelProbe;
 import io.github.raftns.namesrv.metrics.ConfirmationResult;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.InFlightRequests;
@@ -15,6 +17,7 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.server.Peer;
+import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,13 +37,27 @@ import java.util.concurrent.CompletionStage;
  * <p>A broker that beats regularly on one connection is in none of these cases: it costs the leader nothing.
  */
 public final class LeaseRenewals {
-    private final HandlerDependencies handlerContext;
+    private final LeaderAge leaderAge;
+    private final WriteSubmitter submitter;
+    private final BrokerActivity liveness;
+    private final MonotonicClock clock;
+    private final NodeMetrics metrics;
     private final long freshnessMillis;
     private final InFlightRequests unregisters = new InFlightRequests();
     private final InFlightRequests abandoned = new InFlightRequests();
 
-    public LeaseRenewals(HandlerDependencies handlerContext, Duration freshness) {
-        this.handlerContext = handlerContext;
+    public LeaseRenewals(
+            LeaderAge leaderAge,
+            WriteSubmitter submitter,
+            BrokerActivity liveness,
+            MonotonicClock clock,
+            NodeMetrics metrics,
+            Duration freshness) {
+        this.leaderAge = leaderAge;
+        this.submitter = submitter;
+        this.liveness = liveness;
+        this.clock = clock;
+        this.metrics = metrics;
         this.freshnessMillis = freshness.toMillis();
     }
 
@@ -59,7 +76,7 @@ public final class LeaseRenewals {
 
     /** Whether this node, whatever it shows, must not answer any renewal alone. Any thread. */
     boolean allNeedConfirmation() {
-        long age = handlerContext.leaderAge().millis();
+        long age = leaderAge.millis();
         return age < 0 || age > freshnessMillis;
     }
 
@@ -69,7 +86,7 @@ public final class LeaseRenewals {
                 || member.isFenced()
                 || !acknowledged(connection, member)
                 || unregisters.any(BrokerSender.of(member.identity()))
-                || handlerContext.liveness().isSuspect(member.key(), member.epoch(), member.heartbeatTimeoutMillis());
+                || liveness.isSuspect(member.key(), member.epoch(), member.heartbeatTimeoutMillis());
     }
 
     private static boolean acknowledged(BrokerConnection connection, MemberRecord member) {
@@ -82,10 +99,10 @@ public final class LeaseRenewals {
     /** On the connection's event loop. */
     void acknowledge(Peer peer, BrokerIdentity broker, Epoch epoch) {
         BrokerConnection connection = BrokerConnection.of(peer);
-        if (connection.acknowledge(broker, epoch, handlerContext.clock().nanoTime())) {
-            handlerContext.liveness().opened(broker.key(), epoch, peer.connectionId(), timeout -> ask(peer, timeout));
+        if (connection.acknowledge(broker, epoch, clock.nanoTime())) {
+            liveness.opened(broker.key(), epoch, peer.connectionId(), timeout -> ask(peer, timeout));
             if (connection.isClosed()) { // a broker may die before its registration is through
-                handlerContext.liveness().closed(peer.connectionId(), connection.closeSuggestsFailure());
+                liveness.closed(peer.connectionId(), connection.closeSuggestsFailure());
             }
         }
     }
@@ -111,8 +128,8 @@ public final class LeaseRenewals {
             // who wants no answer has asked already; what waits for none must not pile up
             return oneway ? new CompletableFuture<>() : awaited;
         }
-        CompletableFuture<Outcome> word = new CompletableFuture<>();
-        connection.confirmationStarted(broker, word);
+        CompletableFuture<Outcome> confirmation = new CompletableFuture<>();
+        connection.confirmationStarted(broker, confirmation);
         // a goodbye that came before comes first
         unregisters.after(broker, () -> ask(member)
                 .whenComplete((outcome, fault) -> peer.execute(() -> {
@@ -120,10 +137,10 @@ public final class LeaseRenewals {
                     if (outcome.isSuccess()) {
                         acknowledge(peer, member.identity(), member.epoch());
                     }
-                    handlerContext.metrics().confirmation(result(outcome));
-                    word.complete(outcome);
+                    metrics.confirmation(result(outcome));
+                    confirmation.complete(outcome);
                 })));
-        return word;
+        return confirmation;
     }
 
     /** The same for the sender of a request. */
@@ -136,9 +153,8 @@ public final class LeaseRenewals {
     private CompletionStage<Outcome> ask(MemberRecord member) {
         // within a stage, so that whatever throws is a word as well, and the next renewal asks again
         return CompletableFuture.completedStage(new ControllerRequest.Confirm(member.key(), member.epoch()))
-                .thenCompose(question -> handlerContext
-                        .submitter()
-                        .submit(question, handlerContext.submitter().limits().adminTimeout()))
+                .thenCompose(
+                        request -> submitter.submit(request, submitter.limits().adminTimeout()))
                 .exceptionally(fault -> new Outcome.Unknown("fault: " + fault));
     }
 

@@ -38,9 +38,9 @@ final class NativeHeartbeats {
         long tolerated = timeoutMillis > 0
                 ? timeoutMillis
                 : LivenessLimits.DEFAULT.timeout().toMillis();
-        long bearable = brokers * 1_000L / PER_SECOND_MAX;
+        long rateLimited = brokers * 1_000L / PER_SECOND_MAX;
         return Math.min(
-                Math.max(DEFAULT_INTERVAL.toMillis(), bearable), Math.max(1, tolerated / HEARTBEATS_PER_TIMEOUT));
+                Math.max(DEFAULT_INTERVAL.toMillis(), rateLimited), Math.max(1, tolerated / HEARTBEATS_PER_TIMEOUT));
     }
 
     /** To one that speaks for a registration that has gone: it must register anew, in full. */

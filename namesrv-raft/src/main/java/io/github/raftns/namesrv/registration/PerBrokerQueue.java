@@ -32,22 +32,22 @@ final class PerBrokerQueue {
      * @return empty when the line is full
      */
     synchronized Optional<CompletableFuture<Void>> enter(BrokerSender broker) {
-        Queue<CompletableFuture<Void>> line = queues.computeIfAbsent(broker, first -> new ArrayDeque<>());
-        if (line.size() > waitingMax) {
+        Queue<CompletableFuture<Void>> queue = queues.computeIfAbsent(broker, first -> new ArrayDeque<>());
+        if (queue.size() > waitingMax) {
             return Optional.empty();
         }
-        CompletableFuture<Void> turn =
-                line.isEmpty() ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
-        line.add(turn);
-        return Optional.of(turn);
+        CompletableFuture<Void> slot =
+                queue.isEmpty() ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
+        queue.add(slot);
+        return Optional.of(slot);
     }
 
-    void leave(BrokerSender broker, CompletableFuture<Void> turn) {
+    void leave(BrokerSender broker, CompletableFuture<Void> slot) {
         CompletableFuture<Void> next;
         synchronized (this) {
-            Queue<CompletableFuture<Void>> line = queues.get(broker);
-            line.removeIf(place -> place == turn);
-            next = line.peek();
+            Queue<CompletableFuture<Void>> queue = queues.get(broker);
+            queue.removeIf(queued -> queued == slot);
+            next = queue.peek();
             if (next == null) {
                 queues.remove(broker);
                 return;

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.registration;
 
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.handler.HandlerDependencies;
+import io.github.raftns.namesrv.liveness.BrokerActivity;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.codec.DataVersionBody;
 import io.github.raftns.rpc.message.QueryDataVersionRequest;
@@ -23,11 +23,11 @@ import java.util.TreeMap;
  * epoch is told what is the case instead: that it has gone, or that no leader said so in time.
  */
 public final class QueryDataVersionHandler {
-    private final HandlerDependencies handlerContext;
+    private final BrokerActivity liveness;
     private final LeaseRenewals renewals;
 
-    public QueryDataVersionHandler(HandlerDependencies handlerContext, LeaseRenewals renewals) {
-        this.handlerContext = handlerContext;
+    public QueryDataVersionHandler(BrokerActivity liveness, LeaseRenewals renewals) {
+        this.liveness = liveness;
         this.renewals = renewals;
     }
 
@@ -38,28 +38,29 @@ public final class QueryDataVersionHandler {
             context.reply(NativeHeartbeats.unknownEpoch(context.namedEpoch()));
             return;
         }
-        boolean doubtful = member.isPresent() && renewals.needsConfirmation(context.connection(), member.get());
-        member.ifPresent(found -> handlerContext.liveness().recordHeartbeat(found.key(), found.epoch()));
+        boolean needsConfirmation =
+                member.isPresent() && renewals.needsConfirmation(context.connection(), member.get());
+        member.ifPresent(found -> liveness.recordHeartbeat(found.key(), found.epoch()));
         Optional<MemberRecord> live = member.filter(found -> !found.isFenced());
-        if (!doubtful || isChanged(live, request)) {
+        if (!needsConfirmation || isChanged(live, request)) {
             context.reply(answer(context, live, isChanged(live, request)));
             return;
         }
         context.releaseView();
-        renewals.confirm(context, member.get()).thenAccept(word -> {
+        renewals.confirm(context, member.get()).thenAccept(outcome -> {
             context.refreshView();
-            if (word instanceof Outcome.Refused && context.header().oneway()) {
+            if (outcome instanceof Outcome.Refused && context.header().oneway()) {
                 context.closeInstead();
-            } else if (word.isSuccess()) {
+            } else if (outcome.isSuccess()) {
                 Optional<MemberRecord> now = registered(context, request).filter(found -> !found.isFenced());
                 context.reply(answer(context, now, isChanged(now, request)));
             } else if (context.namedEpoch() == null) {
                 context.reply(answer(context, Optional.empty(), true));
             } else {
                 context.reply(
-                        word instanceof Outcome.Refused
+                        outcome instanceof Outcome.Refused
                                 ? NativeHeartbeats.unknownEpoch(context.namedEpoch())
-                                : context.failure(word));
+                                : context.failure(outcome));
             }
         });
     }

@@ -7,11 +7,15 @@ import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.controller.Controller;
 import io.github.raftns.namesrv.forwarding.SubmitLimits;
-import io.github.raftns.namesrv.handler.HandlerDependencies;
+import io.github.raftns.namesrv.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.RegistrationFingerprint;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.time.Timers;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +37,7 @@ import java.util.concurrent.CompletionStage;
  * <p>Time is up when there has been no word from a leader for the hold of registrations, or before its broker gives up:
  * one of 5.0 or later waits {@linkplain SubmitLimits#queueTimeout() longer}.
  */
-final class RegistrationOffers {
+public final class RegistrationOffers {
     /** Its broker sends it to all nodes at once, but the leader may have much to receive. */
     private static final Duration LEADER_RECEIVE_GRACE = Duration.ofSeconds(1);
 
@@ -50,15 +54,29 @@ final class RegistrationOffers {
     /** With less time left it would be read in vain. */
     private static final Duration MIN_TIME_TO_SEND = Duration.ofSeconds(1);
 
-    private final HandlerDependencies handlerContext;
+    private final RouteViewHolder views;
+    private final LeadershipWatch leadership;
+    private final WriteSubmitter submitter;
+    private final MonotonicClock clock;
+    private final Timers timers;
     private final int bytesMin;
     /** When a leader last said that it {@linkplain Controller#BUSY reads no more}, which holds for all that wait here. */
     private volatile long busyNanos;
 
-    RegistrationOffers(HandlerDependencies handlerContext, int bytesMin) {
-        this.handlerContext = handlerContext;
+    public RegistrationOffers(
+            RouteViewHolder views,
+            LeadershipWatch leadership,
+            WriteSubmitter submitter,
+            MonotonicClock clock,
+            Timers timers,
+            int bytesMin) {
+        this.views = views;
+        this.leadership = leadership;
+        this.submitter = submitter;
+        this.clock = clock;
+        this.timers = timers;
         this.bytesMin = bytesMin;
-        this.busyNanos = handlerContext.clock().nanoTime();
+        this.busyNanos = clock.nanoTime();
     }
 
     boolean shouldOffer(PendingRegistration pending) {
@@ -67,9 +85,7 @@ final class RegistrationOffers {
 
     /** A native broker tells one node alone. */
     boolean shouldOffer(RequestContext context, BrokerKey broker, RegistrationHash hash) {
-        return hash != null
-                && !context.header().marked()
-                && isNew(handlerContext.views().view().member(broker));
+        return hash != null && !context.header().marked() && isNew(views.view().member(broker));
     }
 
     /** Nothing that it said has been applied as a whole. */
@@ -84,15 +100,24 @@ final class RegistrationOffers {
 
     /** When it must have been answered. Only one that is offered may have to wait for others before it. */
     long deadlineNanos(PendingRegistration pending) {
-        SubmitLimits limits = handlerContext.submitter().limits();
-        boolean patient = pending.context().header().version() >= LONG_TIMEOUT_VERSION && shouldOffer(pending);
+        SubmitLimits limits = submitter.limits();
+        boolean waitsLonger = pending.context().header().version() >= LONG_TIMEOUT_VERSION && shouldOffer(pending);
         return pending.context().receivedNanos()
-                + (patient ? limits.queueTimeout() : limits.registrationTimeout()).toNanos();
+                + (waitsLonger ? limits.queueTimeout() : limits.registrationTimeout()).toNanos();
     }
 
     /** What became of it, unless it {@link #mustBeSent}. Completes by {@link #deadlineNanos}. */
     CompletionStage<Outcome> offer(PendingRegistration pending) {
         return new OfferLoop(pending).send();
+    }
+
+    /**
+     * Announces that this node will submit the body. If it is the leader, other nodes that offer it are told to wait.
+     *
+     * @return an action to run when the registration is finished
+     */
+    Runnable expectBody(PendingRegistration pending) {
+        return submitter.expect(pending.broker(), pending.hash());
     }
 
     /** An offer, again and again. Used by one completion at a time, each handing it to the next. */
@@ -112,9 +137,8 @@ final class RegistrationOffers {
         }
 
         CompletionStage<Outcome> send() {
-            sentNanos = handlerContext.clock().nanoTime();
-            return handlerContext
-                    .submitter()
+            sentNanos = clock.nanoTime();
+            return submitter
                     .submit(
                             new ControllerRequest.Offer(pending.broker(), pending.hash()),
                             Duration.ofNanos(Math.max(1, nanosLeft())),
@@ -123,25 +147,25 @@ final class RegistrationOffers {
         }
 
         private CompletionStage<Outcome> onOutcome(Outcome outcome) {
-            boolean unheardNow = mustBeSent(outcome);
+            boolean missingNow = mustBeSent(outcome);
             if (outcome instanceof Outcome.Overloaded) {
-                lastReplyNanos = handlerContext.clock().nanoTime();
+                lastReplyNanos = clock.nanoTime();
             }
             if (outcome.equals(Controller.BUSY)) {
                 busyNanos = lastReplyNanos;
             }
             // what is not known of an offer does no harm: it changes nothing
-            boolean later = unheardNow || outcome instanceof Outcome.Overloaded || outcome instanceof Outcome.Unknown;
+            boolean later = missingNow || outcome instanceof Outcome.Overloaded || outcome instanceof Outcome.Unknown;
             if (!later) {
                 return CompletableFuture.completedStage(outcome);
             }
-            if (unheardNow && !missingAtLeader) {
-                missingSinceNanos = handlerContext.clock().nanoTime();
+            if (missingNow && !missingAtLeader) {
+                missingSinceNanos = clock.nanoTime();
             }
-            missingAtLeader = unheardNow;
-            boolean wantedHere =
+            missingAtLeader = missingNow;
+            boolean shouldSend =
                     missingAtLeader && pending.hasBody() && isGraceOver() && nanosLeft() > MIN_TIME_TO_SEND.toNanos();
-            return wantedHere && pending.isWanted() ? CompletableFuture.completedStage(outcome) : retryLater();
+            return shouldSend && pending.isWanted() ? CompletableFuture.completedStage(outcome) : retryLater();
         }
 
         private CompletionStage<Outcome> retryLater() {
@@ -153,23 +177,21 @@ final class RegistrationOffers {
 
         private boolean isDue() {
             return missingAtLeader
-                    || handlerContext.leadership().current().isLeader()
-                    || !isNew(handlerContext.views().view().member(pending.broker()))
-                    || handlerContext.clock().nanoTime() - laterOfBusyAnd(sentNanos)
-                            >= POLL_INTERVAL_WHEN_QUEUED.toNanos();
+                    || leadership.current().isLeader()
+                    || !isNew(views.view().member(pending.broker()))
+                    || clock.nanoTime() - laterOfBusyAnd(sentNanos) >= POLL_INTERVAL_WHEN_QUEUED.toNanos();
         }
 
         /** What the leader was told itself, nobody else need tell it. */
         private boolean isGraceOver() {
-            return handlerContext.leadership().current().isLeader()
-                    || handlerContext.clock().nanoTime() - missingSinceNanos >= LEADER_RECEIVE_GRACE.toNanos();
+            return leadership.current().isLeader()
+                    || clock.nanoTime() - missingSinceNanos >= LEADER_RECEIVE_GRACE.toNanos();
         }
 
         private long nanosLeft() {
-            long silent = laterOfBusyAnd(lastReplyNanos)
-                    + handlerContext.submitter().limits().registrationTimeout().toNanos();
-            return (silent - deadlineNanos < 0 ? silent : deadlineNanos)
-                    - handlerContext.clock().nanoTime();
+            long replyDeadline = laterOfBusyAnd(lastReplyNanos)
+                    + submitter.limits().registrationTimeout().toNanos();
+            return (replyDeadline - deadlineNanos < 0 ? replyDeadline : deadlineNanos) - clock.nanoTime();
         }
     }
 
@@ -181,7 +203,7 @@ final class RegistrationOffers {
 
     private CompletionStage<Void> pause() {
         CompletableFuture<Void> over = new CompletableFuture<>();
-        handlerContext.timers().after(POLL_INTERVAL, () -> over.complete(null));
+        timers.after(POLL_INTERVAL, () -> over.complete(null));
         return over;
     }
 

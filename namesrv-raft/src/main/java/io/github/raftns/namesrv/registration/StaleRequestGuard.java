@@ -1,13 +1,14 @@
 package io.github.raftns.namesrv.registration;
 
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.handler.HandlerDependencies;
+import io.github.raftns.namesrv.health.PauseDetector;
 import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.server.Peer;
 import io.github.raftns.rpc.server.PeerAnswer;
+import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -18,7 +19,7 @@ import java.util.concurrent.CompletionStage;
  * would overwrite its topics, an old goodbye would remove it (L5). So the sender is asked something on the same
  * connection. One that has gone does not answer, and the end of its connection comes right behind the last that it said.
  */
-final class StaleRequestGuard {
+public final class StaleRequestGuard {
     /** Well below what a broker waits for an answer. */
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
@@ -30,26 +31,27 @@ final class StaleRequestGuard {
         GONE
     }
 
-    private final HandlerDependencies handlerContext;
+    private final PauseDetector pauseDetector;
+    private final MonotonicClock clock;
 
-    StaleRequestGuard(HandlerDependencies handlerContext) {
-        this.handlerContext = handlerContext;
+    public StaleRequestGuard(PauseDetector pauseDetector, MonotonicClock clock) {
+        this.pauseDetector = pauseDetector;
+        this.clock = clock;
     }
 
     /** On the event loop of the call's peer; one of the two runs there, in this call unless the node stood still. */
-    void check(RequestContext context, Runnable meant, Runnable obsolete) {
-        if (!handlerContext.pauseDetector().isRecent()) {
-            meant.run();
+    void check(RequestContext context, Runnable onCurrent, Runnable onStale) {
+        if (!pauseDetector.isRecent()) {
+            onCurrent.run();
             return;
         }
         BrokerConnection connection = context.connection();
-        CompletionStage<Boolean> presence =
-                connection.senderProbe(handlerContext.pauseDetector().endedNanos());
-        if (presence == null) { // once for all that it said
-            presence = probe(context).thenApply(answer -> answer == ProbeResult.ANSWERED);
-            connection.senderProbeStarted(presence, handlerContext.clock().nanoTime());
+        CompletionStage<Boolean> senderAlive = connection.senderProbe(pauseDetector.endedNanos());
+        if (senderAlive == null) { // once for all that it said
+            senderAlive = probe(context).thenApply(answer -> answer == ProbeResult.ANSWERED);
+            connection.senderProbeStarted(senderAlive, clock.nanoTime());
         }
-        presence.thenAccept(isThere -> context.peer().execute(isThere && !connection.isClosed() ? meant : obsolete));
+        senderAlive.thenAccept(alive -> context.peer().execute(alive && !connection.isClosed() ? onCurrent : onStale));
     }
 
     /** Asks now whether the sender is connected still; completes on the event loop of the call's peer. */
@@ -64,13 +66,13 @@ final class StaleRequestGuard {
 
     private static CompletionStage<ProbeResult> probe(RequestContext context) {
         Peer peer = context.peer();
-        CompletableFuture<ProbeResult> word = new CompletableFuture<>();
+        CompletableFuture<ProbeResult> result = new CompletableFuture<>();
         peer.ask(OutgoingRequest.ofNobody(), PROBE_TIMEOUT)
                 // in a turn of its own: the end of a connection completes its questions first
-                .whenComplete((answer, fault) -> peer.execute(() -> word.complete(
+                .whenComplete((answer, fault) -> peer.execute(() -> result.complete(
                         context.connection().isClosed()
                                 ? ProbeResult.GONE
                                 : answer == PeerAnswer.ANSWERED ? ProbeResult.ANSWERED : ProbeResult.SILENT)));
-        return word;
+        return result;
     }
 }

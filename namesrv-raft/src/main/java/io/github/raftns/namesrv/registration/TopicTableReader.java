@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * Reads what registrations say: their whole tables, or only the topics that a broker writes otherwise than when the state
  * was last known to have all of them. Workers.
  */
-final class TopicTableReader {
+public final class TopicTableReader {
     /**
      * A registration as far as it was read.
      *
@@ -37,7 +37,7 @@ final class TopicTableReader {
     private final RegistrationBodyDecoder decoder;
     private final TopicChecksumCache checksumCache = new TopicChecksumCache(TopicChecksumCache.TOPICS_MAX);
 
-    TopicTableReader(RegistrationBodyDecoder decoder) {
+    public TopicTableReader(RegistrationBodyDecoder decoder) {
         this.decoder = decoder;
     }
 

@@ -1,12 +1,13 @@
 package io.github.raftns.namesrv.registration;
 
+import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.admission.Permit;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.UnregisterBroker;
-import io.github.raftns.namesrv.handler.HandlerDependencies;
+import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.OutcomeReply;
@@ -15,6 +16,7 @@ import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.time.MonotonicClock;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,25 +34,33 @@ import java.util.concurrent.CompletionStage;
  * for: stock says so too, and the broker that leaves could do nothing about it.
  */
 public final class UnregisterBrokerHandler {
-    private final HandlerDependencies handlerContext;
+    private final WriteSubmitter submitter;
+    private final AdmissionController admission;
+    private final MonotonicClock clock;
     private final LeaseRenewals renewals;
     private final StaleRequestGuard staleRequests;
 
     /** @param renewals told of each goodbye until it is decided: renewals that come meanwhile wait for it */
-    public UnregisterBrokerHandler(HandlerDependencies handlerContext, LeaseRenewals renewals) {
-        this.handlerContext = handlerContext;
+    public UnregisterBrokerHandler(
+            WriteSubmitter submitter,
+            AdmissionController admission,
+            MonotonicClock clock,
+            LeaseRenewals renewals,
+            StaleRequestGuard staleRequests) {
+        this.submitter = submitter;
+        this.admission = admission;
+        this.clock = clock;
         this.renewals = renewals;
-        this.staleRequests = new StaleRequestGuard(handlerContext);
+        this.staleRequests = staleRequests;
     }
 
     /** On the event loop of the call's peer. */
     public void handle(RequestContext context, UnregisterBrokerRequest request) {
-        Optional<Permit> oneway =
-                context.header().oneway() ? handlerContext.admission().control(0) : Optional.empty();
+        Optional<Permit> oneway = context.header().oneway() ? admission.control(0) : Optional.empty();
         if (context.header().oneway() && oneway.isEmpty()) {
             return; // those that await an answer are counted by their connections, and these by nobody else
         }
-        Runnable over = () -> oneway.ifPresent(Permit::close);
+        Runnable releasePermit = () -> oneway.ifPresent(Permit::close);
         BrokerConnection connection = context.connection();
         context.releaseView();
         BrokerSender broker = BrokerSender.of(request.broker());
@@ -60,7 +70,7 @@ public final class UnregisterBrokerHandler {
                         || connection.acknowledged(request.broker()).isPresent()
                 ? CompletableFuture.completedStage(true)
                 : staleRequests.isConnected(context);
-        Runnable goodbye = () -> {
+        Runnable unregister = () -> {
             Optional<Epoch> acknowledged =
                     Optional.ofNullable(context.namedEpoch()).or(() -> connection.acknowledged(request.broker()));
             // not before: renewals wait for a goodbye, and a goodbye for the registrations before it
@@ -72,7 +82,7 @@ public final class UnregisterBrokerHandler {
                             : afterCatchingUp(context, asked, wasConnected))
                     .exceptionally(fault -> context.failure(new Outcome.Unknown("fault: " + fault)))
                     .thenAccept(response -> {
-                        over.run();
+                        releasePermit.run();
                         renewals.unregisters().ends(broker);
                         context.reply(response);
                     });
@@ -80,9 +90,9 @@ public final class UnregisterBrokerHandler {
         staleRequests.check(
                 context,
                 () -> connection.afterRegistrations(request.broker(), () -> renewals.abandoned()
-                        .after(broker, () -> context.peer().execute(goodbye))),
+                        .after(broker, () -> context.peer().execute(unregister))),
                 () -> {
-                    over.run();
+                    releasePermit.run();
                     context.reply(StaleRequestGuard.staleReply(context));
                 });
     }
@@ -92,8 +102,8 @@ public final class UnregisterBrokerHandler {
      * removed in its place (L5): what is left of the sender goes by its silence then.
      */
     private boolean isWithinTimeout(RequestContext context) {
-        return handlerContext.clock().nanoTime() - context.receivedNanos()
-                <= handlerContext.submitter().limits().adminTimeout().toNanos();
+        return clock.nanoTime() - context.receivedNanos()
+                <= submitter.limits().adminTimeout().toNanos();
     }
 
     /**
@@ -102,13 +112,12 @@ public final class UnregisterBrokerHandler {
      */
     private CompletionStage<Response> afterCatchingUp(
             RequestContext context, UnregisterBrokerRequest request, CompletionStage<Boolean> wasConnected) {
-        Optional<Permit> permit = handlerContext.admission().control(0);
+        Optional<Permit> permit = admission.control(0);
         if (permit.isEmpty()) {
             return CompletableFuture.completedStage(OutcomeReply.overloaded());
         }
-        return handlerContext
-                .submitter()
-                .catchUp(handlerContext.submitter().limits().adminTimeout().dividedBy(2))
+        return submitter
+                .catchUp(submitter.limits().adminTimeout().dividedBy(2))
                 .handle((none, late) -> {
                     permit.get().close();
                     return late == null;
@@ -130,23 +139,22 @@ public final class UnregisterBrokerHandler {
     private CompletionStage<Response> submit(
             RequestContext context, UnregisterBrokerRequest request, Optional<Epoch> acknowledged) {
         context.refreshView();
-        Optional<Epoch> meant = targetEpoch(context, request.broker(), acknowledged);
-        if (meant.isEmpty()) {
+        Optional<Epoch> target = targetEpoch(context, request.broker(), acknowledged);
+        if (target.isEmpty()) {
             return CompletableFuture.completedStage(nothingToRemove(context));
         }
         if (context.shouldTryAnotherNode()) {
             return CompletableFuture.completedStage(context.failure(new Outcome.NotLeader("")));
         }
-        Optional<Permit> permit = handlerContext.admission().control(0);
+        Optional<Permit> permit = admission.control(0);
         if (permit.isEmpty()) {
             return CompletableFuture.completedStage(OutcomeReply.overloaded());
         }
         context.releaseView();
-        return handlerContext
-                .submitter()
+        return submitter
                 .submit(
-                        new ControllerRequest.Direct(new UnregisterBroker(request.broker(), meant.get())),
-                        handlerContext.submitter().limits().adminTimeout(),
+                        new ControllerRequest.Direct(new UnregisterBroker(request.broker(), target.get())),
+                        submitter.limits().adminTimeout(),
                         () -> isWithinTimeout(context))
                 .whenComplete((outcome, fault) -> permit.get().close())
                 .thenApply(outcome -> {
@@ -168,9 +176,9 @@ public final class UnregisterBrokerHandler {
      */
     private static Optional<Epoch> targetEpoch(
             RequestContext context, BrokerIdentity broker, Optional<Epoch> acknowledged) {
-        Optional<Epoch> shown = Optional.ofNullable(context.view().memberByAddress(broker.name(), broker.address()))
+        Optional<Epoch> applied = Optional.ofNullable(context.view().memberByAddress(broker.name(), broker.address()))
                 .map(MemberRecord::epoch);
-        return acknowledged.isEmpty() ? shown : shown.filter(acknowledged.get()::equals);
+        return acknowledged.isEmpty() ? applied : applied.filter(acknowledged.get()::equals);
     }
 
     private static boolean isGone(Outcome outcome) {

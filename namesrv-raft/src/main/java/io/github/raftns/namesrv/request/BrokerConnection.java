@@ -91,9 +91,9 @@ public final class BrokerConnection {
      * @param abandoned gets the registrations of it that are not answered yet, until they are
      * @param counts whether that may speak against its brokers
      */
-    public void markClosed(InFlightRequests abandoned, boolean counts) {
+    public void markClosed(InFlightRequests abandoned, boolean suggestsFailure) {
         closed = true;
-        closeSuggestsFailure = counts;
+        closeSuggestsFailure = suggestsFailure;
         for (BrokerSender broker : registrations.senders()) {
             abandoned.begins(broker);
             registrations.after(broker, () -> abandoned.ends(broker));
@@ -195,8 +195,8 @@ public final class BrokerConnection {
         return confirmations.get(broker);
     }
 
-    public void confirmationStarted(BrokerSender broker, CompletableFuture<Outcome> word) {
-        confirmations.put(broker, word);
+    public void confirmationStarted(BrokerSender broker, CompletableFuture<Outcome> result) {
+        confirmations.put(broker, result);
     }
 
     public void confirmationFinished(BrokerSender broker) {
@@ -208,8 +208,8 @@ public final class BrokerConnection {
         return senderProbeNanos - sinceNanos >= 0 ? senderProbe : null;
     }
 
-    public void senderProbeStarted(CompletionStage<Boolean> word, long nowNanos) {
-        senderProbe = word;
+    public void senderProbeStarted(CompletionStage<Boolean> result, long nowNanos) {
+        senderProbe = result;
         senderProbeNanos = nowNanos;
     }
 

@@ -24,6 +24,9 @@ public record HandlerLimits(
         int cachedFingerprints,
         int offeredBytes,
         Duration sessionIdle) {
+    /** How many chunks of one broker's split registration a node remembers, and so recognises when they repeat. */
+    public static final int CHUNKS_MAX = 128;
+
     public static final HandlerLimits DEFAULT = new HandlerLimits(
             Duration.ofSeconds(10),
             Duration.ofSeconds(2),

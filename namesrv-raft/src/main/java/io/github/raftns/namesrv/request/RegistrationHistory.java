@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class RegistrationHistory {
     /** Chunks that are recognised when they come back; as many as {@link FingerprintCache#PER_BROKER_MAX}. */
-    private static final int EARLIER_MAX = FingerprintCache.PER_BROKER_MAX;
+    private static final int EARLIER_MAX = HandlerLimits.CHUNKS_MAX;
 
     private final Set<RegistrationFingerprint> earlier = new LinkedHashSet<>();
     private RegistrationFingerprint last;

@@ -2,10 +2,7 @@ package io.github.raftns.namesrv.request;
 
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.handler.HandlerDependencies;
-import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.rpc.message.ReplicaStamp;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.Epoch;
@@ -22,20 +19,15 @@ import java.util.Optional;
  */
 public final class RequestContext {
     private final Call call;
-    private final HandlerDependencies handlerContext;
+    private final RequestContextFactory node;
     private RouteView view; // null while it waits
     private BrokerConnection connection; // null for clients: what they are answered is not kept
     private long receivedNanos;
     private WriteNumber writeNumber; // null unless the request is a write in a session
 
-    public RequestContext(Call call, HandlerDependencies handlerContext) {
-        this(call, handlerContext, handlerContext.views().view());
-    }
-
-    /** @param view by which the call was judged already */
-    public RequestContext(Call call, HandlerDependencies handlerContext, RouteView view) {
+    RequestContext(Call call, RequestContextFactory node, RouteView view) {
         this.call = call;
-        this.handlerContext = handlerContext;
+        this.node = node;
         this.view = view;
         trackReplyOn(BrokerConnection.find(call.peer()));
     }
@@ -56,19 +48,19 @@ public final class RequestContext {
         return receivedNanos;
     }
 
-    private void trackReplyOn(BrokerConnection of) {
-        connection = of;
-        if (of != null) {
-            receivedNanos = handlerContext.clock().nanoTime();
+    private void trackReplyOn(BrokerConnection brokerConnection) {
+        connection = brokerConnection;
+        if (brokerConnection != null) {
+            receivedNanos = node.nanoTime();
             if (!call.header().oneway()) {
-                of.replies().requestReceived(receivedNanos);
+                brokerConnection.replies().requestReceived(receivedNanos);
             }
         }
     }
 
     /** The request is this write of a session. */
-    public void setWriteNumber(WriteNumber place) {
-        writeNumber = place;
+    public void setWriteNumber(WriteNumber number) {
+        writeNumber = number;
     }
 
     /** Which write of a session the request is; empty when it is none. */
@@ -82,7 +74,7 @@ public final class RequestContext {
 
     /** From here on the newest view: for what waited, or was written meanwhile. */
     public RouteView refreshView() {
-        view = handlerContext.views().view();
+        view = node.currentView();
         return view;
     }
 
@@ -120,7 +112,7 @@ public final class RequestContext {
 
     /** Whether its sender had better ask another node: a native one is not held until this node hears a leader. */
     public boolean shouldTryAnotherNode() {
-        return header().marked() && !handlerContext.leadership().current().hasLeader();
+        return header().marked() && !node.hasLeader();
     }
 
     /** What this sender is answered where the outcome does not hold. */
@@ -130,11 +122,10 @@ public final class RequestContext {
 
     public void reply(Response response) {
         if (connection != null && !header().oneway()) {
-            connection
-                    .replies()
-                    .replySent(response, receivedNanos, handlerContext.clock().nanoTime());
+            connection.replies().replySent(response, receivedNanos, node.nanoTime());
         }
-        Response stamped = header().marked() ? response.stamped(stamp()) : response;
+        Response stamped =
+                header().marked() ? response.stamped(node.stamp(view == null ? refreshView() : view)) : response;
         releaseView();
         call.reply(stamped);
     }
@@ -145,18 +136,5 @@ public final class RequestContext {
             connection.replies().replyDropped();
         }
         call.closeInstead();
-    }
-
-    private ReplicaStamp stamp() {
-        RouteView shown = view == null ? refreshView() : view;
-        Leadership belief = handlerContext.leadership().current();
-        return new ReplicaStamp(
-                shown.at().index(),
-                belief.term(),
-                handlerContext.nodeInfo().self().id().value(),
-                belief.leader()
-                        .map(leader -> leader.id() + "@" + leader.remoting())
-                        .orElse(""),
-                handlerContext.leaderAge().millis());
     }
 }

@@ -31,8 +31,9 @@ class RequestContextTest {
     @MethodSource("ends")
     void oneThatIsOverHoldsNoView(Consumer<RequestContext> end) {
         RequestHeader header = new RequestHeader(0, 0, 1, false, HeaderForm.JSON, null);
-        RequestContext context =
-                new RequestContext(new RecordedCall(header, new ClusterInfoRequest(), node.peer), node.door);
+        RequestContextFactory contexts =
+                new RequestContextFactory("n1", node.log.window(), node.leadership, () -> 0, node.time);
+        RequestContext context = contexts.create(new RecordedCall(header, new ClusterInfoRequest(), node.peer));
         assertThat(context.view()).isNotNull();
 
         end.accept(context);

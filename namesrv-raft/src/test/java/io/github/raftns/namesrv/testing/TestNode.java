@@ -63,14 +63,14 @@ public final class TestNode {
     public NodeCondition condition = new NodeCondition(true, List.of());
     public RuntimeException leaderAgeFault; // thrown once
     public Runnable beforeLeaderAge = () -> {}; // run once
-    public final HandlerDependencies door;
+
     public final RequestRouter router;
 
     public TestNode() {
         this(AdmissionLimits.DEFAULT);
     }
 
-    public TestNode(AdmissionLimits gateLimits) {
+    public TestNode(AdmissionLimits admissionLimits) {
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         NodeMetrics metrics = new NodeMetrics(registry);
         liveness = new LivenessService(
@@ -105,7 +105,7 @@ public final class TestNode {
                 new WriteSubmitter.Ports(
                         Nodes.N1.id(), leadership, controller, forwarder, barrier, time, time, workers, metrics),
                 SubmitLimits.DEFAULT);
-        door = new HandlerDependencies(
+        HandlerDependencies dependencies = new HandlerDependencies(
                 new NodeInfo("test", Nodes.N1, 42, "1.0", List.of(Nodes.N1, Nodes.N2, Nodes.N3)),
                 configuration,
                 log.window(),
@@ -121,12 +121,12 @@ public final class TestNode {
                 audit,
                 watches,
                 new RegistrationBodyDecoder(BodyLimits.defaults()),
-                new AdmissionController(gateLimits, metrics),
+                new AdmissionController(admissionLimits, metrics),
                 time,
                 time,
                 workers,
                 metrics);
-        router = HandlerWiring.createRouter(door, HandlerLimits.DEFAULT);
+        router = HandlerWiring.createRouter(dependencies, HandlerLimits.DEFAULT);
     }
 
     public RecordedCall ask(Request request) {

@@ -1,0 +1,155 @@
+package io.github.raftns.namesrv.registration;
+
+import io.github.raftns.namesrv.command.ClusterSetting;
+import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.Refusal;
+import io.github.raftns.namesrv.liveness.BrokerActivity;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.metrics.RegistrationResult;
+import io.github.raftns.namesrv.request.OutcomeReply;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.view.Configuration;
+import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.rpc.codec.BodyException;
+import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.RegisterBrokerRequest;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.LogIndex;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** CLASS */
+public final class RegistrationReplies {
+    private final BrokerActivity liveness;
+    private final NodeMetrics metrics;
+    private final LeaseRenewals renewals;
+
+    public RegistrationReplies(BrokerActivity liveness, NodeMetrics metrics, LeaseRenewals renewals) {
+        this.liveness = liveness;
+        this.metrics = metrics;
+        this.renewals = renewals;
+    }
+
+    /** Acknowledges a repeat that was recognised by its fingerprint, without parsing. */
+    void recognised(RequestContext context, RegisterBrokerRequest request) {
+        metrics.registration(RegistrationResult.RENEWAL_RECOGNISED);
+        succeed(context, request.broker(), context.view().at().index());
+    }
+
+    /** Acknowledges a registration that was parsed and found to be applied already, as of the given index. */
+    void unchanged(RequestContext context, BrokerIdentity broker, LogIndex index) {
+        metrics.registration(RegistrationResult.RENEWAL_PARSED);
+        succeed(context, broker, index);
+    }
+
+    /** Replies with the outcome of a write or an offer. */
+    void answer(RequestContext context, BrokerIdentity broker, Outcome outcome) {
+        context.refreshView();
+        if (outcome instanceof Outcome.Applied applied) {
+            metrics.registration(RegistrationResult.CHANGED);
+            succeed(context, broker, applied.index());
+        } else if (outcome instanceof Outcome.Unchanged unchanged) {
+            // another node was first with it
+            unchanged(context, broker, unchanged.index());
+        } else if (outcome instanceof Outcome.Refused refused) {
+            metrics.registration(RegistrationResult.REFUSED);
+            context.reply(
+                    refused.reason() == Refusal.STALE_EPOCH && context.namedEpoch() != null
+                            ? NativeHeartbeats.unknownEpoch(context.namedEpoch())
+                            : context.failure(outcome));
+        } else {
+            if (outcome instanceof Outcome.Unknown) {
+                // it may stand, under an epoch that nobody told: a goodbye must ask for it
+                context.peer().execute(() -> context.connection().forget(broker));
+            }
+            fail(context, context.failure(outcome));
+        }
+    }
+
+    void fail(RequestContext context, Response response) {
+        metrics.registration(RegistrationResult.FAILED);
+        context.reply(response);
+    }
+
+    /** Replies to a body that could not be parsed. A shortage of memory that may pass is answered as overload. */
+    void rejectBody(PendingRegistration pending, BodyException unreadable) {
+        if (unreadable.kind() == BodyException.Kind.NO_ROOM && !pending.permit().isTooLarge()) {
+            fail(pending.context(), OutcomeReply.overloaded());
+            return;
+        }
+        metrics.registration(RegistrationResult.REFUSED);
+        pending.context().reply(unreadable(unreadable));
+    }
+
+    private static Response unreadable(BodyException unreadable) {
+        return switch (unreadable.kind()) {
+                // stock's own words and its empty fields
+            case CHECKSUM -> new Response(
+                    ResponseCode.SYSTEM_ERROR, "crc32 not match", new TreeMap<>(), EncodedBody.EMPTY);
+            case NO_ROOM -> Response.error(
+                    ResponseCode.SYSTEM_ERROR,
+                    "refused, it is too large: its topic table takes more memory than this node gives to all"
+                            + " registrations together");
+            case MALFORMED, TOO_LARGE -> Response.error(
+                    ResponseCode.SYSTEM_ERROR, "Failed to decode RegisterBrokerBody, " + unreadable.getMessage());
+        };
+    }
+
+    /**
+     * @param index where the registration is known to stand; a member of a later epoch is another registration, which
+     *     was not acknowledged here
+     */
+    private void succeed(RequestContext context, BrokerIdentity broker, LogIndex index) {
+        Optional<MemberRecord> registered = Optional.ofNullable(context.view().member(broker.key()))
+                .filter(member -> member.identity().equals(broker))
+                .filter(member -> member.epoch().index() <= index.value());
+        Optional<Epoch> epoch = registered.map(MemberRecord::epoch);
+        epoch.ifPresent(found -> liveness.recordHeartbeatAt(broker.key(), found, context.receivedNanos()));
+        SortedMap<String, String> fields = masterFields(context.view(), broker);
+        if (context.header().marked()) {
+            registered.ifPresent(member -> {
+                fields.put(Marker.EPOCH, member.epoch().toString());
+                NativeHeartbeats.suggestInterval(context.view(), member.heartbeatTimeoutMillis(), fields);
+            });
+        }
+        Response response = Response.ok(fields, orderConfiguration(context.view()));
+        context.peer().execute(() -> {
+            epoch.ifPresent(found -> renewals.acknowledge(context.peer(), broker, found));
+            context.reply(response);
+        });
+    }
+
+    /** Its presence tells a broker which of its topics are ordered. */
+    private static EncodedBody orderConfiguration(RouteView view) {
+        Configuration configuration = view.configuration();
+        if (!configuration.settings().isOn(ClusterSetting.RETURN_ORDER_TOPIC_CONFIG_TO_BROKER)) {
+            return EncodedBody.EMPTY;
+        }
+        EncodedBody table = configuration.table(KvNamespace.ORDER_TOPIC_CONFIG);
+        return table == null ? EncodedBody.EMPTY : table;
+    }
+
+    /** What a slave is told of its master, when that is live and registered for the same cluster. */
+    private static SortedMap<String, String> masterFields(RouteView view, BrokerIdentity broker) {
+        SortedMap<String, String> fields = new TreeMap<>();
+        if (!broker.id().isMaster()) {
+            MemberRecord master = view.member(new BrokerKey(broker.name(), BrokerId.MASTER));
+            if (master != null && !master.isFenced() && master.cluster().equals(broker.cluster())) {
+                fields.put("masterAddr", master.address().value());
+                if (master.haServerAddress() != null) {
+                    fields.put("haServerAddr", master.haServerAddress());
+                }
+            }
+        }
+        return fields;
+    }
+}

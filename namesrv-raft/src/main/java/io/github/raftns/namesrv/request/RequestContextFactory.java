@@ -1,0 +1,69 @@
+package io.github.raftns.namesrv.request;
+
+import io.github.raftns.namesrv.leadership.LeaderAge;
+import io.github.raftns.namesrv.leadership.Leadership;
+import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.namesrv.view.RouteViewHolder;
+import io.github.raftns.rpc.message.ReplicaStamp;
+import io.github.raftns.rpc.server.Call;
+import io.github.raftns.rpc.time.MonotonicClock;
+
+/**
+ * Creates the {@link RequestContext} of each request, and supplies what all contexts need from the node: the current
+ * route view, the time, and the Raft state with which replies to native clients are stamped. Thread-safe.
+ */
+public final class RequestContextFactory {
+    private final String nodeId;
+    private final RouteViewHolder views;
+    private final LeadershipWatch leadership;
+    private final LeaderAge leaderAge;
+    private final MonotonicClock clock;
+
+    public RequestContextFactory(
+            String nodeId,
+            RouteViewHolder views,
+            LeadershipWatch leadership,
+            LeaderAge leaderAge,
+            MonotonicClock clock) {
+        this.nodeId = nodeId;
+        this.views = views;
+        this.leadership = leadership;
+        this.leaderAge = leaderAge;
+        this.clock = clock;
+    }
+
+    /** Returns a context that reads the current view. Call it on the connection's event loop. */
+    public RequestContext create(Call call) {
+        return create(call, currentView());
+    }
+
+    /** Returns a context that reads the given view, against which the caller has already checked the request. */
+    public RequestContext create(Call call, RouteView view) {
+        return new RequestContext(call, this, view);
+    }
+
+    public RouteView currentView() {
+        return views.view();
+    }
+
+    long nanoTime() {
+        return clock.nanoTime();
+    }
+
+    boolean hasLeader() {
+        return leadership.current().hasLeader();
+    }
+
+    ReplicaStamp stamp(RouteView view) {
+        Leadership current = leadership.current();
+        return new ReplicaStamp(
+                view.at().index(),
+                current.term(),
+                nodeId,
+                current.leader()
+                        .map(leader -> leader.id() + "@" + leader.remoting())
+                        .orElse(""),
+                leaderAge.millis());
+    }
+}
