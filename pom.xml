@@ -96,8 +96,7 @@
 
     <!-- What a node's JVM needs, in tests as in production; see docs/operations/install.md. -->
     <node.jvm.flags>-Dcom.google.protobuf.use_unsafe_pre22_gencode=true --add-opens=java.base/java.lang=ALL-UNNAMED --add-exports=java.base/sun.security.x509=ALL-UNNAMED</node.jvm.flags>
-    <!-- Test JVMs are short-lived, so the optimising compiler costs them more CPU time than it saves. -->
-    <test.jvm.flags>${node.jvm.flags} -XX:TieredStopAtLevel=1 -XX:+UseParallelGC -Xms256m -Xmx2g "-Djdk.net.hosts.file=${maven.multiModuleProjectDirectory}/etc/test-hosts" "-Dmaven.home=${maven.home}" "-Draftns.basedir=${maven.multiModuleProjectDirectory}"</test.jvm.flags>
+    <test.jvm.flags>${node.jvm.flags} -Xmx2g "-Djdk.net.hosts.file=${maven.multiModuleProjectDirectory}/etc/test-hosts" "-Dmaven.home=${maven.home}" "-Draftns.basedir=${maven.multiModuleProjectDirectory}"</test.jvm.flags>
   </properties>
 
   <dependencyManagement>
@@ -412,7 +411,8 @@
           <configuration>
             <skipTests>${skipUnitTests}</skipTests>
             <forkCount>${test.forks}</forkCount>
-            <argLine>${test.jvm.flags}</argLine>
+            <!-- These JVMs are short-lived, so the optimising compiler would cost more CPU time than it saves. -->
+            <argLine>${test.jvm.flags} -XX:TieredStopAtLevel=1 -XX:+UseParallelGC</argLine>
             <reportFormat>plain</reportFormat>
             <consoleOutputReporter>
               <disable>true</disable>
@@ -440,7 +440,7 @@
             <forkCount>${it.forks}</forkCount>
             <!-- Child JVMs get this class path, so it names the classes and not the jar. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-            <argLine>${test.jvm.flags}</argLine>
+            <argLine>${test.jvm.flags} "@${maven.multiModuleProjectDirectory}/bin/lib/compiler.jvm"</argLine>
             <reportFormat>plain</reportFormat>
             <consoleOutputReporter>
               <disable>true</disable>
