@@ -4,7 +4,7 @@ import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 import java.util.Objects;
 
-/** The last entry a state has applied, and the digest it has there. */
+/** Identifies the last entry that a state has applied, with the state's digest at that entry. */
 public record AppliedPoint(LogIndex index, Term term, StateDigest digest) {
     public static final AppliedPoint START = new AppliedPoint(LogIndex.NONE, Term.NONE, StateDigest.EMPTY);
 

@@ -5,7 +5,7 @@ import io.github.raftns.rpc.model.LogIndex;
 import java.util.Objects;
 
 /**
- * The state that a difference was computed from.
+ * Identifies the state that a difference was computed from, so that the state machine can refuse a stale difference.
  *
  * @param epoch of the broker's registration, {@link Epoch#NONE} when it had none
  * @param revision of the broker name: the index that last changed any of its rows (group, members, topics, tombstones,

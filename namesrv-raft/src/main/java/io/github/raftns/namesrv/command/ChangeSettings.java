@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Sets switches of the whole cluster (design D15).
+ * Sets switches of the whole cluster.
  *
  * @param values sorted, unmodifiable
  * @param initial set only those that nobody has set yet: what a configuration file says of a new cluster

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.command;
 import io.github.raftns.rpc.model.SessionId;
 import java.util.Objects;
 
-/** Its writer needs the session no more. */
+/** Closes a session that its client no longer needs. */
 public record CloseSession(SessionId session) implements Command {
     public CloseSession {
         Objects.requireNonNull(session, "session");

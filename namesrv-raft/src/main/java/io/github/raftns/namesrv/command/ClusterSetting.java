@@ -3,22 +3,22 @@ package io.github.raftns.namesrv.command;
 import java.util.Optional;
 
 /**
- * A switch that holds for the whole cluster, because it decides what apply does or what every node answers (design
- * D15). The number is part of the log and row formats and never reused; the key is the property of the configuration
- * file and of requests 318 and 319.
+ * Lists the switches that are replicated to the whole cluster, because they decide what apply does or what every node
+ * answers. The number is part of the log and row formats and is never reused. The key is the property in the
+ * configuration file and in {@code UPDATE_NAMESRV_CONFIG} (code 318) and {@code GET_NAMESRV_CONFIG} (code 319).
  */
 public enum ClusterSetting {
-    /** 105 carries the topic's order configuration. */
+    /** A route ({@code GET_ROUTEINFO_BY_TOPIC}, code 105) carries the topic's order configuration. */
     ORDER_MESSAGE_ENABLE(1, "orderMessageEnable", false),
-    /** 103 is answered with the order configuration of all topics. */
+    /** {@code REGISTER_BROKER} (code 103) is answered with the order configuration of all topics. */
     RETURN_ORDER_TOPIC_CONFIG_TO_BROKER(2, "returnOrderTopicConfigToBroker", true),
-    /** 105 shows the smallest slave of a group without a master under id 0. */
+    /** A route shows the smallest slave of a group without a master under id 0. */
     SUPPORT_ACTING_MASTER(3, "supportActingMaster", false),
-    /** 206 is served. */
+    /** {@code GET_ALL_TOPIC_LIST_FROM_NAMESERVER} (code 206) is served. */
     ENABLE_ALL_TOPIC_LIST(4, "enableAllTopicList", true),
-    /** 224, 311, 312 and 313 are served. */
+    /** {@code GET_TOPICS_BY_CLUSTER} (code 224) and the three unit topic listings (codes 311 to 313) are served. */
     ENABLE_TOPIC_LIST(5, "enableTopicList", true),
-    /** Members of a group are told when its smallest id changes (905). */
+    /** Members of a group get {@code NOTIFY_MIN_BROKER_ID_CHANGE} (code 905) when its smallest id changes. */
     NOTIFY_MIN_BROKER_ID_CHANGED(6, "notifyMinBrokerIdChanged", false),
     /** A topic that a complete registration does not hold any more leaves its broker name. */
     DELETE_TOPIC_WITH_BROKER_REGISTRATION(7, "deleteTopicWithBrokerRegistration", false),

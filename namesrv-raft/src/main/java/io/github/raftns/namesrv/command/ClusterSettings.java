@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The switches of the whole cluster as the log has set them.
+ * Holds the cluster-wide switches as the log has set them.
  *
  * @param explicit those that were set; the others have their defaults; sorted, unmodifiable
  */

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.command;
 
 /**
- * One entry of the log. Whatever is uncertain (time, verdicts) was decided by the leader and stands in the command;
- * applying one depends on nothing but index, term, command and state.
+ * Represents one entry of the Raft log. Whatever is uncertain (time, failure detection) was decided by the leader and
+ * is written in the command, so applying it depends only on index, term, command and state.
  */
 public sealed interface Command
         permits RegisterBroker,

@@ -21,8 +21,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Commands as the bytes of log entries: a protobuf envelope with a format number. Equal commands give equal bytes, and
- * every command that can be encoded can be decoded. Called by replication; stateless, any thread.
+ * Encodes commands as log entries: a protobuf envelope with a format number. Equal commands give equal bytes, and every
+ * command that can be encoded can be decoded. Called by replication; stateless, any thread.
  */
 public final class CommandCodec {
     /** The format this release reads and writes. */
@@ -57,7 +57,7 @@ public final class CommandCodec {
         return command.accept(TO_WIRE);
     }
 
-    /** @throws IllegalArgumentException from the nouns themselves */
+    /** @throws IllegalArgumentException from the constructors of the value types */
     static Command fromWire(CommandWire.CommandEnvelope envelope) {
         StrictWire.format(envelope.hasFormat(), envelope.getFormat(), FORMAT, "CommandEnvelope");
         StrictWire.known(envelope); // a kind of a later release is an unknown field here

@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.command;
 
 /**
- * Bytes that are not what this release writes: another format number, an unknown kind, a field that is missing, unknown
- * or out of its range, or a text that UTF-8 cannot carry. In the log or the state it is a fault; in a message it costs
- * its sender.
+ * Signals bytes that this release would not have written: another format number, an unknown kind, a field that is
+ * missing, unknown or out of its range, or a text that UTF-8 cannot carry. In the log or the state it is a fault; in a
+ * message only that request fails.
  */
 public final class CommandFormatException extends RuntimeException {
     private static final long serialVersionUID = 1L;

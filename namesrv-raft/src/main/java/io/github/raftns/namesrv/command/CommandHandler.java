@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.command;
 
-/** One method a command, so that a forgotten one does not compile. */
+/** Visits a {@link Command}. It has one method for each kind, so that a forgotten kind does not compile. */
 public interface CommandHandler<R> {
     R on(RegisterBroker command);
 

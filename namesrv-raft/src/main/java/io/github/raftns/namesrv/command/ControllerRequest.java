@@ -6,8 +6,8 @@ import io.github.raftns.rpc.model.Registration;
 import java.util.Objects;
 
 /**
- * What somebody wants changed, before the leader judged it. An intent may be forwarded once; a command never is. Most
- * intents need no judging; a registration becomes a difference first.
+ * Represents a request to the controller on the leader, before it is validated. A request may be forwarded once. Most
+ * requests hold a command that is proposed as it is; a registration is first reduced to a difference.
  */
 public sealed interface ControllerRequest
         permits ControllerRequest.Register,
@@ -16,18 +16,18 @@ public sealed interface ControllerRequest
                 ControllerRequest.Confirm,
                 ControllerRequest.Direct {
     /**
-     * A registration; the leader turns it into {@link RegisterBroker} commands, or none.
+     * A registration, which the leader turns into zero or more {@link RegisterBroker} commands.
      *
-     * @param base null for one that is as its broker sent it. Else the topics that are as the state at this base has
-     *     them are left out, and the leader refuses it with {@link Refusal#BASE_MOVED} when its own state is another:
-     *     then it must be sent whole
-     * @param hash null for one that other nodes send without asking; see {@link Offer}
+     * @param base null for a registration as the broker sent it. Otherwise the topics that are unchanged from the state
+     *     at this base are omitted. If the leader's state differs, it refuses with {@link Refusal#BASE_MOVED}, and the
+     *     full table must be sent
+     * @param hash null for a registration that nodes forward without an {@link Offer} first
      */
     record Register(Registration registration, Base base, RegistrationHash hash) implements ControllerRequest {
         public Register {
             Objects.requireNonNull(registration, "registration");
             if (base != null && hash != null) {
-                throw new IllegalArgumentException("what leaves something out is not what its broker said");
+                throw new IllegalArgumentException("a difference cannot carry the hash of a full registration");
             }
         }
 
@@ -43,9 +43,10 @@ public sealed interface ControllerRequest
     }
 
     /**
-     * Asks whether the leader was told a large registration as well, by its broker or by another node, before it is sent
-     * there. Writes nothing. {@code Unchanged}: it was, and the registration stands, as after {@link Confirm}. {@code
-     * Refused} with {@link Refusal#UNHEARD}: it must be sent. Anything else became of the other copy.
+     * Asks whether the leader already has a large registration, from the broker or from another node, before the body
+     * is sent. It writes nothing. {@code Unchanged} means that it has, and that the broker is registered, as after
+     * {@link Confirm}. {@link Refusal#BODY_REQUIRED} means that the body must be sent. Any other outcome is that of the
+     * other copy.
      */
     record Offer(BrokerKey broker, RegistrationHash hash) implements ControllerRequest {
         public Offer {
@@ -55,10 +56,10 @@ public sealed interface ControllerRequest
     }
 
     /**
-     * What has changed of a registration, as its broker sent it: a part of its table, under a new data version. {@code
-     * Refused} when that registration has gone: from the part alone no other is made.
+     * An incremental change of a registration: a part of the broker's table, under a new data version. It is
+     * {@code Refused} if that registration is gone, since a part cannot create a new one.
      *
-     * @param epoch of the registration that is updated
+     * @param epoch the registration that is updated
      */
     record Update(Registration changes, Epoch epoch) implements ControllerRequest {
         public Update {
@@ -68,9 +69,9 @@ public sealed interface ControllerRequest
     }
 
     /**
-     * Asks whether a registration stands, and tells the leader that its broker lives (design D8). Writes nothing.
-     * {@code Unchanged}: it stood after the question was asked, and its lease is a full one. {@code Refused}: it has
-     * gone.
+     * Asks whether a broker is still registered with this epoch, and counts as a heartbeat. It writes nothing.
+     * {@code Unchanged} means that it was still registered after the request arrived, and that its lease is renewed.
+     * {@code Refused} means that the registration is gone.
      */
     record Confirm(BrokerKey broker, Epoch epoch) implements ControllerRequest {
         public Confirm {

@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.wire.ControllerRequestWire;
 import io.github.raftns.rpc.model.Epoch;
 import java.nio.ByteBuffer;
 
-/** Intents as the bytes a node forwards to the leader. Called by replication; stateless, any thread. */
+/** Encodes the requests that a node forwards to the leader. Called by replication; stateless, any thread. */
 public final class ControllerRequestCodec {
     /** The format this release reads and writes. */
     public static final int FORMAT = 1;
@@ -50,7 +50,7 @@ public final class ControllerRequestCodec {
     /**
      * Reads all remaining bytes; the buffer's position is left as it is.
      *
-     * @throws CommandFormatException when they are not exactly one intent of this format
+     * @throws CommandFormatException when they are not exactly one request of this format
      */
     public static ControllerRequest decode(ByteBuffer bytes) {
         ControllerRequestWire.ControllerRequestEnvelope envelope =

@@ -5,8 +5,8 @@ import io.github.raftns.rpc.model.TopicName;
 import java.util.Objects;
 
 /**
- * Removes a topic from every broker, or from those of one cluster, and leaves a tombstone with the data versions it
- * judged, so that only a report under a newer version brings it back (design D7).
+ * Removes a topic from every broker, or from those of one cluster. It leaves a tombstone with the brokers' current data
+ * versions, so that only a registration with a newer version brings the topic back.
  *
  * @param cluster null = all clusters
  */

@@ -9,8 +9,8 @@ import java.util.Objects;
 
 /**
  * Removes topics that a broker's complete registration did not hold any more, while
- * {@link ClusterSetting#DELETE_TOPIC_WITH_BROKER_REGISTRATION} is on (design D7). Leaves no tombstone: whoever reports
- * one of them again brings it back.
+ * {@link ClusterSetting#DELETE_TOPIC_WITH_BROKER_REGISTRATION} is on. Leaves no tombstone: whoever reports one of them
+ * again brings it back.
  *
  * @param broker who registered
  * @param base the state in which the table was proven complete and they were missing

@@ -6,10 +6,10 @@ import io.github.raftns.rpc.model.Term;
 import java.util.Objects;
 
 /**
- * The verdict that a session has been idle for too long.
+ * Removes a session that the leader has found idle for too long.
  *
- * @param used entry of its last use, as judged; the machine refuses it when the session was used since
- * @param term the leadership in which it was judged; the machine refuses it in an entry of another term (design D3)
+ * @param used the index of its last use, as the leader saw it; the machine refuses it when the session was used since
+ * @param term the term in which the leader decided it; the machine refuses it in an entry of another term
  */
 public record EvictSession(SessionId session, LogIndex used, Term term) implements Command {
     public EvictSession {

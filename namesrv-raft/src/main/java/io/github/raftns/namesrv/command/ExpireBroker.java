@@ -7,12 +7,12 @@ import io.github.raftns.rpc.model.Term;
 import java.util.Objects;
 
 /**
- * The verdict that a broker's lease ran out.
+ * Removes a broker whose lease has run out on the leader.
  *
- * @param epoch the registration that was judged
- * @param term the leadership in which it was judged; the machine refuses it in an entry of another term (design D3)
- * @param expectedVersion the data version that the broker had registered last when it was judged: one that has registered since
- *     lives. Null: any
+ * @param epoch the registration that the decision is about
+ * @param term the term in which the leader decided it; the machine refuses it in an entry of another term
+ * @param expectedVersion the data version that the broker had registered last when the leader decided; a broker that
+ *     has registered since is alive and is spared. Null matches any version
  */
 public record ExpireBroker(BrokerKey broker, Epoch epoch, Term term, DataVersion expectedVersion) implements Command {
     public ExpireBroker {

@@ -7,15 +7,15 @@ import io.github.raftns.rpc.model.Term;
 import java.util.Objects;
 
 /**
- * The verdict that a broker hangs: it stays registered, and no answer shows it until it is heard again (design D12).
- * Of a broker that is fenced already nothing changes: the first fence keeps its time and cause. Counts 1 when the fence
- * is new, 0 otherwise.
+ * Fences a hung broker: it stays registered, but is left out of all responses until it shows that it is alive. Of a
+ * broker that is fenced already nothing changes: the first fence keeps its time and cause. Counts 1 when the fence is
+ * new, 0 otherwise.
  *
- * @param epoch the registration that was judged
- * @param term the leadership in which it was judged; the machine refuses it in an entry of another term (design D3)
- * @param leaderTimeMillis wall clock of the leader, for people
- * @param expectedVersion the data version that the broker had registered last when it was judged: one that has registered since
- *     lives. Null: any
+ * @param epoch the registration that the decision is about
+ * @param term the term in which the leader decided it; the machine refuses it in an entry of another term
+ * @param leaderTimeMillis wall clock of the leader, for display only
+ * @param expectedVersion the data version that the broker had registered last when the leader decided; a broker that
+ *     has registered since is alive and is spared. Null matches any version
  */
 public record FenceBroker(
         BrokerKey broker, Epoch epoch, Term term, FenceCause cause, long leaderTimeMillis, DataVersion expectedVersion)

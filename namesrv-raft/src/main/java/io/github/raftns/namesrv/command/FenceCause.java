@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.command;
 
 /**
- * What a broker did not answer when it was fenced (design D12). The number is part of log and state and never reused.
+ * Says which probe a broker did not answer when it was fenced. The number is part of log and state and never reused.
  */
 public enum FenceCause {
     /** Its own listening address, which had answered before. */

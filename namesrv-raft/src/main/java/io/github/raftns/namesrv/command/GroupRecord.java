@@ -6,10 +6,10 @@ import io.github.raftns.rpc.model.LogIndex;
 import java.util.Objects;
 
 /**
- * The row of one broker name. It exists while the name has members, tombstones or a mask.
+ * Holds the stored row of one broker name. It exists while the name has members, tombstones or a mask.
  *
  * @param cluster that of the first member; it stays when members of another cluster join, as in stock
- * @param revision index of the last entry that changed any row of this name; the base of differences (design D7)
+ * @param revision index of the last entry that changed any row of this name; the base of differences
  * @param mask null when write permission is as reported
  */
 public record GroupRecord(BrokerName name, ClusterName cluster, LogIndex revision, Mask mask) {
@@ -20,10 +20,10 @@ public record GroupRecord(BrokerName name, ClusterName cluster, LogIndex revisio
     }
 
     /**
-     * Write permission is wiped for all topics of the name (design D14).
+     * Write permission is wiped for all topics of the name.
      *
      * @param since index of the entry that wiped it
-     * @param sinceMillis wall clock of the leader then, for people
+     * @param sinceMillis wall clock of the leader then, for display only
      */
     public record Mask(LogIndex since, long sinceMillis) {
         public Mask {

@@ -12,15 +12,15 @@ import io.github.raftns.rpc.model.LogIndex;
 import java.util.Objects;
 
 /**
- * The row of one registered broker. It exists exactly as long as the broker is registered.
+ * Holds the stored row of one registered broker. It exists exactly as long as the broker is registered.
  *
  * @param cluster the cluster this member registered for, which may differ from its group's
- * @param epoch index of the entry that created this registration (design D6)
+ * @param epoch index of the entry that created this registration
  * @param dataVersion of the last completely applied registration, {@link DataVersion#INITIAL} before one
  * @param haServerAddress null when not reported
  * @param heartbeatTimeoutMillis 0 when not reported
  * @param zone null when not reported
- * @param registeredAtMillis wall clock of the leader at the epoch, for people
+ * @param registeredAtMillis wall clock of the leader at the epoch, for display only
  * @param fence null when the broker is live, that is, shown in answers
  */
 public record MemberRecord(
@@ -100,10 +100,10 @@ public record MemberRecord(
     }
 
     /**
-     * The broker is registered and hangs: answers leave it out as if it had been removed (design D12).
+     * The broker is registered and hangs: answers leave it out as if it had been removed.
      *
      * @param since index of the entry that fenced it
-     * @param sinceMillis wall clock of the leader then, for people
+     * @param sinceMillis wall clock of the leader then, for display only
      */
     public record Fence(LogIndex since, long sinceMillis, FenceCause cause) {
         public Fence {

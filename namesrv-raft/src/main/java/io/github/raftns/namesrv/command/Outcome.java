@@ -3,7 +3,10 @@ package io.github.raftns.namesrv.command;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.Objects;
 
-/** What became of an intent or a command. The caller's next move is in the type; success is only ever {@link Applied} or {@link Unchanged}. */
+/**
+ * Reports the result of a request or command. The type tells the caller what to do next, and only {@link Applied} and
+ * {@link Unchanged} mean success.
+ */
 public sealed interface Outcome
         permits Outcome.Applied,
                 Outcome.Unchanged,
@@ -22,14 +25,14 @@ public sealed interface Outcome
         }
     }
 
-    /** The state at this index already says what was asked for; nothing was logged. */
+    /** The state at this index is already as requested; nothing was logged. */
     record Unchanged(LogIndex index) implements Outcome {
         public Unchanged {
             Objects.requireNonNull(index, "index");
         }
     }
 
-    /** Judged by the machine (or by the leader) and refused; nothing changed. Asking again changes nothing. */
+    /** Refused by the state machine or the leader; nothing changed. Asking again changes nothing. */
     record Refused(Refusal reason, String detail) implements Outcome {
         public Refused {
             Objects.requireNonNull(reason, "reason");
@@ -55,14 +58,14 @@ public sealed interface Outcome
         }
     }
 
-    /** Proposed or sent, and no word of its fate: it may have been applied or may yet be. Only an idempotent retry is safe. */
+    /** Proposed or sent, with no response: it may have been applied or may yet be. Only an idempotent retry is safe. */
     record Unknown(String why) implements Outcome {
         public Unknown {
             Objects.requireNonNull(why, "why");
         }
     }
 
-    /** Whether the intent holds in the state. */
+    /** Whether the state reflects the request. */
     default boolean isSuccess() {
         return this instanceof Applied || this instanceof Unchanged;
     }

@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.wire.OutcomeWire;
 import io.github.raftns.rpc.model.LogIndex;
 import java.nio.ByteBuffer;
 
-/** Outcomes as the bytes the leader answers to a forwarded intent. Called by replication; stateless, any thread. */
+/** Encodes the leader's response to a forwarded request. Called by replication; stateless, any thread. */
 public final class OutcomeCodec {
     /** The format this release reads and writes. */
     public static final int FORMAT = 1;

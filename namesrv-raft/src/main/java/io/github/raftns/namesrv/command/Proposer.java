@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.command;
 import io.github.raftns.rpc.model.Term;
 import java.util.concurrent.CompletionStage;
 
-/** The way into the log. Any thread; never blocks. */
+/** Proposes commands to the Raft log. Any thread; never blocks. */
 public interface Proposer {
     /**
      * Proposes a command on this node. The stage completes, never on the apply thread, with {@code Applied} or
@@ -13,6 +13,9 @@ public interface Proposer {
      */
     CompletionStage<Outcome> propose(Command command);
 
-    /** The same for a verdict: only an entry of exactly this term will carry it; otherwise {@code NotLeader}. */
+    /**
+     * The same for a decision of the leader, such as an expiry: only an entry of exactly this term will carry it;
+     * otherwise {@code NotLeader}.
+     */
     CompletionStage<Outcome> propose(Command command, Term expectedTerm);
 }

@@ -9,8 +9,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Puts a topic on broker names that have members, without a registration (217): on all of them or, when one is not
- * registered, on none. A mapping that a broker name reports of the topic stays; a tombstone goes.
+ * Puts a topic on broker names that have members, without a registration ({@code REGISTER_TOPIC_IN_NAMESRV}, code 217):
+ * on all of them or, when one is not registered, on none. A mapping that a broker name reports of the topic stays; a
+ * tombstone goes.
  *
  * @param queues what each broker name holds of the topic, each of them under the topic's own name; sorted, unmodifiable
  */

@@ -1,26 +1,37 @@
 package io.github.raftns.namesrv.command;
 
-/** Why a command was refused. The number is part of the wire and log formats and never reused. */
+/** Lists the reasons why a command can be refused. The number is part of the wire and log formats and never reused. */
 public enum Refusal {
-    /** The broker has registered anew since, or is gone: the verdict or goodbye was meant for an older epoch. */
+    /**
+     * The broker has registered anew since, or is gone: the expiry, fence or unregister was meant for an older epoch.
+     */
     STALE_EPOCH(1),
-    /** A verdict reached in one term arrived in an entry of another. */
+    /** A decision that the leader made in one term arrived in an entry of another term. */
     WRONG_TERM(2),
-    /** The rows that a difference was judged against have changed. */
+    /** The rows that a difference was computed from have changed. */
     BASE_MOVED(3),
     /** The id is held by another address that reports a later state version (a newer master epoch). */
     NEWER_STATE_VERSION(4),
     /** There is no such broker. */
     UNKNOWN_BROKER(5),
-    /** What was asked for is longer than one entry of the log, or one message between nodes, may be; or a name would have too many members. */
+    /**
+     * What was asked for is longer than one entry of the log, or one message between nodes, may be; or a name would
+     * have too many members.
+     */
     TOO_LARGE(6),
-    /** The broker name or id is held by another broker, and names are strict ({@link ClusterSetting#STRICT_BROKER_NAMES}). */
+    /**
+     * The broker name or id is held by another broker, and names are strict
+     * ({@link ClusterSetting#STRICT_BROKER_NAMES}).
+     */
     NAME_TAKEN(7),
-    /** The table has no room for more. */
+    /** The state has reached {@code raft.tableBytesMax}. */
     TABLE_FULL(8),
-    /** The session is not known any more, or the write lies below its window: whether it was applied before is forgotten. */
+    /**
+     * The session is not known any more, or the write lies below its window: whether it was applied before is
+     * forgotten.
+     */
     SESSION_EXPIRED(9),
-    /** The leader was not told this registration otherwise, and wants it sent ({@link ControllerRequest.Offer}). */
+    /** The leader does not have the offered registration and needs its body ({@link ControllerRequest.Offer}). */
     BODY_REQUIRED(10);
 
     private final int number;

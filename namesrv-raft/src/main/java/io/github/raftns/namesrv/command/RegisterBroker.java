@@ -4,17 +4,17 @@ import io.github.raftns.rpc.model.Registration;
 import java.util.Objects;
 
 /**
- * A broker's record, and the topics that differ from the state the leader judged (design D7): added and changed ones,
- * never removed ones.
+ * Stores a broker's record and the topics that differ from the leader's state: added and changed ones, never removed
+ * ones.
  *
  * <p>A change too big for one entry goes as several of these for one registration. All but the last carry
  * {@code complete == false} and leave the stored data version as it was, so that a broker whose last part is lost still
  * differs and is registered anew.
  *
  * @param registration who and what; its table holds only the differing topics, or all of them when {@code base} is null
- * @param base what the difference was judged against, null when the table is whole and needs no base
+ * @param base the state that the difference was computed from, null when the table is whole and needs no base
  * @param complete whether this is the last (or only) part
- * @param leaderTimeMillis wall clock of the leader, for people; decides nothing
+ * @param leaderTimeMillis wall clock of the leader, for display only; decides nothing
  */
 public record RegisterBroker(Registration registration, Base base, boolean complete, long leaderTimeMillis)
         implements Command {

@@ -8,7 +8,7 @@ import io.github.raftns.rpc.model.TopicTable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A registration as a protobuf value, in log entries and forwarded intents. Stateless; any thread. */
+/** Encodes a registration as a protobuf value, for log entries and forwarded requests. Stateless; any thread. */
 final class RegistrationCodec {
     private RegistrationCodec() {}
 

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.command;
 
 /**
- * How a broker worded a registration: 128 bits that another of the same broker has only when it says the same. By it the
- * leader knows again what another node was told as well.
+ * Identifies the content of a registration by a 128-bit hash. Two registrations of one broker have the same hash only
+ * if they have the same content, so the leader can recognise one that another node received too.
  */
 public record RegistrationHash(long high, long low) {}

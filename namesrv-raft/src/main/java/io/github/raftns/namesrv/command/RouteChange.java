@@ -10,7 +10,7 @@ import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Objects;
 
-/** One row that an applied entry put or removed; the view is built from these alone. */
+/** Describes one row that an applied entry put or removed. The route view is built from these alone. */
 public sealed interface RouteChange
         permits RouteChange.GroupPut,
                 RouteChange.GroupRemoved,

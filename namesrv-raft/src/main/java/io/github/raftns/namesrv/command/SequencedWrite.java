@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.command;
 import io.github.raftns.rpc.model.WriteNumber;
 import java.util.Objects;
 
-/** A write that is applied once, however many entries carry its number (design D17). */
+/** Wraps a write in a session, so that it is applied once however many log entries carry its number. */
 public record SequencedWrite(WriteNumber number, Write write) implements Command {
     public SequencedWrite {
         Objects.requireNonNull(number, "number");

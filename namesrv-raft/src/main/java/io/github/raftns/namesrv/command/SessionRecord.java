@@ -10,8 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the state knows of a writer's session: what became of its latest writes, so that a repeat is answered and not
- * applied (design D17).
+ * Holds the results of a session's latest writes, so that a retry is answered and not applied again.
  *
  * @param used the entry that opened it or applied its last write; a repeat is no use
  * @param lowest what is below this sequence is forgotten, and refused when it comes
@@ -63,7 +62,7 @@ public record SessionRecord(SessionId id, LogIndex used, long lowest, SortedMap<
                 : Optional.ofNullable(results.get(number.sequence()));
     }
 
-    /** What a write or a verdict on a session that is gone is answered. */
+    /** Returns the outcome of a write to, or an eviction of, a session that no longer exists. */
     public static Outcome unknown(SessionId session) {
         return new Outcome.Refused(Refusal.SESSION_EXPIRED, "there is no session " + session + " any more");
     }

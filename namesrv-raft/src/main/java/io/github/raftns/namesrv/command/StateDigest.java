@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.command;
 
 /**
- * The sum modulo 2^128 of a hash of every row but the applied index (design D5). Equal states have equal digests; the
- * sum makes it independent of order, so that each entry updates it by the rows it touched.
+ * Summarises a state as the sum modulo 2^128 of a hash of every row except the applied index. Equal states have equal
+ * digests; the sum makes it independent of order, so that each entry updates it by the rows it touched.
  */
 public record StateDigest(long high, long low) {
     public static final StateDigest EMPTY = new StateDigest(0, 0);

@@ -6,8 +6,8 @@ import com.google.protobuf.Parser;
 import java.nio.ByteBuffer;
 
 /**
- * What protobuf lets pass and replicated bytes must not: missing and unknown fields, fields given twice, text that
- * would be written as question marks. Stateless; any thread.
+ * Rejects what protobuf tolerates and replicated bytes must not contain: missing, unknown and duplicate fields, and
+ * text that would be written as question marks. Stateless; any thread.
  */
 public final class StrictWire {
     private StrictWire() {}

@@ -11,10 +11,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A topic that was deleted from a broker name. A member's report of it is ignored until it comes under a data version
- * newer than the one judged for that member; a member not judged then may bring it back at once.
+ * Records that a topic was deleted from a broker name. A member's report of the topic is ignored until its data version
+ * is newer than the one stored here. A member without a stored version may bring the topic back at once.
  *
- * @param versions data version of each member when the topic was deleted; sorted, unmodifiable
+ * @param versions the data version of each member when the topic was deleted; sorted, unmodifiable
  */
 public record Tombstone(BrokerName broker, TopicName topic, LogIndex since, SortedMap<BrokerId, DataVersion> versions) {
     public Tombstone {
@@ -24,7 +24,7 @@ public record Tombstone(BrokerName broker, TopicName topic, LogIndex since, Sort
         versions = Collections.unmodifiableSortedMap(new TreeMap<>(versions));
     }
 
-    /** Whether the topic had been deleted already when the state was there; else that is news to whoever read it then. */
+    /** Whether the topic had already been deleted at this index. */
     public boolean existedAt(LogIndex index) {
         return since.compareTo(index) <= 0;
     }

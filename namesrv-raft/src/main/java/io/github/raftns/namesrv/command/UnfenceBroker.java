@@ -6,11 +6,11 @@ import io.github.raftns.rpc.model.Term;
 import java.util.Objects;
 
 /**
- * The verdict that a fenced broker lives: every answer shows it again as it stands in the state. Of a broker that is
+ * Lifts the fence of a broker that is alive again, so that responses include it as it is stored. Of a broker that is
  * not fenced nothing changes. Counts 1 when there was a fence to lift, 0 otherwise.
  *
- * @param epoch the registration that was judged
- * @param term the leadership in which it was judged; the machine refuses it in an entry of another term (design D3)
+ * @param epoch the registration that the decision is about
+ * @param term the term in which the leader decided it; the machine refuses it in an entry of another term
  */
 public record UnfenceBroker(BrokerKey broker, Epoch epoch, Term term) implements Command {
     public UnfenceBroker {

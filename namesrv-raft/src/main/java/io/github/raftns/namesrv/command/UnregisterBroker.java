@@ -5,10 +5,10 @@ import io.github.raftns.rpc.model.Epoch;
 import java.util.Objects;
 
 /**
- * A goodbye: the member leaves, if its registration is still the one the goodbye was meant for (design D6).
+ * Removes a broker that sent {@code UNREGISTER_BROKER} (code 104), unless it has registered with a new epoch since.
  *
- * @param broker as it introduced itself; the member is found by name and address, as in stock (its id is not compared)
- * @param epoch the registration that says goodbye
+ * @param broker as it identified itself; the member is found by name and address, as in stock (its id is not compared)
+ * @param epoch the registration to remove
  */
 public record UnregisterBroker(BrokerIdentity broker, Epoch epoch) implements Command {
     public UnregisterBroker {

@@ -19,9 +19,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The domain's nouns as protobuf values; log entries, forwarded intents and the state's rows share them. Equal values
- * give equal bytes. Stateless; any thread. Reading throws {@link CommandFormatException}, or {@link
- * IllegalArgumentException} from the nouns themselves.
+ * Encodes the value types that log entries, forwarded requests and stored rows share as protobuf. Equal values give
+ * equal bytes. Stateless; any thread. Reading throws {@link CommandFormatException}, or
+ * {@link IllegalArgumentException} from the constructors of the value types.
  */
 public final class ValueCodec {
     private ValueCodec() {}
@@ -69,7 +69,7 @@ public final class ValueCodec {
                 new BrokerAddress(wire.getAddress()));
     }
 
-    /** Only for filter servers that were said; their absence is an absent field. */
+    /** Only for filter servers that were reported; their absence is an absent field. */
     public static ValueWire.FilterServers toWire(FilterServers servers) {
         ValueWire.FilterServers.Builder wire = ValueWire.FilterServers.newBuilder();
         for (String address : servers.addresses()) {
@@ -78,9 +78,9 @@ public final class ValueCodec {
         return wire.build();
     }
 
-    public static FilterServers fromWire(boolean said, ValueWire.FilterServers wire) {
+    public static FilterServers fromWire(boolean reported, ValueWire.FilterServers wire) {
         StrictWire.known(wire);
-        return said ? FilterServers.of(wire.getAddressesList()) : FilterServers.UNSAID;
+        return reported ? FilterServers.of(wire.getAddressesList()) : FilterServers.UNSAID;
     }
 
     public static ValueWire.ActingMaster toWire(ActingMaster actingMaster) {

@@ -1,4 +1,4 @@
 package io.github.raftns.namesrv.command;
 
-/** What a client may have done once, however often it asks, as a {@link SequencedWrite}. */
+/** Marks the commands that a client can wrap in a {@link SequencedWrite} to have them applied exactly once. */
 public sealed interface Write extends Command permits PutKv, DeleteKv, PutTopic, DeleteTopic, ChangePermission {}

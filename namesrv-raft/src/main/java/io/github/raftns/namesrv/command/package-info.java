@@ -1,11 +1,12 @@
 /**
- * The log's vocabulary: what goes in ({@link io.github.raftns.namesrv.command.Command}, made from an
- * {@link io.github.raftns.namesrv.command.ControllerRequest}), what comes out
- * ({@link io.github.raftns.namesrv.command.Outcome}, {@link io.github.raftns.namesrv.command.RouteChange}), the rows of
- * the state as values, and the port through which commands enter
- * ({@link io.github.raftns.namesrv.command.Proposer}).
+ * Defines the values that go into and come out of the Raft log, and their protobuf encoding.
  *
- * <p>Owns the bytes of every command version ever released. Immutable values; any thread. May know {@code rpc.model}.
- * Imports no time, threads, I/O, randomness or loggers (checked).
+ * <p>A node sends a {@link ControllerRequest} to the leader. The leader turns it into a {@link Command} and passes that
+ * to a {@link Proposer}; {@link CommandCodec} encodes it as a log entry. Applying the entry yields an {@link Outcome}
+ * for the sender and a {@link RouteChange} for each changed row. The rows themselves are {@link GroupRecord},
+ * {@link MemberRecord}, {@link Tombstone} and {@link SessionRecord}.
+ *
+ * <p>The package owns the bytes of every command format ever released. All values are immutable and may be shared
+ * between threads. It imports no time, threads, I/O, randomness or loggers, which a test checks.
  */
 package io.github.raftns.namesrv.command;

@@ -12,50 +12,51 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The part of the leader's desk for commands that can be proposed as they are. An administration command arrives once
- * for every node, and only what would change a row becomes an entry:
+ * Proposes the commands that need no diff, such as admin writes, unregisters and session commands, unless they would
+ * change nothing. {@code mqadmin} and brokers send each command to every node, so most copies must not become log
+ * entries.
  *
  * <pre>
- * settled for good ({@link FinalOutcomes}) -------------------> its outcome
- * would change a row of this state -----------------------------> proposed
- * this state says it already: a majority is asked (ReadIndex)
- *        it still does -----------------------------------------> Unchanged
- *        it does not any more ----------------------------------> proposed
- *        no majority answers in time ---------------------------> NotLeader: nothing was done, to be tried again
+ * the outcome is already final (FinalOutcomes)  -> that outcome
+ * the command would change a row                -> propose it
+ * the command is a no-op (NoOpDetector)         -> confirm with a quorum (ReadIndex), then:
+ *     still a no-op                             -> Unchanged
+ *     no longer a no-op                         -> propose it
+ *     no quorum in time                         -> NotLeader: nothing was done, safe to retry
  * </pre>
  *
- * <p>A majority must be asked because this node may have been deposed without knowing: its state would then say nothing
- * of what others were told since. Without one nothing is proposed either: the sender may have given up by then, and
- * what it does not wait for any more must not come true later. Any thread.
+ * <p>The quorum is needed because this node may have been deposed without knowing, and would then miss newer writes.
+ * Without a quorum nothing is proposed either: the sender may have given up by then, and a write that it no longer
+ * waits for must not take effect later. Thread-safe.
  */
 final class AdminCommandProcessor {
     private final Controller.Ports ports;
     private final ControllerLimits limits;
-    private final AtomicInteger underWay = new AtomicInteger();
+    private final AtomicInteger inFlight = new AtomicInteger();
 
     AdminCommandProcessor(Controller.Ports ports, ControllerLimits limits) {
         this.ports = ports;
         this.limits = limits;
     }
 
-    /** Empty when too many are under way. */
+    /** Returns empty when too many commands are in flight. */
     Optional<CompletionStage<Outcome>> handle(Command command) {
         RouteView view = ports.views().view();
-        Optional<Outcome> settled = FinalOutcomes.find(view, command);
-        if (settled.isPresent()) {
-            return Optional.of(CompletableFuture.completedStage(settled.get()));
+        Optional<Outcome> known = FinalOutcomes.find(view, command);
+        if (known.isPresent()) {
+            return Optional.of(CompletableFuture.completedStage(known.get()));
         }
-        if (underWay.incrementAndGet() > limits.jobs()) {
-            underWay.decrementAndGet();
+        if (inFlight.incrementAndGet() > limits.jobs()) {
+            inFlight.decrementAndGet();
             return Optional.empty();
         }
-        // within a stage, so that whatever throws is counted out as well
+        // Inside a stage, so that the counter is also decremented if something throws.
         return Optional.of(CompletableFuture.completedStage(view)
-                .thenCompose(seen -> NoOpDetector.isNoOp(seen, command) ? confirmed(command) : proposed(command))
-                .whenComplete((word, fault) -> underWay.decrementAndGet()));
+                .thenCompose(seen -> NoOpDetector.isNoOp(seen, command) ? confirmNoOp(command) : propose(command))
+                .whenComplete((outcome, fault) -> inFlight.decrementAndGet()));
     }
 
-    private CompletionStage<Outcome> confirmed(Command command) {
+    private CompletionStage<Outcome> confirmNoOp(Command command) {
         return ports.barrier()
                 .await(ReadPolicy.LINEARIZABLE, limits.confirmation())
                 .handle((passed, fault) -> fault == null)
@@ -67,23 +68,23 @@ final class AdminCommandProcessor {
                     return NoOpDetector.isNoOp(view, command)
                             ? CompletableFuture.completedStage(
                                     new Outcome.Unchanged(view.at().index()))
-                            : proposed(command);
+                            : propose(command);
                 });
     }
 
-    private CompletionStage<Outcome> proposed(Command command) {
-        return ports.proposer().propose(stamped(command));
+    private CompletionStage<Outcome> propose(Command command) {
+        return ports.proposer().propose(withLeaderTime(command));
     }
 
-    /** A mask shows the leader's time, whichever node it was asked of. */
-    private Command stamped(Command command) {
+    /** A permission change carries the leader's time, whichever node received it. */
+    private Command withLeaderTime(Command command) {
         if (command instanceof SequencedWrite sequenced && sequenced.write() instanceof ChangePermission change) {
-            return new SequencedWrite(sequenced.number(), stamped(change));
+            return new SequencedWrite(sequenced.number(), withLeaderTime(change));
         }
-        return command instanceof ChangePermission change ? stamped(change) : command;
+        return command instanceof ChangePermission change ? withLeaderTime(change) : command;
     }
 
-    private ChangePermission stamped(ChangePermission change) {
+    private ChangePermission withLeaderTime(ChangePermission change) {
         return new ChangePermission(
                 change.broker(), change.writable(), ports.wallClock().millis());
     }

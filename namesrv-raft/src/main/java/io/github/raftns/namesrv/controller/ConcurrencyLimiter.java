@@ -7,36 +7,36 @@ import java.util.Queue;
 import java.util.Set;
 
 /**
- * A few at once, the others in the order of their coming. Any thread.
+ * Lets a fixed number of jobs run at once and queues the others in arrival order. Thread-safe.
  *
- * @param <T> told apart by {@code equals}
+ * @param <T> the jobs, distinguished by {@code equals}
  */
 final class ConcurrencyLimiter<T> {
-    private final int atOnce;
+    private final int runningMax;
     private final Set<T> running = new HashSet<>(); // guarded by this
     private final Queue<T> waiting = new ArrayDeque<>(); // guarded by this
 
-    ConcurrencyLimiter(int atOnce) {
-        this.atOnce = atOnce;
+    ConcurrencyLimiter(int runningMax) {
+        this.runningMax = runningMax;
     }
 
-    /** @return whether its turn is now; else {@link #leave} of another gives it out */
-    synchronized boolean enter(T newcomer) {
-        if (running.size() == atOnce) {
-            waiting.add(newcomer);
+    /** @return true if the job may run now; otherwise it is queued, and a later {@link #leave} returns it */
+    synchronized boolean enter(T job) {
+        if (running.size() == runningMax) {
+            waiting.add(job);
             return false;
         }
-        return running.add(newcomer);
+        return running.add(job);
     }
 
     synchronized int waiting() {
         return waiting.size();
     }
 
-    /** @return whose turn is now */
-    synchronized Optional<T> leave(T one) {
-        if (!running.remove(one)) {
-            throw new IllegalStateException("it was not its turn: " + one);
+    /** @return the queued job that may run now, if any */
+    synchronized Optional<T> leave(T job) {
+        if (!running.remove(job)) {
+            throw new IllegalStateException("job is not running: " + job);
         }
         Optional<T> next = Optional.ofNullable(waiting.poll());
         next.ifPresent(running::add);

@@ -14,22 +14,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells people of {@link NameConflict}s, on the leader: each is counted once and warned of when it begins, and warned
- * of again every {@link #REMINDER} while it lasts. Two brokers that take an id from each other at each of their
- * heartbeats are one conflict with one end: when neither was seen at it for that long. However many claimants there
- * are, no more than {@link #LINES_A_MINUTE} are warned of; the others are counted and left out, and the next line says
- * how many.
+ * Logs and counts {@link NameConflict}s on the leader. A conflict is counted and logged when it begins, and logged
+ * again every {@link #REMINDER} while it lasts. Two brokers that take an id from each other at every heartbeat are one
+ * conflict, which ends when it has not been seen for that long. At most {@link #LINES_A_MINUTE} warnings are logged a
+ * minute. The others are counted and left out, and the next line says how many.
  *
- * <p>Kept in memory, by the leader alone: a new leader warns anew. Any thread.
+ * <p>The state is kept in the leader's memory only, so a new leader warns again. Thread-safe.
  */
 final class ConflictLog {
     /** Ten times as long as the longest interval between two registrations of a broker, 60 s. */
     static final Duration REMINDER = Duration.ofMinutes(10);
 
-    /** Conflicts remembered; beyond it the one not seen for longest is forgotten, and would be told as a new one. */
+    /** Beyond this many conflicts the least recently seen is forgotten, and would be reported as new. */
     static final int REMEMBERED_MAX = 1_000;
 
-    /** Lines a minute, of all conflicts together. */
+    /** The limit for all conflicts together. */
     static final int LINES_A_MINUTE = 60;
 
     private static final long MINUTE_NANOS = Duration.ofMinutes(1).toNanos();
@@ -38,8 +37,8 @@ final class ConflictLog {
 
     private final MonotonicClock clock;
     private final NodeMetrics metrics;
-    private final Map<Parties, Told> remembered = new LinkedHashMap<>(16, 0.75f, true); // guarded by this
-    private long minuteNanos; // its begin; guarded by this
+    private final Map<Parties, Occurrences> remembered = new LinkedHashMap<>(16, 0.75f, true); // guarded by this
+    private long minuteNanos; // start of the current minute; guarded by this
     private int linesOfMinute; // guarded by this
     private long leftOut; // since the last line; guarded by this
 
@@ -49,22 +48,22 @@ final class ConflictLog {
         this.minuteNanos = clock.nanoTime();
     }
 
-    /** A claim has been decided; one that was not is passed over. */
+    /** Records the outcome of a conflicting registration. An outcome that decides nothing is ignored. */
     void record(NameConflict conflict, Outcome outcome) {
         Optional<ConflictResult> result = conflict.result(outcome);
         if (result.isEmpty()) {
             return;
         }
-        Told told = tell(Parties.of(conflict, result.get()));
-        if (told.isNew()) {
+        Occurrences occurrences = countOccurrence(Parties.of(conflict, result.get()));
+        if (occurrences.isNew()) {
             metrics.brokerConflict(result.get());
         }
-        if (told.isDue()) {
-            takeLine().ifPresent(left -> warn(conflict, result.get(), told, left));
+        if (occurrences.isDue()) {
+            acquireLine().ifPresent(left -> warn(conflict, result.get(), occurrences, left));
         }
     }
 
-    private static void warn(NameConflict conflict, ConflictResult result, Told told, long leftOut) {
+    private static void warn(NameConflict conflict, ConflictResult result, Occurrences occurrences, long leftOut) {
         BrokerIdentity claimant = conflict.claimant();
         BrokerIdentity holder = conflict.holder();
         LOG.warn(
@@ -77,12 +76,12 @@ final class ConflictLog {
                 holder.key(),
                 holder.cluster(),
                 holder.address(),
-                told.seen(),
+                occurrences.seen(),
                 leftOut);
     }
 
-    /** How many lines were left out before this one; empty when this is left out too. */
-    private synchronized OptionalLong takeLine() {
+    /** Returns how many lines were left out before this one, or empty if this one must be left out too. */
+    private synchronized OptionalLong acquireLine() {
         long now = clock.nanoTime();
         if (now - minuteNanos >= MINUTE_NANOS) {
             minuteNanos = now;
@@ -98,11 +97,11 @@ final class ConflictLog {
         return OptionalLong.of(left);
     }
 
-    private synchronized Told tell(Parties parties) {
+    private synchronized Occurrences countOccurrence(Parties parties) {
         long now = clock.nanoTime();
-        Told before = remembered.get(parties);
-        Told after = before == null || now - before.lastNanos() >= REMINDER.toNanos()
-                ? Told.first(now)
+        Occurrences before = remembered.get(parties);
+        Occurrences after = before == null || now - before.lastNanos() >= REMINDER.toNanos()
+                ? Occurrences.first(now)
                 : before.seenAgain(now);
         remembered.put(parties, after);
         if (remembered.size() > REMEMBERED_MAX) {
@@ -111,7 +110,7 @@ final class ConflictLog {
         return after;
     }
 
-    /** Who claims against whom, whichever of them holds it at the moment. */
+    /** The two brokers of a conflict, whichever of them holds the name at the moment. */
     private record Parties(BrokerIdentity one, BrokerIdentity other, ConflictResult result) {
         static Parties of(NameConflict conflict, ConflictResult result) {
             boolean inOrder =
@@ -123,19 +122,19 @@ final class ConflictLog {
     }
 
     /**
-     * @param warnedNanos when it was warned of last
-     * @param lastNanos when it was seen last
-     * @param seen how often, since it began
-     * @param isDue whether it is to be warned of now
+     * @param warnedNanos when the conflict was last logged
+     * @param lastNanos when it was last seen
+     * @param seen how often it was seen since it began
+     * @param isDue whether it must be logged now
      */
-    private record Told(long warnedNanos, long lastNanos, long seen, boolean isDue) {
-        static Told first(long now) {
-            return new Told(now, now, 1, true);
+    private record Occurrences(long warnedNanos, long lastNanos, long seen, boolean isDue) {
+        static Occurrences first(long now) {
+            return new Occurrences(now, now, 1, true);
         }
 
-        Told seenAgain(long now) {
+        Occurrences seenAgain(long now) {
             boolean due = now - warnedNanos >= REMINDER.toNanos();
-            return new Told(due ? now : warnedNanos, now, seen + 1, due);
+            return new Occurrences(due ? now : warnedNanos, now, seen + 1, due);
         }
 
         boolean isNew() {

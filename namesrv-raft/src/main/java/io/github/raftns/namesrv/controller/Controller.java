@@ -52,44 +52,50 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leader's desk: turns registrations into differences from the applied state, and proposes them (design D7); other
- * commands go to {@link AdminCommandProcessor}. Called here by {@link WriteSubmitter} and, for other nodes, by replication.
+ * Handles writes on the Raft leader: it turns each broker registration into its difference from the applied state and
+ * proposes that to the log. Other commands go to {@link AdminCommandProcessor}. {@link WriteSubmitter} calls it for
+ * this node, and the Raft port for other nodes.
  *
  * <pre>
- * an offer is answered by what became of the same registration as others told it ({@link RegistrationDeduplicator})
+ * evaluating a registration against the route view    result
+ * --------------------------------------------------  -----------------------------------------------------
+ * it updates a registration that no longer exists     Refused STALE_EPOCH
+ * it is an update that a later one has superseded     Unchanged
+ * it is a difference from another state               Refused BASE_MOVED
+ * the state machine would refuse it                   Refused, without a log entry
+ * nothing differs, an unregister is in flight         evaluate again when that has finished
+ * nothing differs, liveness confirms it               Unchanged
+ * nothing differs, liveness says the broker is gone   evaluate again, three times; then Unknown
+ * something differs                                   propose the difference, or its first part
  *
- * judge: an update of a registration that has gone ----------> Refused
- *        a difference from another state than the view's ------> Refused BASE_MOVED
- *        an update that a later one has overtaken ------------> Unchanged at the view's index
- *        nothing differs, a goodbye under way ---------------> when that is decided: judge anew
- *        nothing differs, liveness confirms it --------------> Unchanged at the view's index
- *                         liveness refuses: it has gone -----> judge anew, three times; then Unknown
- *        the machine would refuse it ------------------------> Refused, without an entry in the log
- *        a difference, or its first part ---- propose ---+---> Applied, complete: done
- *          ^            ^                                |---> Applied, more to come: judge what is left, from the
- *          |            '--------------------------------|     view that shows the part
- *          '---------------------------------------------|---> Refused BASE_MOVED: judge anew, three times; then the
- *                                                        |     table goes whole, in parts without a base
- *                                                        '---> anything else: the sender's to handle
+ * outcome of the proposal                             result
+ * --------------------------------------------------  -----------------------------------------------------
+ * Applied, last part                                  Applied
+ * Applied, more to come                               evaluate the rest against the new view
+ * Refused BASE_MOVED                                  evaluate again, three times; then propose the full
+ *                                                     table, in parts without a base
+ * anything else                                       returned to the sender
  * </pre>
  *
- * <p>Each part of a big change is computed from the state that shows the part before it and names that as its base, so
- * whatever interleaves is seen or refused. Only the last one is {@code complete} and moves the stored data version: a
- * registration that stops half way still differs and is sent again. Parts without a base are judged topic by topic by
- * the machine, in the state they meet.
+ * <p>Each part of a large change is computed from the state that includes the previous part, and names that state as
+ * its {@link Base}, so a concurrent change is either seen or causes a refusal. Only the last part is {@code complete}
+ * and updates the stored data version: a registration that stops halfway still differs and is sent again. The state
+ * machine checks parts without a base topic by topic, against the state at that time.
  *
- * <p>A registration that claims the name of another broker is told of once it is decided ({@link ConflictLog}).
+ * <p>An offer (the hash of a large registration) is answered with the outcome of the same registration from another
+ * node; see {@link RegistrationDeduplicator}. A registration that claims another broker's name is reported to
+ * {@link ConflictLog} once its outcome is known.
  *
- * <p>Threads: any may call; judging runs on the workers, one job a broker name at a time ({@link RegistrationQueues}),
- * and a few large ones ({@link ConcurrencyLimiter}).
+ * <p>Any thread may call. Evaluation runs on the worker pool, one job at a time for each broker name
+ * ({@link RegistrationQueues}), and only a few large jobs at once ({@link ConcurrencyLimiter}).
  */
 public final class Controller implements ControllerApi {
     private static final Logger LOG = LoggerFactory.getLogger(Controller.class);
 
     /**
-     * The rooms and ports it stands on.
+     * The dependencies of the controller.
      *
-     * @param liveness takes followers' reports, and says what stands
+     * @param liveness takes the followers' heartbeat reports, and confirms that a broker is still registered
      */
     public record Ports(
             RouteViewHolder views,
@@ -102,159 +108,166 @@ public final class Controller implements ControllerApi {
             Executor workers,
             NodeMetrics metrics) {}
 
-    /** Topics of a registration. */
+    /** A registration with at least this many topics is large. */
     private static final int LARGE = 1_000;
 
-    /** Enough to keep the log busy; each goes in several entries, one after another. */
+    /** Enough to keep the log busy. Each large registration is written as several entries, one after another. */
     private static final int LARGE_AT_ONCE = 2;
 
-    /** The longest that a large one waits for its turn; as long as any is held. */
-    private static final Duration TURN_MAX = SubmitLimits.DEFAULT.registrationTimeout();
+    /** The longest time that a registration may wait in the queues: as long as its sender waits. */
+    private static final Duration QUEUE_WAIT_MAX = SubmitLimits.DEFAULT.registrationTimeout();
 
     /**
-     * Large ones that are read, or wait for their turn, when no other is asked for. Few, since each is four objects a topic
-     * that a collection moves while lookups wait.
+     * With this many large registrations being parsed or queued, the leader asks for no more. The limit is low because
+     * each takes four objects a topic, which the garbage collector moves while lookups wait.
      */
     private static final int READ_AHEAD = 2;
 
-    private static final Outcome UNHEARD = new Outcome.Refused(Refusal.BODY_REQUIRED, "it was not told otherwise");
+    private static final Outcome BODY_REQUIRED =
+            new Outcome.Refused(Refusal.BODY_REQUIRED, "the leader has no registration with this hash");
 
-    /** Of an offer whose table is being read here. */
-    private static final Outcome LATER = new Outcome.Overloaded("registrations before it");
+    /** The answer to an offer whose table this node is still parsing. */
+    private static final Outcome STILL_PARSING = new Outcome.Overloaded("earlier registrations");
 
-    /** What any offer of a table that has not been read would be told now. */
+    /** The answer to every offer of an unknown table while too many large registrations are pending. */
     public static final Outcome BUSY = new Outcome.Overloaded("large registrations");
 
     private final Ports ports;
     private final ControllerLimits limits;
-    private final RegistrationQueues lanes;
+    private final RegistrationQueues queues;
     private final AtomicInteger registrations = new AtomicInteger();
     private final AtomicLong topics = new AtomicLong(); // of those registrations
-    private final RegistrationDeduplicator heard = new RegistrationDeduplicator();
-    private final ConcurrencyLimiter<RegistrationJob> turns = new ConcurrencyLimiter<>(LARGE_AT_ONCE);
-    private final AdminCommandProcessor directs;
+    private final RegistrationDeduplicator deduplicator = new RegistrationDeduplicator();
+    private final ConcurrencyLimiter<RegistrationJob> largeJobs = new ConcurrencyLimiter<>(LARGE_AT_ONCE);
+    private final AdminCommandProcessor adminCommands;
     private final EventCounter shed;
     private final ConflictLog conflicts;
-    private final InFlightRequests goodbyes = new InFlightRequests();
+    private final InFlightRequests unregisters = new InFlightRequests();
 
     public Controller(Ports ports, ControllerLimits limits) {
         this.ports = ports;
         this.limits = limits;
-        this.lanes = new RegistrationQueues(limits.waitingPerBroker());
-        this.directs = new AdminCommandProcessor(ports, limits);
+        this.queues = new RegistrationQueues(limits.waitingPerBroker());
+        this.adminCommands = new AdminCommandProcessor(ports, limits);
         this.shed = ports.metrics().sheds(OverloadSource.DESK);
         this.conflicts = new ConflictLog(ports.clock(), ports.metrics());
     }
 
     @Override
     public CompletionStage<Outcome> handle(ControllerRequest request) {
-        Leadership belief = ports.leadership().current();
-        if (!belief.isLeader()) {
-            return CompletableFuture.completedStage(notLeader(belief));
+        Leadership leadership = ports.leadership().current();
+        if (!leadership.isLeader()) {
+            return CompletableFuture.completedStage(notLeader(leadership));
         }
         if (request instanceof ControllerRequest.Confirm confirm) {
             return confirm(confirm);
         }
         if (request instanceof ControllerRequest.Direct direct) {
-            return direct.command() instanceof UnregisterBroker goodbye ? goodbye(goodbye) : direct(direct.command());
+            return direct.command() instanceof UnregisterBroker unregister
+                    ? unregister(unregister)
+                    : direct(direct.command());
         }
         if (request instanceof ControllerRequest.Offer offer) {
-            return offered(offer, belief.term());
+            return answerOffer(offer, leadership.term());
         }
         return request instanceof ControllerRequest.Update update
                 ? update(update)
-                : register((ControllerRequest.Register) request, belief.term());
+                : register((ControllerRequest.Register) request, leadership.term());
     }
 
     private CompletionStage<Outcome> register(ControllerRequest.Register register, Term term) {
-        CompletionStage<Outcome> outcome = enter(job(register.registration(), register.base(), Epoch.NONE));
-        heard.heard(register, term, outcome);
+        CompletionStage<Outcome> outcome = enqueue(newJob(register.registration(), register.base(), Epoch.NONE));
+        deduplicator.record(register, term, outcome);
         return outcome;
     }
 
-    /** What was decided before the offer came does not speak for it: whether it stands is asked anew. */
-    private CompletionStage<Outcome> offered(ControllerRequest.Offer offer, Term term) {
-        Optional<RegistrationDeduplicator.Heard> found = heard.find(offer, term);
+    /** An earlier success is not enough for an offer: the broker must be confirmed to be still registered. */
+    private CompletionStage<Outcome> answerOffer(ControllerRequest.Offer offer, Term term) {
+        Optional<RegistrationDeduplicator.Received> found = deduplicator.find(offer, term);
         if (found.isEmpty()) {
             if (isBusy()) {
                 return CompletableFuture.completedStage(BUSY);
             }
-            return CompletableFuture.completedStage(heard.isExpected(offer) ? LATER : UNHEARD);
+            return CompletableFuture.completedStage(deduplicator.isExpected(offer) ? STILL_PARSING : BODY_REQUIRED);
         }
         return found.get().outcome().thenCompose(outcome -> {
             if (outcome.isSuccess()) {
-                return standing(found.get().broker());
+                return confirmRegistered(found.get().broker());
             }
-            return CompletableFuture.completedStage(outcome instanceof Outcome.Refused ? UNHEARD : outcome);
+            return CompletableFuture.completedStage(outcome instanceof Outcome.Refused ? BODY_REQUIRED : outcome);
         });
     }
 
-    /** What is read long before its turn only fills the heap. */
+    /** A table that is parsed long before it can be proposed only fills the heap. */
     private boolean isBusy() {
-        return heard.expected() + turns.waiting() >= READ_AHEAD;
+        return deduplicator.expected() + largeJobs.waiting() >= READ_AHEAD;
     }
 
-    private CompletionStage<Outcome> standing(BrokerIdentity broker) {
+    private CompletionStage<Outcome> confirmRegistered(BrokerIdentity broker) {
         MemberRecord member = ports.views().view().member(broker.key());
         if (member == null || !member.identity().equals(broker)) {
-            return CompletableFuture.completedStage(UNHEARD);
+            return CompletableFuture.completedStage(BODY_REQUIRED);
         }
         return confirm(new ControllerRequest.Confirm(broker.key(), member.epoch()))
-                .thenApply(word -> word instanceof Outcome.Refused ? UNHEARD : word);
+                .thenApply(confirmation -> confirmation instanceof Outcome.Refused ? BODY_REQUIRED : confirmation);
     }
 
-    private CompletionStage<Outcome> enter(ControllerRequest.Update update) {
-        return enter(job(update.changes(), null, update.epoch()));
+    private CompletionStage<Outcome> enqueue(ControllerRequest.Update update) {
+        return enqueue(newJob(update.changes(), null, update.epoch()));
     }
 
-    private RegistrationJob job(Registration registration, Base base, Epoch updated) {
+    private RegistrationJob newJob(Registration registration, Base base, Epoch updatedEpoch) {
         return new RegistrationJob(
                 registration,
                 base,
-                updated,
+                updatedEpoch,
                 ports.views().view().at().index(),
                 ports.clock().nanoTime());
     }
 
-    /** The node that told the broker of its registration may have applied it before this one. */
+    /** The node that gave the broker its epoch may have applied that entry before the leader did. */
     private CompletionStage<Outcome> update(ControllerRequest.Update update) {
         if (update.epoch().index() <= ports.views().view().at().index().value()) {
-            return enter(update);
+            return enqueue(update);
         }
         return ports.barrier()
                 .await(new ReadPolicy.AtLeast(update.epoch().index()), limits.confirmation())
-                .handle((shown, late) -> late == null)
-                .thenCompose(
-                        shown -> shown ? enter(update) : CompletableFuture.completedStage(new Outcome.NotLeader("")));
+                .handle((applied, late) -> late == null)
+                .thenCompose(applied ->
+                        applied ? enqueue(update) : CompletableFuture.completedStage(new Outcome.NotLeader("")));
     }
 
     private CompletionStage<Outcome> direct(Command command) {
-        return directs.handle(command).orElseGet(() -> CompletableFuture.completedStage(overloaded("direct commands")));
+        return adminCommands
+                .handle(command)
+                .orElseGet(() -> CompletableFuture.completedStage(overloaded("admin commands")));
     }
 
-    /** Whatever renews the registration meanwhile is judged after it (design D8, L5). */
-    private CompletionStage<Outcome> goodbye(UnregisterBroker goodbye) {
-        BrokerSender broker = BrokerSender.of(goodbye.broker());
-        goodbyes.begins(broker);
-        // within a stage, so that whatever throws ends it as well
-        return CompletableFuture.completedStage(goodbye)
+    /**
+     * A renewal that arrives meanwhile is evaluated after the unregister, so that it is not acknowledged and then lost.
+     */
+    private CompletionStage<Outcome> unregister(UnregisterBroker unregister) {
+        BrokerSender broker = BrokerSender.of(unregister.broker());
+        unregisters.begins(broker);
+        // Inside a stage, so that the unregister also ends if something throws.
+        return CompletableFuture.completedStage(unregister)
                 .thenCompose(this::direct)
-                .whenComplete((outcome, fault) -> goodbyes.ends(broker));
+                .whenComplete((outcome, fault) -> unregisters.ends(broker));
     }
 
-    private CompletionStage<Outcome> confirm(ControllerRequest.Confirm question) {
-        MemberRecord member = ports.views().view().member(question.broker());
+    private CompletionStage<Outcome> confirm(ControllerRequest.Confirm request) {
+        MemberRecord member = ports.views().view().member(request.broker());
         if (member == null) {
-            return ports.liveness().confirm(question.broker(), question.epoch());
+            return ports.liveness().confirm(request.broker(), request.epoch());
         }
-        CompletableFuture<Void> decided = new CompletableFuture<>();
-        goodbyes.after(BrokerSender.of(member.identity()), () -> decided.complete(null));
-        return decided.thenCompose(now -> ports.liveness().confirm(question.broker(), question.epoch()));
+        CompletableFuture<Void> unregistered = new CompletableFuture<>();
+        unregisters.after(BrokerSender.of(member.identity()), () -> unregistered.complete(null));
+        return unregistered.thenCompose(now -> ports.liveness().confirm(request.broker(), request.epoch()));
     }
 
     @Override
     public Runnable expect(BrokerKey broker, RegistrationHash hash) {
-        return heard.expect(broker, hash);
+        return deduplicator.expect(broker, hash);
     }
 
     @Override
@@ -262,14 +275,14 @@ public final class Controller implements ControllerApi {
         return ports.liveness().handleReport(report);
     }
 
-    /** Registrations on the desk now. */
+    /** Returns the number of registrations that are queued or running. */
     public int inFlight() {
         return registrations.get();
     }
 
-    private static Outcome notLeader(Leadership belief) {
+    private static Outcome notLeader(Leadership leadership) {
         return new Outcome.NotLeader(
-                belief.leader().map(leader -> leader.id().value()).orElse(""));
+                leadership.leader().map(leader -> leader.id().value()).orElse(""));
     }
 
     private Outcome overloaded(String what) {
@@ -277,37 +290,37 @@ public final class Controller implements ControllerApi {
         return new Outcome.Overloaded(what);
     }
 
-    private CompletionStage<Outcome> enter(RegistrationJob job) {
-        if (!admits(job)) {
-            leaves(job);
+    private CompletionStage<Outcome> enqueue(RegistrationJob job) {
+        if (!admit(job)) {
+            release(job);
             return CompletableFuture.completedStage(overloaded("registrations"));
         }
-        RegistrationQueues.Entry entry = lanes.enter(job);
+        RegistrationQueues.Entry entry = queues.enter(job);
         switch (entry.place()) {
             case FIRST -> begin(entry.job());
             case WAITS -> {}
-            case JOINED -> leaves(job);
+            case JOINED -> release(job);
             case FULL -> {
-                leaves(job);
+                release(job);
                 return CompletableFuture.completedStage(overloaded("registrations of one broker"));
             }
         }
         return entry.job().result().minimalCompletionStage();
     }
 
-    /** Counts it in, whatever the answer; {@link #leaves} must follow. */
-    private boolean admits(RegistrationJob job) {
+    /** Counts the job whether or not it is admitted, so {@link #release} must always follow. */
+    private boolean admit(RegistrationJob job) {
         int own = job.topics();
         long all = topics.addAndGet(own);
         return registrations.incrementAndGet() <= limits.jobs() && (all <= limits.topics() || all == own);
     }
 
-    private void leaves(RegistrationJob job) {
+    private void release(RegistrationJob job) {
         topics.addAndGet(-job.topics());
         registrations.decrementAndGet();
     }
 
-    /** It takes its turn among others as large. */
+    /** Large jobs must pass the concurrency limiter. */
     private static boolean isLarge(RegistrationJob job) {
         return job.topics() >= LARGE;
     }
@@ -318,26 +331,26 @@ public final class Controller implements ControllerApi {
         }
     }
 
-    private void work(RegistrationJob job) {
+    private void resubmit(RegistrationJob job) {
         if (!trySubmit(job)) {
             finish(job, overloaded("workers"));
         }
     }
 
-    /** Large ones in the order of their coming, so that each has a chance to end within the hold of its broker. */
+    /** Large jobs start in arrival order, so that each has a chance to finish before its broker times out. */
     private boolean tryBegin(RegistrationJob job) {
-        return (isLarge(job) && !turns.enter(job)) || trySubmit(job);
+        return (isLarge(job) && !largeJobs.enter(job)) || trySubmit(job);
     }
 
-    /** False when the workers take no more. */
+    /** Returns false when the worker pool rejects the job. */
     private boolean trySubmit(RegistrationJob job) {
         try {
-            CompletionStage<Void> judging = CompletableFuture.runAsync(() -> judge(job), ports.workers());
-            judging.whenComplete((done, fault) -> {
+            CompletionStage<Void> evaluation = CompletableFuture.runAsync(() -> evaluate(job), ports.workers());
+            evaluation.whenComplete((done, fault) -> {
                 if (fault != null) {
                     LOG.error(
                             "event=judging-failed broker={}", job.registration().broker(), fault);
-                    finish(job, new Outcome.Unknown("fault while judging: " + fault));
+                    finish(job, new Outcome.Unknown("fault while evaluating: " + fault));
                 }
             });
             return true;
@@ -346,19 +359,19 @@ public final class Controller implements ControllerApi {
         }
     }
 
-    private void judge(RegistrationJob job) {
-        Leadership belief = ports.leadership().current();
-        if (!belief.isLeader()) {
-            finish(job, notLeader(belief));
+    private void evaluate(RegistrationJob job) {
+        Leadership leadership = ports.leadership().current();
+        if (!leadership.isLeader()) {
+            finish(job, notLeader(leadership));
             return;
         }
-        if (isTooLate(job)) {
-            finish(job, overloaded("registrations before it"));
+        if (hasWaitedTooLong(job)) {
+            finish(job, overloaded("earlier registrations"));
             return;
         }
         RouteView view = ports.views().view();
         if (job.isOrphaned(view)) {
-            finish(job, new Outcome.Refused(Refusal.STALE_EPOCH, "what it updates is not registered any more"));
+            finish(job, new Outcome.Refused(Refusal.STALE_EPOCH, "the registration that it updates no longer exists"));
             return;
         }
         if (job.isSuperseded(view)) {
@@ -366,7 +379,9 @@ public final class Controller implements ControllerApi {
             return;
         }
         if (job.hasStaleBase(view)) {
-            finish(job, new Outcome.Refused(Refusal.BASE_MOVED, "what it leaves out is not known to be so any more"));
+            finish(
+                    job,
+                    new Outcome.Refused(Refusal.BASE_MOVED, "the state has changed since the difference was computed"));
             return;
         }
         job.setConflict(NameConflict.between(view, job.registration()));
@@ -378,43 +393,43 @@ public final class Controller implements ControllerApi {
             RegistrationDifference difference =
                     RegistrationDifference.between(view, job.registration(), job.enteredAt());
             if (difference.refusal().isPresent()) {
-                decided(job, difference.refusal().get());
+                recordConflict(job, difference.refusal().get());
                 finish(job, difference.refusal().get());
             } else if (!difference.isEmpty()) {
                 propose(job, difference.topics(), difference.base());
             } else if (job.applied().equals(LogIndex.NONE)) {
                 confirm(job, view);
             } else {
-                // somebody else brought the rest
+                // Another request has written the remaining topics.
                 finish(job, new Outcome.Applied(view.at().index(), 0));
             }
         }
     }
 
-    /** Its broker was told so long ago, and may have said goodbye since, which this would undo (L5). */
-    private boolean isTooLate(RegistrationJob job) {
+    /** The broker has long had a timeout response and may have unregistered since, which this job would undo. */
+    private boolean hasWaitedTooLong(RegistrationJob job) {
         return job.applied().equals(LogIndex.NONE)
-                && ports.clock().nanoTime() - job.enteredNanos() > TURN_MAX.toNanos();
+                && ports.clock().nanoTime() - job.enteredNanos() > QUEUE_WAIT_MAX.toNanos();
     }
 
-    /** Nothing differs from what this view shows, which a goodbye or a verdict may be about to remove. */
+    /** Nothing differs from the view, but an unregister, expiry or fence may be about to remove the broker. */
     private void confirm(RegistrationJob job, RouteView view) {
         BrokerIdentity broker = job.registration().broker();
-        if (goodbyes.deferIfAny(BrokerSender.of(broker), () -> work(job))) {
+        if (unregisters.deferIfAny(BrokerSender.of(broker), () -> resubmit(job))) {
             return;
         }
         Epoch epoch = view.member(broker.key()).epoch();
-        ports.liveness().confirm(broker.key(), epoch).whenComplete((word, fault) -> {
+        ports.liveness().confirm(broker.key(), epoch).whenComplete((confirmation, fault) -> {
             if (fault != null) {
                 finish(job, new Outcome.Unknown("fault while confirming: " + fault));
-            } else if (word instanceof Outcome.Unchanged) {
+            } else if (confirmation instanceof Outcome.Unchanged) {
                 finish(job, new Outcome.Unchanged(view.at().index()));
-            } else if (word instanceof Outcome.Refused && job.retryAfterRefusedRenewal()) {
-                work(job);
-            } else if (word instanceof Outcome.Refused) {
-                finish(job, new Outcome.Unknown("it has gone, and this node's view still shows it"));
+            } else if (confirmation instanceof Outcome.Refused && job.retryAfterRefusedRenewal()) {
+                resubmit(job);
+            } else if (confirmation instanceof Outcome.Refused) {
+                finish(job, new Outcome.Unknown("the broker was removed, but this node has not applied that yet"));
             } else {
-                finish(job, word);
+                finish(job, confirmation);
             }
         });
     }
@@ -427,21 +442,21 @@ public final class Controller implements ControllerApi {
                 job.registration().withTable(new TopicTable(whole.version(), part, whole.filterServers()));
         RegisterBroker command =
                 new RegisterBroker(reduced, base, last, ports.wallClock().millis());
-        noteSignOfLife(job); // before it is written, too: a verdict that is ready would go into the log right behind it
+        recordHeartbeat(job); // also before the write: a pending eviction would enter the log right behind it
         ports.proposer().propose(command).whenComplete((outcome, fault) -> {
             if (fault != null) {
                 finish(job, new Outcome.Unknown("fault while proposing: " + fault));
             } else {
-                goOn(job, outcome, part, last);
+                onProposalOutcome(job, outcome, part, last);
             }
         });
     }
 
-    private void decided(RegistrationJob job, Outcome outcome) {
+    private void recordConflict(RegistrationJob job, Outcome outcome) {
         job.conflict().ifPresent(conflict -> conflicts.record(conflict, outcome));
     }
 
-    private void noteSignOfLife(RegistrationJob job) {
+    private void recordHeartbeat(RegistrationJob job) {
         MemberRecord member =
                 ports.views().view().member(job.registration().broker().key());
         if (member != null && member.identity().equals(job.registration().broker())) {
@@ -449,43 +464,46 @@ public final class Controller implements ControllerApi {
         }
     }
 
-    private void goOn(RegistrationJob job, Outcome outcome, List<ReportedTopic> part, boolean last) {
-        decided(job, outcome);
+    private void onProposalOutcome(RegistrationJob job, Outcome outcome, List<ReportedTopic> part, boolean last) {
+        recordConflict(job, outcome);
         if (outcome instanceof Outcome.Applied) {
-            noteSignOfLife(job);
+            recordHeartbeat(job);
         }
         if (outcome instanceof Outcome.Applied applied && !last) {
             job.partApplied(applied.index(), part);
-            work(job);
+            resubmit(job);
         } else if (outcome instanceof Outcome.Refused refused
                 && refused.reason() == Refusal.BASE_MOVED
                 && !job.isDifference()) {
             job.baseMoved();
-            work(job);
+            resubmit(job);
         } else {
             finish(job, outcome);
         }
     }
 
-    /** Where workers take no more, those behind it end too: one after another and not within each other, as they may be thousands. */
+    /**
+     * Finishes the job and starts those queued behind it. Jobs that the worker pool rejects are finished in a loop and
+     * not recursively, as there may be thousands.
+     */
     private void finish(RegistrationJob job, Outcome outcome) {
-        Deque<RegistrationJob> turnedAway = new ArrayDeque<>();
-        end(job, outcome, turnedAway);
-        while (!turnedAway.isEmpty()) {
-            end(turnedAway.remove(), overloaded("workers"), turnedAway);
+        Deque<RegistrationJob> rejected = new ArrayDeque<>();
+        end(job, outcome, rejected);
+        while (!rejected.isEmpty()) {
+            end(rejected.remove(), overloaded("workers"), rejected);
         }
     }
 
-    private void end(RegistrationJob job, Outcome outcome, Deque<RegistrationJob> turnedAway) {
+    private void end(RegistrationJob job, Outcome outcome, Deque<RegistrationJob> rejected) {
         if (!job.claimFinish()) {
             return;
         }
-        leaves(job);
+        release(job);
         if (isLarge(job)) {
-            turns.leave(job).filter(next -> !trySubmit(next)).ifPresent(turnedAway::add);
+            largeJobs.leave(job).filter(next -> !trySubmit(next)).ifPresent(rejected::add);
         }
-        // the lane first: whoever acts on the result finds it free
-        lanes.leave(job).filter(next -> !tryBegin(next)).ifPresent(turnedAway::add);
+        // Leave the queue first, so that whoever acts on the result finds it free.
+        queues.leave(job).filter(next -> !tryBegin(next)).ifPresent(rejected::add);
         job.result().complete(outcome);
     }
 }

@@ -3,24 +3,24 @@ package io.github.raftns.namesrv.controller;
 import java.time.Duration;
 
 /**
- * How much the leader's desk takes in.
+ * Limits how much work the {@link Controller} accepts.
  *
- * @param jobs registrations waiting or under way, and direct commands under way, each
- * @param topics of all those registrations together; one with more is taken when it is alone
- * @param waitingPerBroker registrations of one broker name that wait for the one under way
- * @param partBytes a change bigger than this goes as several entries (design D7)
- * @param confirmation how long a majority is waited for for a command that seems to change nothing
+ * @param jobs the most registrations that are queued or running and, separately, the most admin commands in flight
+ * @param topics the most topics in all those registrations together; a larger registration is accepted when it is alone
+ * @param waitingPerBroker the most registrations of one broker name that wait behind the running one
+ * @param partBytes a change larger than this is written as several log entries
+ * @param confirmation how long to wait for a quorum to confirm that a command changes nothing
  */
 public record ControllerLimits(int jobs, long topics, int waitingPerBroker, int partBytes, Duration confirmation) {
     public static final ControllerLimits DEFAULT =
             new ControllerLimits(4_096, Long.MAX_VALUE, 64, 256 << 10, Duration.ofSeconds(1));
 
-    /** What a topic takes that was read and waits, and what it becomes on its way into the log. */
+    /** The heap that one topic needs from parsing until it is in the log. */
     private static final int TOPIC_BYTES = 500;
 
     private static final int HEAP_SHARE = 4;
 
-    /** Three hundred brokers with ten thousand topics, by way of three nodes, would fill any heap. */
+    /** Bounds the topics by the heap: 300 brokers with 10,000 topics, through three nodes, would fill any heap. */
     public static ControllerLimits forHeap(long heapBytes) {
         return new ControllerLimits(
                 DEFAULT.jobs,
@@ -30,7 +30,7 @@ public record ControllerLimits(int jobs, long topics, int waitingPerBroker, int 
                 DEFAULT.confirmation);
     }
 
-    /** With any number of topics. */
+    /** Creates limits with no bound on topics. */
     ControllerLimits(int jobs, int waitingPerBroker, int partBytes, Duration confirmation) {
         this(jobs, Long.MAX_VALUE, waitingPerBroker, partBytes, confirmation);
     }

@@ -5,11 +5,11 @@ import io.github.raftns.rpc.model.TopicMapping;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.List;
 
-/** Cuts a list of topics to what fits one log entry. */
+/** Computes how many topics of a list fit into one log entry, from an upper bound of their encoded size. */
 public final class EntrySplitter {
-    /** More than tags, lengths and numbers of a topic take in an entry. */
+    /** An upper bound for the tags, lengths and numbers of one topic in an entry. */
     private static final int TOPIC_BYTES = 48;
-    /** Likewise of a mapping, and of one queue in it. */
+    /** The same for a static-topic mapping, and for one queue in it. */
     private static final int MAPPING_BYTES = 64;
 
     private static final int QUEUE_BYTES = 16;
@@ -20,7 +20,7 @@ public final class EntrySplitter {
 
     private EntrySplitter() {}
 
-    /** How many topics from the first on fit; at least one, so that every part gets on. */
+    /** Returns how many leading topics fit. That is at least one, so that every part makes progress. */
     static int fitting(List<ReportedTopic> topics, int bytesMax) {
         long bytes = 0;
         for (int i = 0; i < topics.size(); i++) {
@@ -32,7 +32,7 @@ public final class EntrySplitter {
         return topics.size();
     }
 
-    /** The same of names alone. */
+    /** Returns how many leading topic names fit, and at least one. */
     public static int namesFitting(List<TopicName> names, int bytesMax) {
         long bytes = 0;
         for (int i = 0; i < names.size(); i++) {

@@ -16,24 +16,24 @@ import io.github.raftns.rpc.model.WriteNumber;
 import java.util.Optional;
 
 /**
- * Commands whose fate no later entry can change, so that even a state that others have gone on from may tell it. They
- * come from every node a broker speaks with, and the first of them does it.
+ * Finds the outcome of a command when no later log entry can change it, so that even a stale view may answer. Such
+ * commands arrive through every node that a broker or client talks to, and only the first needs a log entry.
  *
  * <ul>
- *   <li>A goodbye to a registration that was here and is gone: an epoch never comes back.
- *   <li>A removal of topics judged at a revision that has passed: a revision never comes back.
- *   <li>A write in a session that has its result, or that can have none any more: results do not change, and neither a
- *       session nor its lowest sequence ever comes back.
- *   <li>The close of a session that was here and is gone.
+ *   <li>An unregister of a registration that existed and is gone: an epoch is never reused.
+ *   <li>A removal of topics that was computed at an older revision: revisions only grow.
+ *   <li>A session write that has a result or can no longer get one: results never change, a closed session never
+ *       returns, and its lowest sequence only grows.
+ *   <li>The close of a session that existed and is gone.
  * </ul>
  */
 public final class FinalOutcomes {
     private FinalOutcomes() {}
 
-    /** Empty when the log must say. */
+    /** Returns empty when the command must go through the log. */
     public static Optional<Outcome> find(RouteView view, Command command) {
-        if (command instanceof UnregisterBroker goodbye) {
-            return goodbye(view, goodbye);
+        if (command instanceof UnregisterBroker unregister) {
+            return unregister(view, unregister);
         }
         if (command instanceof SequencedWrite write) {
             return write(view, write.number());
@@ -54,29 +54,29 @@ public final class FinalOutcomes {
         return isGone(view, number.session()) ? Optional.of(SessionRecord.unknown(number.session())) : Optional.empty();
     }
 
-    /** Not when this state has not come to its opening yet. */
+    /** A session whose opening entry this view has not reached is not gone. */
     private static boolean isGone(RouteView view, SessionId session) {
         return session.index() <= view.at().index().value() && view.session(session) == null;
     }
 
-    /** Judged only where this state has seen the registration that is meant. */
-    private static Optional<Outcome> goodbye(RouteView view, UnregisterBroker goodbye) {
-        if (goodbye.epoch().index() > view.at().index().value()) {
+    /** Answers only if this view has reached the entry that created the registration. */
+    private static Optional<Outcome> unregister(RouteView view, UnregisterBroker unregister) {
+        if (unregister.epoch().index() > view.at().index().value()) {
             return Optional.empty();
         }
-        MemberRecord member =
-                view.memberByAddress(goodbye.broker().name(), goodbye.broker().address());
-        boolean stands = member != null && member.epoch().equals(goodbye.epoch());
-        return stands
+        MemberRecord member = view.memberByAddress(
+                unregister.broker().name(), unregister.broker().address());
+        boolean stillRegistered = member != null && member.epoch().equals(unregister.epoch());
+        return stillRegistered
                 ? Optional.empty()
                 : Optional.of(new Outcome.Unchanged(view.at().index()));
     }
 
     private static Optional<Outcome> drop(RouteView view, DropTopics drop) {
         Base base = RegistrationDifference.base(view, drop.broker());
-        boolean passed = drop.base().revision().compareTo(view.at().index()) <= 0
+        boolean outdated = drop.base().revision().compareTo(view.at().index()) <= 0
                 && !drop.base().equals(base);
-        return passed
+        return outdated
                 ? Optional.of(new Outcome.Refused(
                         Refusal.BASE_MOVED, drop.broker() + ": judged at " + drop.base() + ", now at " + base))
                 : Optional.empty();

@@ -12,19 +12,19 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Two brokers claim one name: the same id from two addresses, or the name for two clusters. What the state makes of it
- * is the machine's business (it follows stock, or refuses with strict names); this is for the people who should hear of
- * it.
+ * Describes two brokers that claim one name: the same broker id from two addresses, or the same name for two clusters.
+ * The state machine decides what happens (it behaves as stock does, or refuses when names are strict); this class
+ * exists to warn the operator.
  *
- * <p>No conflict are a renewal, the free id of a name of the same cluster, and a claimant with a later state version
- * than the holder: that one was elected master in the holder's place. One broker that claims its own name for another
- * cluster is a conflict only when that is refused: else it has moved.
+ * <p>These are not conflicts: a renewal, a free id under a name of the same cluster, and a claimant with a later state
+ * version than the holder, since it was elected master in the holder's place. A broker that claims its own name for
+ * another cluster is a conflict only if that is refused; otherwise it has moved.
  *
- * @param claimant who registers
- * @param holder who is registered
+ * @param claimant the broker that registers
+ * @param holder the broker that is already registered
  */
 record NameConflict(BrokerIdentity claimant, BrokerIdentity holder) {
-    /** What the registration meets in the state of this view. */
+    /** Returns the conflict between the registration and the state in this view, if any. */
     static Optional<NameConflict> between(RouteView view, Registration registration) {
         BrokerIdentity claimant = registration.broker();
         MemberRecord sameId = view.member(claimant.key());
@@ -46,7 +46,7 @@ record NameConflict(BrokerIdentity claimant, BrokerIdentity holder) {
                 .map(member -> new NameConflict(claimant, member.identity()));
     }
 
-    /** Empty while the outcome decides nothing: then the claim is made again, or is known to nobody. */
+    /** Returns empty if the outcome decides nothing: the claim is then either repeated or has no effect. */
     Optional<ConflictResult> result(Outcome outcome) {
         if (outcome instanceof Outcome.Applied) {
             if (claimant.address().equals(holder.address())) {
@@ -55,8 +55,8 @@ record NameConflict(BrokerIdentity claimant, BrokerIdentity holder) {
             boolean sameId = claimant.key().equals(holder.key());
             return Optional.of(sameId ? ConflictResult.TAKEN_OVER : ConflictResult.SHARED);
         }
-        boolean refused = outcome instanceof Outcome.Refused word
-                && (word.reason() == Refusal.NAME_TAKEN || word.reason() == Refusal.NEWER_STATE_VERSION);
+        boolean refused = outcome instanceof Outcome.Refused refusal
+                && (refusal.reason() == Refusal.NAME_TAKEN || refusal.reason() == Refusal.NEWER_STATE_VERSION);
         return refused ? Optional.of(ConflictResult.REFUSED) : Optional.empty();
     }
 }

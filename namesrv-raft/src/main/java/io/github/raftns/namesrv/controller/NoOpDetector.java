@@ -28,9 +28,9 @@ import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
 
 /**
- * Whether a state already says what an administration command asks for: the machine would take it and change no row.
- * The twin of the table above {@code StateMachine}; a test compares them. Verdicts, goodbyes and registrations are
- * judged elsewhere, and a mark wants its entry.
+ * Detects an admin command that the state machine would accept without changing a row. It mirrors the table in the
+ * class comment of {@code StateMachine}, and a test compares the two. Expiries, fences, unregisters and registrations
+ * are checked elsewhere, and a {@code MarkState} always needs its log entry.
  */
 final class NoOpDetector implements CommandHandler<Boolean> {
     private final RouteView view;
@@ -73,7 +73,8 @@ final class NoOpDetector implements CommandHandler<Boolean> {
     }
 
     /**
-     * A name without live members takes no topic, whether or not it has it; one with a topic has no tombstone of it.
+     * A broker name without live members refuses the topic even if it has it. A name that has the topic has no
+     * tombstone for it.
      */
     private boolean has(BrokerName name, TopicName topic, TopicConfig queues) {
         ReportedTopic found = view.topic(name, topic);
@@ -86,8 +87,8 @@ final class NoOpDetector implements CommandHandler<Boolean> {
     public Boolean on(ChangeSettings command) {
         ClusterSettings settings = view.configuration().settings();
         return command.values().entrySet().stream().allMatch(value -> {
-            Boolean said = settings.explicit().get(value.getKey());
-            return said != null && (command.initial() || said.equals(value.getValue()));
+            Boolean explicit = settings.explicit().get(value.getKey());
+            return explicit != null && (command.initial() || explicit.equals(value.getValue()));
         });
     }
 
@@ -127,8 +128,8 @@ final class NoOpDetector implements CommandHandler<Boolean> {
     }
 
     /**
-     * Its result must be kept, whatever the state says: a repeat that comes late would otherwise undo what others have
-     * written since.
+     * The session must store the result even of a no-op: a late retry would otherwise undo what others have written
+     * since.
      */
     @Override
     public Boolean on(SequencedWrite command) {
@@ -140,7 +141,7 @@ final class NoOpDetector implements CommandHandler<Boolean> {
         return false;
     }
 
-    /** {@link FinalOutcomes} knows. */
+    /** {@link FinalOutcomes} handles this case. */
     @Override
     public Boolean on(CloseSession command) {
         return false;

@@ -13,22 +13,28 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The last large registration of each broker that came to the leader's desk, whether it is decided or not, and those that
- * this node still has to read: other nodes that were told the same ask for it ({@link ControllerRequest.Offer}) instead of sending
- * it. One that came to nothing is forgotten, and so is all of a former term. Any thread.
+ * Remembers the hash of each broker's last large registration on the leader, so that other nodes need not forward the
+ * same table. They send the hash first ({@link ControllerRequest.Offer}) and the body only if it is unknown here.
+ *
+ * <p>It knows the registrations that reached the controller, finished or not, and those that this node has yet to
+ * parse. A failed registration is forgotten, and those of an earlier term are ignored. Thread-safe.
  */
 final class RegistrationDeduplicator {
     private static final int BROKERS_MAX = 4_096;
 
-    /** One of them. */
-    record Heard(BrokerIdentity broker, RegistrationHash wording, Term term, CompletionStage<Outcome> outcome) {}
+    /** A registration that has reached the controller. */
+    record Received(BrokerIdentity broker, RegistrationHash hash, Term term, CompletionStage<Outcome> outcome) {}
 
-    private record Expected(BrokerKey broker, RegistrationHash wording) {}
+    private record Expected(BrokerKey broker, RegistrationHash hash) {}
 
-    private final Map<BrokerKey, Heard> latest = new LinkedHashMap<>(); // guarded by this; the oldest first
-    private final Map<Expected, Integer> expected = new HashMap<>(); // guarded by this; how often each
+    private final Map<BrokerKey, Received> latest = new LinkedHashMap<>(); // guarded by this; the oldest first
+    private final Map<Expected, Integer> expected = new HashMap<>(); // guarded by this; with a count of copies
 
-    /** @return to be run once when it is decided, which ends this */
+    /**
+     * Announces a registration that this node is about to parse.
+     *
+     * @return to be run once when the registration has its outcome
+     */
     Runnable expect(BrokerKey broker, RegistrationHash hash) {
         Expected registration = new Expected(broker, hash);
         synchronized (this) {
@@ -41,45 +47,45 @@ final class RegistrationDeduplicator {
         };
     }
 
-    /** Whether this node was told it too, and has not decided it. */
+    /** Whether this node received the same registration and has not passed it to the controller yet. */
     synchronized boolean isExpected(ControllerRequest.Offer offer) {
         return expected.containsKey(new Expected(offer.broker(), offer.hash()));
     }
 
-    /** How many this node reads now, or is about to. */
+    /** Returns how many registrations this node is parsing or about to parse. */
     synchronized int expected() {
         return expected.size();
     }
 
-    /** Whatever its broker said before is not its last word any more. */
-    void heard(ControllerRequest.Register register, Term term, CompletionStage<Outcome> outcome) {
+    /** Records a registration. It replaces the broker's previous one, even if it has no hash itself. */
+    void record(ControllerRequest.Register register, Term term, CompletionStage<Outcome> outcome) {
         BrokerIdentity broker = register.registration().broker();
-        Heard heard = new Heard(broker, register.hash(), term, outcome);
+        Received received = new Received(broker, register.hash(), term, outcome);
         synchronized (this) {
             latest.remove(broker.key());
             if (register.hash() == null) {
                 return;
             }
-            expected.remove(new Expected(broker.key(), register.hash())); // it has been read
-            latest.put(broker.key(), heard);
+            expected.remove(new Expected(broker.key(), register.hash())); // it has been parsed
+            latest.put(broker.key(), received);
             if (latest.size() > BROKERS_MAX) {
                 latest.remove(latest.keySet().iterator().next());
             }
         }
-        outcome.whenComplete((word, fault) -> {
-            if (fault != null || !word.isSuccess()) {
-                forget(heard);
+        outcome.whenComplete((result, fault) -> {
+            if (fault != null || !result.isSuccess()) {
+                forget(received);
             }
         });
     }
 
-    private synchronized void forget(Heard heard) {
-        latest.remove(heard.broker().key(), heard);
+    private synchronized void forget(Received received) {
+        latest.remove(received.broker().key(), received);
     }
 
-    synchronized Optional<Heard> find(ControllerRequest.Offer offer, Term term) {
+    synchronized Optional<Received> find(ControllerRequest.Offer offer, Term term) {
         return Optional.ofNullable(latest.get(offer.broker()))
-                .filter(heard -> heard.wording().equals(offer.hash()))
-                .filter(heard -> heard.term().equals(term));
+                .filter(received -> received.hash().equals(offer.hash()))
+                .filter(received -> received.term().equals(term));
     }
 }

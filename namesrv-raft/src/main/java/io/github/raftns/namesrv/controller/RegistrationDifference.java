@@ -25,38 +25,40 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a registration would change in the state that a view shows: the twin of what the machine does with a whole
- * table. Both readings must agree (a test compares them): what is no difference here, the machine would not write.
+ * Describes what a registration would change in a route view. It mirrors what the state machine does with a full table,
+ * and a test compares the two: what is no difference here, the state machine would not write.
  *
  * <pre>
- * in the view                                            in the registration            difference
- * ----------------------------------------------------   ----------------------------   --------------------------
- * no member of this id, or another address or cluster    anything                       new record
- * the address under another id of the name               anything                       that member goes
- * record                                                 ha address, timeout, acting    record
- *                                                        master, zone or data version
- *                                                        differ; filter servers were
- *                                                        said and differ
- * topic absent or other, or under a tombstone that       topic, and the member          the topic
- * does not cover this report                             publishes
- * topic under a tombstone that covers this report        topic                          none
- * topic                                                  not there                      none: a table may be partial
- * topic with a mapping                                   topic without one              none by that: it may come with
- *                                                                                       another chunk
- * the id held by another address with a later state      anything                       refused, not worth logging
- * version
- * strict names: members and another cluster, or the id   anything but a renewal         refused, not worth logging
- * held by another address with an equal state version
+ * in the view                                  in the registration               difference
+ * -------------------------------------------  --------------------------------  -----------------------------
+ * no member with this id, or one with another  anything                          a new member record
+ * address or cluster
+ * the address under another id of the name     anything                          that member is removed
+ * a member record                              another HA address, timeout,      the member record
+ *                                              acting-master flag, zone, data
+ *                                              version or reported filter
+ *                                              servers
+ * topic absent, different, or under a          the topic, from a member that     the topic
+ * tombstone that does not cover this report    publishes topics
+ * topic under a tombstone that covers it       the topic                         none
+ * a topic                                      not listed                        none: a table may be partial
+ * a topic with a static-topic mapping          the topic without a mapping       none for that: the mapping
+ *                                                                                may be in another chunk
+ * the id held by another address with a later  anything                          refused, without a log entry
+ * state version
+ * strict names: members of another cluster,    anything but a renewal            refused, without a log entry
+ * or the id held by another address with an
+ * equal state version
  * </pre>
  *
- * <p>A renewal, which is what {@link #isEmpty} says, is never refused: whatever was found to add nothing adds nothing
- * still when strict names are turned on.
+ * <p>A renewal ({@link #isEmpty}) is never refused, so a registration that is known to add nothing stays so when strict
+ * names are turned on.
  *
- * @param base what it was computed from
- * @param record whether the member's record changes, or a member of the same address goes
- * @param versionAlone whether the record's data version is all that changes
- * @param topics added or changed, sorted by name, unmodifiable
- * @param refusal present when the machine would refuse it in this state
+ * @param base the state that the difference was computed from
+ * @param record whether the member's record changes, or a member with the same address is removed
+ * @param versionAlone whether only the record's data version changes
+ * @param topics the added and changed topics, sorted by name, unmodifiable
+ * @param refusal present when the state machine would refuse the registration in this state
  */
 public record RegistrationDifference(
         Base base,
@@ -64,25 +66,26 @@ public record RegistrationDifference(
         boolean versionAlone,
         List<ReportedTopic> topics,
         Optional<Outcome.Refused> refusal) {
-    /** Nothing has been deleted since. */
+    /** The arrival index of a registration that has not waited: no topic was deleted after it. */
     private static final LogIndex NOW = new LogIndex(Long.MAX_VALUE);
 
     public RegistrationDifference {
         topics = Collections.unmodifiableList(topics);
     }
 
-    /** Of one that has just come. Takes time by its topics, not by those of the view. Any thread. */
+    /** Diffs a registration that has just arrived, in time proportional to its own topics. Thread-safe. */
     public static RegistrationDifference between(RouteView view, Registration registration) {
         return between(view, registration, NOW);
     }
 
     /**
-     * The same of one that has been under way.
+     * Diffs a registration that has been waiting.
      *
-     * @param heardAt the leader had applied so much when it came; topics that were deleted since stay so, whatever its
-     *     version: as long as a table goes in parts, none that it could be compared with is in the state
+     * @param arrivedAt the leader's applied index when the registration arrived. Topics deleted after that stay deleted
+     *     whatever its data version, because while a table is written in parts the state has no version to compare it
+     *     with
      */
-    static RegistrationDifference between(RouteView view, Registration registration, LogIndex heardAt) {
+    static RegistrationDifference between(RouteView view, Registration registration, LogIndex arrivedAt) {
         BrokerIdentity broker = registration.broker();
         GroupView group = view.group(broker.name());
         MemberRecord holder = view.member(broker.key());
@@ -95,7 +98,7 @@ public record RegistrationDifference(
         MemberRecord renewed = holder == null ? null : renewed(holder, registration);
         boolean record = renewed == null || !renewed.equals(holder) || former != null;
         List<ReportedTopic> topics = publishes(group, registration, former)
-                ? topics(view, registration, group != null && group.tombstoneCount() > 0, heardAt)
+                ? topics(view, registration, group != null && group.tombstoneCount() > 0, arrivedAt)
                 : List.of();
         boolean versionAlone = record
                 && renewed != null
@@ -106,36 +109,36 @@ public record RegistrationDifference(
         return new RegistrationDifference(base, record, versionAlone, topics, Optional.empty());
     }
 
-    /** What a command about this broker is judged against, as this view shows it. */
+    /** Returns the broker's epoch and revision in this view. */
     public static Base base(RouteView view, BrokerKey broker) {
         MemberRecord holder = view.member(broker);
         return new Base(holder == null ? Epoch.NONE : holder.epoch(), revision(view, broker.name()));
     }
 
-    /** Revision of the group as this view shows it, {@link LogIndex#NONE} without one. */
+    /** Returns the revision of the broker name in this view, or {@link LogIndex#NONE} if the name is unknown. */
     public static LogIndex revision(RouteView view, BrokerName name) {
         return revision(view.group(name));
     }
 
-    /** The registration adds nothing: it is a renewal. */
+    /** Whether the registration changes nothing, which makes it a renewal. */
     public boolean isEmpty() {
         return !record && topics.isEmpty();
     }
 
-    /** Whether it fits one entry of the log, and there is a registration that it differs from. */
+    /** Whether the broker is already registered and the difference fits into one log entry. */
     public boolean isSmall() {
         return refusal.isEmpty()
                 && !base.epoch().equals(Epoch.NONE)
                 && EntrySplitter.fitting(topics, ControllerLimits.DEFAULT.partBytes()) == topics.size();
     }
 
-    /** The registration with these topics alone. */
+    /** Returns the registration reduced to the topics that differ. */
     public Registration of(Registration whole) {
         TopicTable table = whole.table();
         return whole.withTable(new TopicTable(table.version(), topics, table.filterServers()));
     }
 
-    /** What the machine would say of it, in the same words. */
+    /** Returns the refusal that the state machine would give, with the same text. */
     private static Optional<Outcome.Refused> refusal(
             RouteView view, GroupView group, MemberRecord holder, Registration registration) {
         BrokerIdentity broker = registration.broker();
@@ -176,9 +179,9 @@ public record RegistrationDifference(
         return registration.table().version().stateVersion();
     }
 
-    /** The record as the registration would leave it, were it for the same registration; a fence goes. */
+    /** Returns the member record as the registration would leave it in the same epoch. It lifts a fence. */
     private static MemberRecord renewed(MemberRecord holder, Registration registration) {
-        FilterServers said = registration.table().filterServers();
+        FilterServers reported = registration.table().filterServers();
         return new MemberRecord(
                 registration.broker().key(),
                 registration.broker().cluster(),
@@ -189,7 +192,7 @@ public record RegistrationDifference(
                 registration.heartbeatTimeoutMillis(),
                 registration.actingMaster(),
                 registration.zone(),
-                said.said() ? said : holder.filterServers(),
+                reported.said() ? reported : holder.filterServers(),
                 holder.registeredAtMillis());
     }
 
@@ -212,13 +215,16 @@ public record RegistrationDifference(
         return group == null ? LogIndex.NONE : group.row().revision();
     }
 
-    /** Who holds the address under another id, or null. */
+    /** Returns the member that has this address under another id, or null. */
     private static MemberRecord former(GroupView group, BrokerIdentity broker) {
         MemberRecord atAddress = group == null ? null : group.memberByAddress(broker.address());
         return atAddress == null || atAddress.key().equals(broker.key()) ? null : atAddress;
     }
 
-    /** The master; or, unless it is older than acting masters, the slave with the smallest live id once it is in. */
+    /**
+     * Whether this member's topics count for its broker name. The master's do. So do those of the slave that would have
+     * the smallest live id, unless its release predates acting masters.
+     */
     private static boolean publishes(GroupView group, Registration registration, MemberRecord former) {
         BrokerId id = registration.broker().id();
         if (id.isMaster()) {
@@ -234,7 +240,7 @@ public record RegistrationDifference(
     }
 
     private static List<ReportedTopic> topics(
-            RouteView view, Registration registration, boolean tombstones, LogIndex heardAt) {
+            RouteView view, Registration registration, boolean tombstones, LogIndex arrivedAt) {
         BrokerName name = registration.broker().name();
         BrokerId id = registration.broker().id();
         TopicTable table = registration.table();
@@ -244,7 +250,7 @@ public record RegistrationDifference(
             ReportedTopic known = view.topic(name, topic.name());
             boolean differs = tombstone == null
                     ? !topic.over(known).equals(known)
-                    : tombstone.existedAt(heardAt) && !tombstone.covers(id, table.version());
+                    : tombstone.existedAt(arrivedAt) && !tombstone.covers(id, table.version());
             if (differs) {
                 different.add(topic);
             }

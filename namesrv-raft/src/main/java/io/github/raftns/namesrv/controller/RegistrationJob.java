@@ -19,11 +19,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * One registration on the leader's desk, and how far it has come. Its mutable part belongs to whoever works on it: one
- * worker or one completion at a time, each handing it to the next.
+ * Tracks the progress of one registration in the {@link Controller}. Its mutable fields belong to one thread at a time:
+ * a worker or a completion callback, each of which hands the job to the next.
  */
 final class RegistrationJob {
-    /** How often a moved base is answered with a new difference before the table goes whole (design D7). */
+    /** How often the difference is recomputed after {@code BASE_MOVED} before the full table is proposed. */
     private static final int RECOMPUTED_MAX = 3;
 
     private final Registration registration;
@@ -38,28 +38,28 @@ final class RegistrationJob {
     private Optional<NameConflict> conflict = Optional.empty();
     private int baseMoves;
     private int refusedRenewals;
-    private TopicName lastSentTopic; // the last one; null before any
+    private TopicName lastSentTopic; // null before the first part
     private LogIndex applied = LogIndex.NONE;
 
     /**
-     * @param base null for a whole one; else what is left out is as the state at this base has it
-     * @param updatedEpoch the registration that this one only updates; {@link Epoch#NONE} for one that stands by itself
-     * @param enteredAt what the leader had applied when it came
-     * @param enteredNanos the same on this node's monotonic clock
+     * @param base null for a full registration; otherwise the omitted topics are as in the state at this base
+     * @param updatedEpoch the registration that this one updates incrementally, or {@link Epoch#NONE}
+     * @param enteredAt the leader's applied index when the registration arrived
+     * @param enteredNanos the arrival time on this node's monotonic clock
      */
-    RegistrationJob(Registration registration, Base base, Epoch updated, LogIndex enteredAt, long enteredNanos) {
+    RegistrationJob(Registration registration, Base base, Epoch updatedEpoch, LogIndex enteredAt, long enteredNanos) {
         this.enteredAt = enteredAt;
         this.enteredNanos = enteredNanos;
         this.registration = registration;
         this.base = base;
-        this.updatedEpoch = updated;
+        this.updatedEpoch = updatedEpoch;
     }
 
     Registration registration() {
         return registration;
     }
 
-    /** How many it holds in memory. */
+    /** Returns the number of topics that the job keeps in memory. */
     int topics() {
         return registration.table().topics().size();
     }
@@ -68,7 +68,7 @@ final class RegistrationJob {
         return enteredAt;
     }
 
-    /** It is the very same as one under way, told once more: no newer than that. */
+    /** Takes the arrival index of an identical running job, since a repeat is no newer than its original. */
     void inheritArrival(RegistrationJob earlier) {
         enteredAt = earlier.enteredAt;
     }
@@ -77,26 +77,26 @@ final class RegistrationJob {
         return enteredNanos;
     }
 
-    /** Whether this one asks for the very same. */
+    /** Whether both jobs request exactly the same change. */
     boolean isIdenticalTo(RegistrationJob other) {
         return registration.equals(other.registration)
                 && Objects.equals(base, other.base)
                 && updatedEpoch.equals(other.updatedEpoch);
     }
 
-    /** Whether it leaves something out, so that only its sender knows the whole. */
+    /** Whether the registration omits topics, so that only its sender knows the full table. */
     boolean isDifference() {
         return base != null;
     }
 
-    /** Whether it leaves out what may not be so any more: then nothing can be concluded from it. */
+    /** Whether the state has changed since the difference was computed, which makes it unusable. */
     boolean hasStaleBase(RouteView view) {
         return base != null
                 && !base.equals(
                         RegistrationDifference.base(view, registration.broker().key()));
     }
 
-    /** Whether there is nothing that it could update: the machine would make a registration of a part. */
+    /** Whether this updates a registration that is gone. The state machine would take the part for a full table. */
     boolean isOrphaned(RouteView view) {
         if (updatedEpoch.equals(Epoch.NONE)) {
             return false;
@@ -108,8 +108,8 @@ final class RegistrationJob {
     }
 
     /**
-     * Whether the broker has told something later since, which its node may have read after this one had waited at
-     * another. An update holds all that was not acknowledged before it, so a later one leaves nothing of it to say.
+     * Whether a later update of the broker was applied, which can happen when this one waited on another node. An
+     * update includes everything not acknowledged before it, so the later one covers this one.
      */
     boolean isSuperseded(RouteView view) {
         MemberRecord member = view.member(registration.broker().key());
@@ -120,7 +120,7 @@ final class RegistrationJob {
                 && !own.isNewerThan(member.dataVersion());
     }
 
-    /** Whether the part it brings must be judged against a base, however often that moves. */
+    /** Whether the job is an incremental update, which must be proposed with a base however often that moves. */
     boolean needsBase() {
         return !updatedEpoch.equals(Epoch.NONE);
     }
@@ -134,9 +134,9 @@ final class RegistrationJob {
         return finished.compareAndSet(false, true);
     }
 
-    /** What it met in the state in which it was judged last. */
-    void setConflict(Optional<NameConflict> met) {
-        conflict = met;
+    /** Records the name conflict that the latest evaluation found. */
+    void setConflict(Optional<NameConflict> found) {
+        conflict = found;
     }
 
     Optional<NameConflict> conflict() {
@@ -147,18 +147,18 @@ final class RegistrationJob {
         baseMoves++;
     }
 
-    /** Whether differences were refused so often that the table goes whole, without a base. */
+    /** Whether differences were refused so often that the full table is proposed, without a base. */
     boolean proposesFullTable() {
         return baseMoves > RECOMPUTED_MAX;
     }
 
-    /** The registration it renews was found gone; whether another look may show that. */
+    /** Counts a renewal that liveness refused, and returns whether to evaluate it again against a newer view. */
     boolean retryAfterRefusedRenewal() {
         refusedRenewals++;
         return refusedRenewals <= RECOMPUTED_MAX;
     }
 
-    /** Of a table that goes whole: what has not gone yet, without topics that were deleted since it came. */
+    /** Returns the topics of a full table that are not proposed yet, except those deleted since the job arrived. */
     List<ReportedTopic> remainingTopics(RouteView view) {
         BrokerName name = registration.broker().name();
         return registration.table().topics().stream()
@@ -170,7 +170,7 @@ final class RegistrationJob {
                 .toList();
     }
 
-    /** @param topics that it brought */
+    /** @param topics the topics of that part */
     void partApplied(LogIndex index, List<ReportedTopic> topics) {
         applied = index;
         if (proposesFullTable() && !topics.isEmpty()) {
@@ -178,7 +178,7 @@ final class RegistrationJob {
         }
     }
 
-    /** Index of the last part applied, NONE before one. */
+    /** Returns the index of the last applied part, or {@code NONE} before the first. */
     LogIndex applied() {
         return applied;
     }

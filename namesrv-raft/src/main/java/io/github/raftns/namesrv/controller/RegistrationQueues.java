@@ -9,26 +9,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * One lane a broker name: one registration under way, the others wait behind it in order. Identical ones that arrive
- * through several nodes ride together, but only on one that has not begun: what is under way was judged before the
- * newcomer arrived and must not speak for it.
+ * Keeps one FIFO queue of registrations for each broker name, so that only one of them runs at a time. Identical
+ * registrations that arrive through several nodes share one job, but only a job that has not started: a running job was
+ * evaluated before the newcomer arrived, so its outcome may not be valid for it.
  *
- * <p>Any thread; a lane is an immutable value replaced in one atomic step of the map.
+ * <p>Thread-safe. A queue is an immutable value that is replaced atomically in the map.
  */
 final class RegistrationQueues {
     private final int waitingMax;
-    private final ConcurrentMap<BrokerName, Lane> lanes = new ConcurrentHashMap<>();
+    private final ConcurrentMap<BrokerName, BrokerQueue> queues = new ConcurrentHashMap<>();
 
     RegistrationQueues(int waitingMax) {
         this.waitingMax = waitingMax;
     }
 
-    /** What became of a newcomer. */
+    /** Where a new job was placed. */
     enum Place {
-        /** The lane was empty: the caller starts it. */
+        /** The queue was empty, and the caller starts the job. */
         FIRST,
         WAITS,
-        /** It rides on the job given. */
+        /** It shares the result of the identical job in the entry. */
         JOINED,
         FULL
     }
@@ -36,36 +36,37 @@ final class RegistrationQueues {
     record Entry(Place place, RegistrationJob job) {}
 
     Entry enter(RegistrationJob job) {
-        Lane lane = Objects.requireNonNull(lanes.compute(
+        BrokerQueue queue = Objects.requireNonNull(queues.compute(
                 job.registration().broker().name(),
-                (name, old) -> old == null ? new Lane(job, List.of()) : old.with(job, waitingMax)));
-        if (lane.running == job) {
+                (name, old) -> old == null ? new BrokerQueue(job, List.of()) : old.with(job, waitingMax)));
+        if (queue.running == job) {
             return new Entry(Place.FIRST, job);
         }
-        if (lane.waiting.contains(job)) {
+        if (queue.waiting.contains(job)) {
             return new Entry(Place.WAITS, job);
         }
-        return lane.identical(job)
+        return queue.identical(job)
                 .map(other -> new Entry(Place.JOINED, other))
                 .orElseGet(() -> new Entry(Place.FULL, job));
     }
 
-    /** Takes the job under way out; the next of its lane, if any, is now under way and the caller starts it. */
+    /** Removes the running job and returns the next one of its queue, which the caller must start. */
     Optional<RegistrationJob> leave(RegistrationJob job) {
-        Lane lane = lanes.computeIfPresent(job.registration().broker().name(), (name, old) -> old.without(job));
-        return lane == null ? Optional.empty() : Optional.of(lane.running);
+        BrokerQueue queue =
+                queues.computeIfPresent(job.registration().broker().name(), (name, old) -> old.without(job));
+        return queue == null ? Optional.empty() : Optional.of(queue.running);
     }
 
-    private static final class Lane {
+    private static final class BrokerQueue {
         private final RegistrationJob running;
         private final List<RegistrationJob> waiting;
 
-        Lane(RegistrationJob running, List<RegistrationJob> waiting) {
+        BrokerQueue(RegistrationJob running, List<RegistrationJob> waiting) {
             this.running = running;
             this.waiting = waiting;
         }
 
-        Lane with(RegistrationJob job, int waitingMax) {
+        BrokerQueue with(RegistrationJob job, int waitingMax) {
             if (waiting.size() >= waitingMax || identical(job).isPresent()) {
                 return this;
             }
@@ -74,19 +75,19 @@ final class RegistrationQueues {
             }
             List<RegistrationJob> longer = new ArrayList<>(waiting);
             longer.add(job);
-            return new Lane(running, longer);
+            return new BrokerQueue(running, longer);
         }
 
         Optional<RegistrationJob> identical(RegistrationJob newcomer) {
             return waiting.stream().filter(newcomer::isIdenticalTo).findFirst();
         }
 
-        Lane without(RegistrationJob job) {
+        BrokerQueue without(RegistrationJob job) {
             if (running != job) {
                 throw new IllegalStateException(
-                        "not under way: " + job.registration().broker());
+                        "job is not running: " + job.registration().broker());
             }
-            return waiting.isEmpty() ? null : new Lane(waiting.get(0), waiting.subList(1, waiting.size()));
+            return waiting.isEmpty() ? null : new BrokerQueue(waiting.get(0), waiting.subList(1, waiting.size()));
         }
     }
 }

@@ -37,14 +37,14 @@ import io.github.raftns.rpc.model.TopicConfig;
 import java.util.Map;
 
 /**
- * How many bytes heavier a command makes the state that a view shows, about; negative or 0 when it does not. What
- * removes or switches something counts as nothing: it is never a question whether there is room for it. Only a deletion
- * from brokers with far more members than usual does, as it leaves a word on each of them behind.
+ * Estimates by how many bytes a command grows the state; the result is 0 or negative if it does not. Removals and
+ * switches count as 0, so the quota never refuses them. The exception is deleting a topic from broker names with far
+ * more members than usual, because the tombstone stores a data version for each member.
  */
 final class StorageGrowth implements CommandHandler<Long> {
     private static final Long NONE = 0L;
 
-    /** Of a broker name; with so many, what is left of a topic may weigh five times what the topic did. */
+    /** Members of one broker name. With this many, a tombstone may take five times the space of its topic. */
     private static final int USUAL_MEMBERS = 5;
 
     private final RouteView view;
@@ -95,10 +95,10 @@ final class StorageGrowth implements CommandHandler<Long> {
         return RowWeight.of(broker, topic.over(known)) - (known == null ? 0 : RowWeight.of(broker, known));
     }
 
-    /** What would be stored of the broker, as far as it has weight. */
+    /** Builds the record that would be stored for the broker, as far as its size is concerned. */
     private static MemberRecord record(Registration registration, MemberRecord holder) {
         BrokerIdentity broker = registration.broker();
-        FilterServers said = registration.table().filterServers();
+        FilterServers reported = registration.table().filterServers();
         return new MemberRecord(
                 broker.key(),
                 broker.cluster(),
@@ -109,7 +109,7 @@ final class StorageGrowth implements CommandHandler<Long> {
                 registration.heartbeatTimeoutMillis(),
                 registration.actingMaster(),
                 registration.zone(),
-                said.said() || holder == null ? said : holder.filterServers(),
+                reported.said() || holder == null ? reported : holder.filterServers(),
                 0);
     }
 
@@ -180,7 +180,7 @@ final class StorageGrowth implements CommandHandler<Long> {
         return command.write().accept(this);
     }
 
-    /** Sessions are no part of the table: the machine keeps so many and no more. */
+    /** Sessions do not count against the quota: the state machine limits their number. */
     @Override
     public Long on(OpenSession command) {
         return NONE;

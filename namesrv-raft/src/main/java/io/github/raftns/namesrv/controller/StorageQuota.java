@@ -24,22 +24,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The bound of the whole table (design O1): on the way from the leader's desk into the log, a command that would make
- * the state heavier than {@code raft.tableBytesMax} is refused. One that does not make it heavier passes, however full
- * the table is: renewals, changes of what is there, removals, but for deletions from names with many members.
+ * Refuses a command that would grow the replicated state beyond {@code raft.tableBytesMax}. It sits between the
+ * controller and the log. A command that does not grow the state passes however full the table is: renewals, changes to
+ * existing rows, and removals (except topic deletions from names with many members).
  *
- * <p>Judged before the entry is made, so that nothing of one node's configuration decides what apply does: an entry
- * that is in the log counts on every node. Growth that is proposed and not yet in the view is counted as if it were. A
- * registration that goes in parts is judged part by part: those before a refused one stay, and its broker, which was
- * told of the refusal, sends it again.
+ * <p>The check happens before the log entry exists, so that no node's own configuration affects apply: an entry in the
+ * log counts on every node. Growth that is proposed but not yet applied is counted too. A registration in several parts
+ * is checked part by part. The parts before a refused one stay, and the broker gets the refusal and registers again.
  *
- * <p>Any thread; never blocks.
+ * <p>Thread-safe; never blocks.
  */
 public final class StorageQuota implements Proposer {
     private static final Logger LOG = LoggerFactory.getLogger(StorageQuota.class);
-    private static final long LINE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long WARNING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Of one broker name: every entry about it reads them all, on every node. */
+    /** The most members of one broker name. Applying any entry about the name reads them all, on every node. */
     static final int MEMBERS_MAX = 256;
 
     private final Proposer log;
@@ -47,11 +46,11 @@ public final class StorageQuota implements Proposer {
     private final long bytesMax;
     private final MonotonicClock clock;
     private final NodeMetrics metrics;
-    private final AtomicLong proposed = new AtomicLong(); // bytes of growth that no view shows yet
-    private final AtomicLong nextLine;
+    private final AtomicLong proposed = new AtomicLong(); // bytes of growth that are not applied yet
+    private final AtomicLong nextWarningNanos;
 
     /**
-     * @param views the newest view at each call; it shows an entry before {@code log} tells what became of it
+     * @param views returns the newest view, which must include an entry before {@code log} reports its outcome
      * @param bytesMax {@code raft.tableBytesMax}
      */
     public StorageQuota(
@@ -61,14 +60,14 @@ public final class StorageQuota implements Proposer {
         this.bytesMax = bytesMax;
         this.clock = clock;
         this.metrics = metrics;
-        this.nextLine = new AtomicLong(clock.nanoTime());
+        this.nextWarningNanos = new AtomicLong(clock.nanoTime());
     }
 
     @Override
     public CompletionStage<Outcome> propose(Command command) {
         RouteView view = views.get();
         if (command instanceof RegisterBroker register
-                && isCrowded(view, register.registration().broker())) {
+                && hasTooManyMembers(view, register.registration().broker())) {
             return CompletableFuture.completedStage(new Outcome.Refused(
                     Refusal.TOO_LARGE,
                     subject(command) + " would be one more than the " + MEMBERS_MAX + " members that a name may have"));
@@ -78,7 +77,7 @@ public final class StorageQuota implements Proposer {
             return log.propose(command);
         }
         long growing = proposed.addAndGet(growth);
-        // weighed after the growth under way was read: what is no longer under way is in this view, and nothing escapes
+        // Read the size after the in-flight growth: whatever is no longer in flight is then in this view.
         long weight = views.get().weightBytes();
         if (weight + growing > bytesMax) {
             proposed.addAndGet(-growth);
@@ -87,19 +86,19 @@ public final class StorageQuota implements Proposer {
                     subject(command) + " would add about " + growth + " bytes to a table of about " + weight
                             + ", at most " + bytesMax + " are accepted (raft.tableBytesMax)"));
         }
-        // within a stage, so that growth is taken back also when the log throws
+        // Inside a stage, so that the growth is also subtracted if the log throws.
         return CompletableFuture.completedStage(command)
                 .thenCompose(log::propose)
                 .whenComplete((outcome, fault) -> proposed.addAndGet(-growth));
     }
 
-    /** Verdicts remove, and are never refused. */
+    /** The leader's evictions remove rows and are never refused. */
     @Override
     public CompletionStage<Outcome> propose(Command command, Term expectedTerm) {
         return log.propose(command, expectedTerm);
     }
 
-    private static boolean isCrowded(RouteView view, BrokerIdentity broker) {
+    private static boolean hasTooManyMembers(RouteView view, BrokerIdentity broker) {
         GroupView group = view.group(broker.name());
         return group != null
                 && group.members().size() >= MEMBERS_MAX
@@ -110,11 +109,11 @@ public final class StorageQuota implements Proposer {
     private Outcome refused(Command command, String detail) {
         metrics.tableFull();
         long now = clock.nanoTime();
-        long due = nextLine.get();
-        if (now - due >= 0 && nextLine.compareAndSet(due, now + LINE_INTERVAL_NANOS)) {
+        long due = nextWarningNanos.get();
+        if (now - due >= 0 && nextWarningNanos.compareAndSet(due, now + WARNING_INTERVAL_NANOS)) {
             LOG.warn("event=table-full refused=\"{}\"", detail);
         }
-        // no word for good on a write in a session: no result is kept of it, and another try of it may be in the log
+        // A session write gets no final refusal: no result is stored for it, and another attempt may be in the log.
         return command instanceof SequencedWrite
                 ? new Outcome.Overloaded(detail)
                 : new Outcome.Refused(Refusal.TABLE_FULL, detail);

@@ -17,64 +17,68 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
- * One intent on its way to the leader.
+ * Sends one write to the leader and retries it until it has a final outcome or its deadline passes. An attempt calls
+ * the local controller if this node is the leader, forwards the write if another node is, and counts as
+ * {@code NotLeader} if no leader is known.
  *
  * <pre>
- * attempt ---- leads here -----> desk ------- Applied, Unchanged ------------------------> done
- *    |    ---- leader known ---> forward ---- Applied, Unchanged -> own view shows it ---> done
- *    |    ---- none known                '--- Refused, Overloaded -----------------------> done
- *    |             |                     '--- NotLeader, Unknown, or another node leads
- *    |             v                                 |
- *    '--(woken)-- held <--- may be asked again ------'------------- may not -------------> done
- *       too late, or not wanted any more -------------------------------------------------> done with the last word
- *
- * deadline, in any state: done with the last word, Unknown when one is still awaited
+ * outcome of an attempt                   next step
+ * --------------------------------------  ---------------------------------------------------------
+ * Applied, Unchanged                      complete; if forwarded, once this node has applied it too
+ * Refused, Overloaded                     complete
+ * NotLeader                               wait in the RetryScheduler, then attempt again
+ * Unknown                                 the same if it is safe to retry; otherwise complete
+ * none yet, and another node is elected   retry if that is safe; otherwise keep waiting
  * </pre>
  *
- * <p>At most one attempt is under way at a time; the result is completed once, by whoever is first.
+ * <p>When the deadline passes, or the sender no longer wants the write, it completes with the last outcome, or with
+ * {@code Unknown} if a response is outstanding.
+ *
+ * <p>At most one attempt is in flight. The result is completed once, by whichever thread is first.
  */
 final class PendingWrite {
     private final WriteSubmitter.Ports ports;
-    private final Duration attemptMax;
-    private final RetryScheduler held;
+    private final Duration attemptTimeoutMax;
+    private final RetryScheduler retries;
     private final ControllerRequest request;
-    private final Duration hold;
+    private final Duration timeout;
     private final BooleanSupplier wanted;
     private final long deadlineNanos;
-    private final boolean mayAskAgain;
+    private final boolean safeToRetry;
     private final CompletableFuture<Outcome> result = new CompletableFuture<>();
 
-    /** What is said when time runs out: the last word, or that one is awaited. */
-    private volatile Outcome soFar = new Outcome.Overloaded("its time was up before it could be handed over");
+    /** The result if time runs out now: the last outcome, or {@code Unknown} while a response is outstanding. */
+    private volatile Outcome outcomeOnTimeout =
+            new Outcome.Overloaded("timed out before it could be sent to the leader");
 
     private volatile Outcome.Unknown lastUnknown;
 
-    /** Whose word is awaited; null when no other node's is. */
-    private final AtomicReference<Asked> asked = new AtomicReference<>();
+    /** The forwarded attempt that has no response yet, or null. */
+    private final AtomicReference<Forwarded> inFlight = new AtomicReference<>();
 
-    /** One attempt: compared by identity. */
-    private record Asked(NodeId leader) {}
+    /** One forwarded attempt. It is compared by identity. */
+    private record Forwarded(NodeId leader) {}
 
-    /** @param wanted whether it may still come true; asked before each attempt */
+    /** @param wanted whether the write may still take effect; checked before each attempt */
     PendingWrite(
             WriteSubmitter.Ports ports,
-            Duration attemptMax,
-            RetryScheduler held,
+            Duration attemptTimeoutMax,
+            RetryScheduler retries,
             ControllerRequest request,
-            Duration hold,
+            Duration timeout,
             BooleanSupplier wanted) {
         this.wanted = wanted;
         this.ports = ports;
-        this.attemptMax = attemptMax;
-        this.held = held;
+        this.attemptTimeoutMax = attemptTimeoutMax;
+        this.retries = retries;
         this.request = request;
-        this.hold = hold;
-        this.deadlineNanos = ports.clock().nanoTime() + hold.toNanos();
-        this.mayAskAgain = RetryPolicy.isSafeToRetry(request);
+        this.timeout = timeout;
+        this.deadlineNanos = ports.clock().nanoTime() + timeout.toNanos();
+        this.safeToRetry = RetryPolicy.isSafeToRetry(request);
     }
 
     CompletionStage<Outcome> start() {
-        Timers.Timer deadline = ports.timers().after(hold, this::timeIsUp);
+        Timers.Timer deadline = ports.timers().after(timeout, this::onDeadline);
         attempt();
         return result.minimalCompletionStage().whenComplete((outcome, fault) -> deadline.cancel());
     }
@@ -83,102 +87,105 @@ final class PendingWrite {
         if (result.isDone()) {
             return;
         }
-        // a node that stood still is woken for this and for its deadline at once
+        // After a process pause, the retry and the deadline fire at the same time.
         boolean isLate = ports.clock().nanoTime() - deadlineNanos >= 0;
         if (isLate || !wanted.getAsBoolean()) {
-            result.complete(soFar);
+            result.complete(outcomeOnTimeout);
             return;
         }
-        Leadership belief = ports.leadership().current();
-        Optional<Member> leader = belief.leader().filter(member -> !member.id().equals(ports.self()));
-        if (belief.isLeader()) {
-            await();
-            ports.controller().handle(request).whenComplete((outcome, fault) -> judge(word(outcome, fault), false));
+        Leadership leadership = ports.leadership().current();
+        Optional<Member> leader =
+                leadership.leader().filter(member -> !member.id().equals(ports.self()));
+        if (leadership.isLeader()) {
+            expectResponse();
+            ports.controller()
+                    .handle(request)
+                    .whenComplete((outcome, fault) -> onOutcome(outcomeOrUnknown(outcome, fault), false));
         } else if (leader.isPresent()) {
-            await();
+            expectResponse();
             ports.metrics().forwarded();
-            Asked now = new Asked(leader.get().id());
-            asked.set(now);
-            held.handedOver(this);
+            Forwarded forwarded = new Forwarded(leader.get().id());
+            inFlight.set(forwarded);
+            retries.onForwarded(this);
             ports.forwarder().forward(leader.get(), request, attemptTimeout()).whenComplete((outcome, fault) -> {
-                if (asked.compareAndSet(now, null)) {
-                    held.answered(this);
-                    judge(word(outcome, fault), true);
+                if (inFlight.compareAndSet(forwarded, null)) {
+                    retries.onResponse(this);
+                    onOutcome(outcomeOrUnknown(outcome, fault), true);
                 }
             });
-            // one that took office just before did not find this submission among those handed over
-            ports.leadership().current().leader().ifPresent(since -> leads(since.id()));
+            // A leader change just before this point did not find this write among the forwarded ones.
+            ports.leadership().current().leader().ifPresent(current -> onLeaderChange(current.id()));
         } else {
-            judge(new Outcome.NotLeader(""), false);
+            onOutcome(new Outcome.NotLeader(""), false);
         }
     }
 
-    /** This node leads now. One that led before, and was asked, may hang. */
-    void leads(NodeId leader) {
-        Asked before = asked.get();
-        if (mayAskAgain && before != null && !before.leader().equals(leader) && asked.compareAndSet(before, null)) {
-            held.answered(this);
-            judge(new Outcome.Unknown(before.leader() + " was asked and leads no more"), true);
+    /** Stops waiting for a former leader, which may hang, now that the given node is the leader. */
+    void onLeaderChange(NodeId leader) {
+        Forwarded before = inFlight.get();
+        if (safeToRetry && before != null && !before.leader().equals(leader) && inFlight.compareAndSet(before, null)) {
+            retries.onResponse(this);
+            onOutcome(new Outcome.Unknown(before.leader() + " lost the leadership before it responded"), true);
         }
     }
 
-    private void await() {
-        soFar = new Outcome.Unknown("no word from the leader within " + hold.toMillis() + " ms");
+    private void expectResponse() {
+        outcomeOnTimeout = new Outcome.Unknown("no response from the leader within " + timeout.toMillis() + " ms");
     }
 
     private Duration attemptTimeout() {
         Duration left = timeLeft();
-        return mayAskAgain && left.compareTo(attemptMax) > 0 ? attemptMax : left;
+        return safeToRetry && left.compareTo(attemptTimeoutMax) > 0 ? attemptTimeoutMax : left;
     }
 
     private Duration timeLeft() {
         return Duration.ofNanos(Math.max(1, deadlineNanos - ports.clock().nanoTime()));
     }
 
-    /** The ports promise never to complete exceptionally; one that breaks the promise leaves the fate unknown. */
-    private static Outcome word(Outcome outcome, Throwable fault) {
+    /** The controller and the forwarder never complete exceptionally. If one does anyway, the outcome is unknown. */
+    private static Outcome outcomeOrUnknown(Outcome outcome, Throwable fault) {
         return fault == null ? outcome : new Outcome.Unknown("fault: " + fault);
     }
 
-    private void judge(Outcome outcome, boolean remote) {
+    private void onOutcome(Outcome outcome, boolean wasForwarded) {
         if (outcome.isSuccess()) {
-            if (remote) {
-                showItHere(outcome);
+            if (wasForwarded) {
+                awaitLocalApply(outcome);
             } else {
                 result.complete(outcome);
             }
-        } else if (outcome instanceof Outcome.NotLeader || (outcome instanceof Outcome.Unknown && mayAskAgain)) {
+        } else if (outcome instanceof Outcome.NotLeader || (outcome instanceof Outcome.Unknown && safeToRetry)) {
             if (outcome instanceof Outcome.Unknown unknown) {
                 lastUnknown = unknown;
             }
-            // after one try of unknown fate, "not handed over" is true of the last try only
-            soFar = lastUnknown == null ? outcome : lastUnknown;
-            held.hold(this);
+            // After an attempt with an unknown outcome, NotLeader is true only of the last attempt.
+            outcomeOnTimeout = lastUnknown == null ? outcome : lastUnknown;
+            retries.schedule(this);
             if (result.isDone()) {
-                held.release(this);
+                retries.cancel(this);
             }
         } else {
-            result.complete(lastUnknown != null && isOfOneTry(outcome) ? lastUnknown : outcome);
+            result.complete(lastUnknown != null && coversOnlyThisAttempt(outcome) ? lastUnknown : outcome);
         }
     }
 
-    /** It was not done by this try, and whether by one before is not said. */
-    private static boolean isOfOneTry(Outcome outcome) {
+    /** Whether the outcome says that this attempt failed, but not whether an earlier one took effect. */
+    private static boolean coversOnlyThisAttempt(Outcome outcome) {
         return outcome instanceof Outcome.Overloaded
                 || (outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.SESSION_EXPIRED);
     }
 
-    private void showItHere(Outcome outcome) {
+    private void awaitLocalApply(Outcome outcome) {
         LogIndex index =
                 outcome instanceof Outcome.Applied applied ? applied.index() : ((Outcome.Unchanged) outcome).index();
-        soFar = new Outcome.Unknown("the leader holds it at " + index + ", this node does not yet");
+        outcomeOnTimeout = new Outcome.Unknown("the leader applied it at " + index + ", but this node has not yet");
         ports.barrier()
                 .await(new ReadPolicy.AtLeast(index.value()), timeLeft())
-                .whenComplete((shown, fault) -> result.complete(fault == null ? outcome : soFar));
+                .whenComplete((none, fault) -> result.complete(fault == null ? outcome : outcomeOnTimeout));
     }
 
-    private void timeIsUp() {
-        held.release(this);
-        result.complete(soFar);
+    private void onDeadline() {
+        retries.cancel(this);
+        result.complete(outcomeOnTimeout);
     }
 }

@@ -21,11 +21,11 @@ import io.github.raftns.namesrv.command.UnfenceBroker;
 import io.github.raftns.namesrv.command.UnregisterBroker;
 
 /**
- * Which intents may be asked again when nobody knows what became of them.
+ * Decides which requests may be sent again when the outcome of an earlier attempt is unknown.
  *
- * <p>A registration is judged anew against the state each time; a goodbye names its epoch, so a second one finds
- * nothing; a mark changes nothing. A deletion or a mask asked for twice could undo what came in between, unless it is a
- * write in a session.
+ * <p>A registration is compared with the state on every attempt. An unregister names the epoch of its registration, so
+ * a second one finds nothing to remove. A {@code MarkState} changes nothing. A repeated deletion or permission change
+ * could undo a write that came in between, so it is retried only as part of a session. Stateless.
  */
 final class RetryPolicy implements CommandHandler<Boolean> {
     private static final RetryPolicy RULE = new RetryPolicy();
@@ -40,7 +40,7 @@ final class RetryPolicy implements CommandHandler<Boolean> {
 
     @Override
     public Boolean on(RegisterBroker command) {
-        return false; // a difference of one moment; whole registrations travel as Intent.Register
+        return false; // valid for one state only; registrations are forwarded as ControllerRequest.Register
     }
 
     @Override
@@ -95,7 +95,7 @@ final class RetryPolicy implements CommandHandler<Boolean> {
 
     @Override
     public Boolean on(DropTopics command) {
-        return false; // a difference of one moment
+        return false; // valid for one state only
     }
 
     @Override
@@ -105,12 +105,12 @@ final class RetryPolicy implements CommandHandler<Boolean> {
 
     @Override
     public Boolean on(SequencedWrite command) {
-        return true; // that is what sessions are for
+        return true; // the session filters out duplicates
     }
 
     @Override
     public Boolean on(OpenSession command) {
-        return true; // one that nobody heard of is evicted
+        return true; // a surplus session stays idle and is evicted
     }
 
     @Override

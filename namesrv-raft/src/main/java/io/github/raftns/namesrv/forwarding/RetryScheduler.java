@@ -14,98 +14,99 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Submissions waiting for their next try, and those that wait for the word of another node. One timer serves the former,
- * however many an election holds up. Any thread: a submission is woken by whoever takes it out of the set.
+ * Retries the writes that could not reach a leader: when a new leader is known, and otherwise at a short interval. One
+ * timer serves all of them, however many an election holds up. It also tracks forwarded writes, so that they can stop
+ * waiting for a former leader.
+ *
+ * <p>Thread-safe. The thread that removes a write from the waiting set is the one that retries it.
  */
 final class RetryScheduler {
-    /** Between the first two tries with a new leader. */
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
+    /** The delay between the first two attempts with a new leader. */
+    private static final Duration FIRST_BACKOFF = Duration.ofMillis(5);
 
     private final Timers timers;
     private final Executor workers;
-    private final Duration retry;
-    private final BooleanSupplier somebodyLeads;
+    private final Duration retryInterval;
+    private final BooleanSupplier leaderKnown;
     private final Set<PendingWrite> waiting = inOrderOfArrival();
-    private final Set<PendingWrite> handedOver = inOrderOfArrival();
+    private final Set<PendingWrite> forwarded = inOrderOfArrival();
 
-    private final AtomicBoolean armed = new AtomicBoolean();
+    private final AtomicBoolean timerSet = new AtomicBoolean();
 
-    RetryScheduler(Timers timers, Executor workers, Duration retry, BooleanSupplier somebodyLeads) {
+    RetryScheduler(Timers timers, Executor workers, Duration retryInterval, BooleanSupplier leaderKnown) {
         this.timers = timers;
         this.workers = workers;
-        this.retry = retry;
-        this.somebodyLeads = somebodyLeads;
+        this.retryInterval = retryInterval;
+        this.leaderKnown = leaderKnown;
     }
 
-    /** Changes of one broker are tried again as they came. */
+    /** Keeps insertion order, so that the writes of one broker are retried in the order in which they arrived. */
     private static Set<PendingWrite> inOrderOfArrival() {
         return Collections.newSetFromMap(Collections.synchronizedMap(new LinkedHashMap<>()));
     }
 
-    void hold(PendingWrite submission) {
-        waiting.add(submission);
-        arm();
+    void schedule(PendingWrite write) {
+        waiting.add(write);
+        setTimer();
     }
 
-    private void arm() {
-        if (armed.compareAndSet(false, true)) {
-            timers.after(retry, this::retryIsDue);
+    private void setTimer() {
+        if (timerSet.compareAndSet(false, true)) {
+            timers.after(retryInterval, this::retryIsDue);
         }
     }
 
     private void retryIsDue() {
-        armed.set(false);
-        if (somebodyLeads.getAsBoolean()) {
-            wakeAll();
+        timerSet.set(false);
+        if (leaderKnown.getAsBoolean()) {
+            retryAll();
         } else if (!waiting.isEmpty()) {
-            arm(); // nobody to go to yet; spares thousands of vain tries during an election
+            setTimer(); // no leader yet; saves thousands of useless attempts during an election
         }
     }
 
-    /** The word of another node is awaited, until {@link #answered}. */
-    void handedOver(PendingWrite submission) {
-        handedOver.add(submission);
+    /** Records that the write waits for another node's response, until {@link #onResponse}. */
+    void onForwarded(PendingWrite write) {
+        forwarded.add(write);
     }
 
-    void answered(PendingWrite submission) {
-        handedOver.remove(submission);
+    void onResponse(PendingWrite write) {
+        forwarded.remove(write);
     }
 
-    /** This node leads now: those that wait for another one's word need not. */
-    void leads(NodeId leader) {
-        List.copyOf(handedOver).forEach(submission -> submission.leads(leader));
+    /** The given node is now the leader: writes that wait for another node's response can be retried. */
+    void onLeaderChange(NodeId leader) {
+        List.copyOf(forwarded).forEach(write -> write.onLeaderChange(leader));
         if (!waiting.isEmpty()) {
-            wakeWithBackoff(FIRST_PAUSE);
+            retryWithBackoff(FIRST_BACKOFF);
         }
     }
 
     /**
-     * Followers hear of a new leader before it takes anything: it must commit the first entry of its term, which is a
-     * matter of milliseconds. So tries follow each other closely at first, until the pause is the regular one.
+     * Followers learn of a new leader before it accepts writes, since it must first commit an entry of its term. That
+     * takes milliseconds, so retries start quickly and back off to the regular interval.
      */
-    private void wakeWithBackoff(Duration pause) {
-        wakeAll();
-        if (pause.compareTo(retry) < 0) {
-            timers.after(pause, () -> wakeWithBackoff(pause.multipliedBy(2)));
+    private void retryWithBackoff(Duration backoff) {
+        retryAll();
+        if (backoff.compareTo(retryInterval) < 0) {
+            timers.after(backoff, () -> retryWithBackoff(backoff.multipliedBy(2)));
         }
     }
 
-    /** One whose time is up needs no waking any more. */
-    void release(PendingWrite submission) {
-        waiting.remove(submission);
+    /** Removes a write that needs no retry any more. */
+    void cancel(PendingWrite write) {
+        waiting.remove(write);
     }
 
-    /**
-     * The next try runs on a worker: it may judge a whole topic table, and the caller is a thread that must not wait.
-     */
-    void wakeAll() {
-        List<PendingWrite> woken = new ArrayList<>(waiting);
-        woken.removeIf(submission -> !waiting.remove(submission));
-        for (PendingWrite submission : woken) {
+    /** Retries run on workers, because one may diff a whole topic table and the calling thread must not wait. */
+    void retryAll() {
+        List<PendingWrite> due = new ArrayList<>(waiting);
+        due.removeIf(write -> !waiting.remove(write));
+        for (PendingWrite write : due) {
             try {
-                workers.execute(submission::attempt);
+                workers.execute(write::attempt);
             } catch (RejectedExecutionException full) {
-                hold(submission); // there is still time; its deadline has a timer of its own
+                schedule(write); // try later; the write's deadline has a timer of its own
             }
         }
     }

@@ -3,16 +3,16 @@ package io.github.raftns.namesrv.forwarding;
 import java.time.Duration;
 
 /**
- * The times of a change on its way.
+ * Holds the timeouts for delivering a write to the leader.
  *
- * @param registrationTimeout how long a registration is held through an election before it fails (design W4); below the 6
- *     s that a 4.9 broker waits
- * @param queueTimeout how long one may wait behind other registrations, while there is a leader that says so; below the 24 s
- *     that a broker of 5.0 or later waits. One that fails comes again after 30 s
- * @param adminTimeout the same for goodbyes and administration, whose senders wait 3 s or more
- * @param nativeTimeout the same for native requests
- * @param attemptTimeout how long one try of an intent that may be asked again waits for the leader's word
- * @param retryInterval how soon a held intent is tried again if no change of leadership wakes it
+ * @param registrationTimeout how long a registration waits for a new leader before it fails; below the 6 s that a 4.9
+ *     broker waits. A broker whose registration fails tries again only after 30 s
+ * @param queueTimeout how long a registration may wait behind others while a leader reports that it is busy; below the
+ *     24 s that a broker of 5.0 or later waits
+ * @param adminTimeout how long an unregister or admin request waits for a leader; their senders wait 3 s or more
+ * @param nativeTimeout the same for requests of the native client
+ * @param attemptTimeout how long one attempt of a request that is safe to retry waits for the leader's response
+ * @param retryInterval how soon a waiting request is retried if the leader does not change
  */
 public record SubmitLimits(
         Duration registrationTimeout,

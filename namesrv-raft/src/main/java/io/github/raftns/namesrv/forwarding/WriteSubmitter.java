@@ -19,16 +19,18 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /**
- * Brings an intent to the leader, from any node: to the desk here when this node leads, else over one hop. Says success
- * only for what this node itself shows, so that a client reading from the node it wrote to reads its own write.
+ * Submits a write to the controller on the leader: by a direct call if this node is the leader, otherwise over one
+ * network hop. It reports success only once this node has applied the write, so a client that reads from the node it
+ * wrote to sees its own write.
  *
- * <p>An intent that certainly was not handed over is held and tried again, at each change of leadership and at a short
- * interval, until its time is up; one of unknown fate only when asking twice does no harm. A leader that hangs is not
- * waited for once another leads. Every stage completes within the hold, and never exceptionally. Any thread; never
- * blocks.
+ * <p>A write that certainly did not reach a leader is retried at each leader change and at a short interval, until its
+ * timeout. A write with an unknown outcome is retried only if {@link RetryPolicy} allows it; such a write also stops
+ * waiting for a hung leader once another is elected.
+ *
+ * <p>Every stage completes within its timeout, and never exceptionally. Thread-safe; never blocks.
  */
 public final class WriteSubmitter {
-    /** The rooms and ports it stands on. */
+    /** The dependencies of the submitter. */
     public record Ports(
             NodeId self,
             LeadershipWatch leadership,
@@ -42,32 +44,37 @@ public final class WriteSubmitter {
 
     private final Ports ports;
     private final SubmitLimits limits;
-    private final RetryScheduler held;
+    private final RetryScheduler retries;
 
     public WriteSubmitter(Ports ports, SubmitLimits limits) {
         this.ports = ports;
         this.limits = limits;
-        this.held = new RetryScheduler(ports.timers(), ports.workers(), limits.retryInterval(), () -> ports.leadership()
-                .current()
-                .leader()
-                .isPresent());
-        ports.leadership().onChange(belief -> belief.leader().ifPresent(leader -> held.leads(leader.id())));
+        this.retries =
+                new RetryScheduler(ports.timers(), ports.workers(), limits.retryInterval(), () -> ports.leadership()
+                        .current()
+                        .leader()
+                        .isPresent());
+        ports.leadership()
+                .onChange(leadership -> leadership.leader().ifPresent(leader -> retries.onLeaderChange(leader.id())));
     }
 
-    /** @param hold how long the sender can bear to wait */
-    public CompletionStage<Outcome> submit(ControllerRequest request, Duration hold) {
-        return submit(request, hold, () -> true);
+    /** @param timeout how long the sender can wait */
+    public CompletionStage<Outcome> submit(ControllerRequest request, Duration timeout) {
+        return submit(request, timeout, () -> true);
     }
 
     /**
-     * @param hold how long the sender can bear to wait
-     * @param wanted whether it may still come true; what nobody waits for any more is not tried again
+     * @param timeout how long the sender can wait
+     * @param wanted whether the write may still take effect; a write that nobody waits for any more is not retried
      */
-    public CompletionStage<Outcome> submit(ControllerRequest request, Duration hold, BooleanSupplier wanted) {
-        return new PendingWrite(ports, limits.attemptTimeout(), held, request, hold, wanted).start();
+    public CompletionStage<Outcome> submit(ControllerRequest request, Duration timeout, BooleanSupplier wanted) {
+        return new PendingWrite(ports, limits.attemptTimeout(), retries, request, timeout, wanted).start();
     }
 
-    /** Completes once this node shows whatever was committed at the call; exceptionally when it cannot in that time. */
+    /**
+     * Completes once this node has applied everything that was committed at the time of the call, or exceptionally
+     * after the timeout.
+     */
     public CompletionStage<Void> catchUp(Duration timeout) {
         return ports.barrier().await(ReadPolicy.LINEARIZABLE, timeout);
     }

@@ -5,11 +5,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongFunction;
 
 /**
- * Keeps the entry of the log that was read last, with its checksum verified. For each heartbeat and each read index JRaft
+ * Caches the log entry that was read last, with its checksum verified. For each heartbeat and each read index JRaft
  * wants the term of the last entry, and to learn it reads and verifies all of it (<a
  * href="https://github.com/sofastack/sofa-jraft/blob/1.3.14/jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/LogManagerImpl.java">
- * {@code LogManagerImpl.getTermFromLogStorage}</a>); that may be a broker's whole table (decision 62). Any thread, without a
- * lock.
+ * {@code LogManagerImpl.getTermFromLogStorage}</a>); that may be a broker's whole table.
+ * Thread-safe, without a lock.
  */
 final class LastReadEntry {
     private final LongFunction<LogEntry> log;

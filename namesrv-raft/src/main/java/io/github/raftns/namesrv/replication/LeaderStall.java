@@ -16,22 +16,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A leader that cannot write does not lead (design D16): while proposals wait and one and the same write or entry is under
- * way for the patience, the leadership is offered to whoever is furthest, and again after each patience in which nobody
- * took it. This replica is a fault, since it would hold the group up, when an offer does not even get out within a
- * patience, as JRaft's lock is held through the stuck write; or when {@value #OFFERS} were made in vain. Others that take
- * none of so many are as stuck as this one, all disks of a host for example, and that is given time to pass.
+ * Transfers the leadership away from a leader whose disk or apply thread is stuck. When proposals are waiting and one
+ * log write or one entry has been in progress for the stall timeout, it starts a transfer to the most up-to-date
+ * follower, and repeats that after each further timeout.
  *
- * <p>A leader that is merely busy keeps its office, however long the line, and so does one whose followers are slow:
- * another would be no faster.
+ * <p>It reports a fatal fault, since this replica would block the group, in two cases: a transfer cannot even start
+ * within the timeout, because JRaft holds its lock during the stuck write; or {@value #TRANSFERS_MAX} transfers have
+ * failed. The number is high because the followers may be stuck too, for example on the disks of one host, and that is
+ * given time to pass.
  *
- * <p>Looks by the timer; what may block (JRaft's lock is held through a stuck disk) runs on a worker. State belongs to
- * the timer thread.
+ * <p>A leader that is merely busy keeps its leadership however long its queue is, and so does one whose followers are
+ * slow: another leader would be no faster.
+ *
+ * <p>The timer thread polls and owns the state. The transfer may block, so it runs on a worker.
  */
 final class LeaderStall {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderStall.class);
-    private static final int LOOKS = 8;
-    static final int OFFERS = 15;
+    private static final int POLLS_PER_TIMEOUT = 8;
+    static final int TRANSFERS_MAX = 15;
 
     private final LiveNode node;
     private final IntSupplier waiting;
@@ -39,11 +41,11 @@ final class LeaderStall {
     private final FaultReporter faults;
     private final MonotonicClock clock;
     private final Executor worker;
-    private final Duration patience;
+    private final Duration stallTimeout;
 
-    private int offers;
-    /** Also of the worker. */
-    private volatile boolean offering;
+    private int transfers;
+    /** The worker writes this too. */
+    private volatile boolean transferring;
 
     /**
      * @param waiting how many proposals JRaft holds
@@ -57,57 +59,56 @@ final class LeaderStall {
             FaultReporter faults,
             MonotonicClock clock,
             Executor worker,
-            Duration patience) {
+            Duration stallTimeout) {
         this.node = node;
         this.waiting = waiting;
         this.works = works.stream().map(Work::new).toList();
         this.faults = faults;
         this.clock = clock;
         this.worker = worker;
-        this.patience = patience;
+        this.stallTimeout = stallTimeout;
     }
 
     Timers.Timer watch(Timers timers) {
-        beginAnew();
-        return timers.every(patience.dividedBy(LOOKS), this::look);
+        restartClocks();
+        return timers.every(stallTimeout.dividedBy(POLLS_PER_TIMEOUT), this::poll);
     }
 
-    private void beginAnew() {
+    private void restartClocks() {
         works.forEach(work -> work.since = clock.nanoTime());
     }
 
-    private void look() {
-        long longest = works.stream().mapToLong(Work::stillNanos).max().orElse(0);
+    private void poll() {
+        long longest = works.stream().mapToLong(Work::stalledNanos).max().orElse(0);
         if (waiting.getAsInt() == 0 || longest == 0) {
-            beginAnew();
-            offers = 0;
+            restartClocks();
+            transfers = 0;
         } else if (!node.isLeader()) {
-            beginAnew(); // handing over, perhaps; when it fails the node leads again and has little credit left
-        } else if (longest >= patience.toNanos()) {
-            beginAnew();
+            restartClocks(); // perhaps transferring; if that fails the node leads again and the count continues
+        } else if (longest >= stallTimeout.toNanos()) {
+            restartClocks();
             stuck();
         }
     }
 
     private void stuck() {
-        if (offering) {
+        if (transferring) {
             faults.report(
-                    "a write of this leader does not end, and it could not offer the leadership within " + patience,
+                    "a write on this leader is stuck, and a leadership transfer could not start within " + stallTimeout,
                     null);
-        } else if (offers == OFFERS) {
+        } else if (transfers == TRANSFERS_MAX) {
             faults.report(
-                    "a write of this leader does not end, and nobody took the leadership over that it offered " + OFFERS
-                            + " times",
+                    "a write on this leader is stuck, and a leadership transfer failed " + TRANSFERS_MAX + " times",
                     null);
         } else {
-            offers++;
-            offer();
+            transfers++;
+            startTransfer();
         }
     }
 
-    private void offer() {
-        LOG.warn("one write has been under way for {} while others wait: handing the leadership over", patience);
-        offering = true;
+    private void startTransfer() {
+        LOG.warn("one write has been in progress for {} while others wait: handing the leadership over", stallTimeout);
+        transferring = true;
         try {
             worker.execute(this::transfer);
         } catch (RejectedExecutionException closed) {
@@ -124,23 +125,23 @@ final class LeaderStall {
                 }
             });
         } finally {
-            offering = false;
+            transferring = false;
         }
     }
 
-    /** One kind of work, and since when the same piece of it has been under way. */
+    /** One kind of work, and since when the same piece of it has been in progress. */
     private final class Work {
-        private final StallDetector looks;
+        private final StallDetector detector;
         private long since;
 
         Work(WatchedSection section) {
-            this.looks = new StallDetector(section);
+            this.detector = new StallDetector(section);
         }
 
-        /** 0 when nothing is under way, or another piece than at the last look. */
-        long stillNanos() {
+        /** Returns 0 when nothing is in progress, or another piece of work than at the last poll. */
+        long stalledNanos() {
             long now = clock.nanoTime();
-            if (!looks.standsStill()) {
+            if (!detector.standsStill()) {
                 since = now;
             }
             return now - since;

@@ -6,13 +6,13 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 
 /**
- * JRaft's node, for as long as it may be called: before it was started, or after it was shut down, it answers with
- * whatever its missing queues throw. Any thread.
+ * Guards calls to JRaft's node, so that none is made before it has started or after it has shut down. JRaft would throw
+ * arbitrary exceptions from its missing queues then. Thread-safe.
  */
 final class LiveNode {
     private final Node node;
-    private final ReadWriteLock gate = new ReentrantReadWriteLock();
-    private boolean open; // guarded by the gate
+    private final ReadWriteLock lock = new ReentrantReadWriteLock();
+    private boolean open; // guarded by the lock
 
     LiveNode(Node node) {
         this.node = node;
@@ -26,7 +26,7 @@ final class LiveNode {
      * @return false when the node is not open or closing; JRaft may then have run a closure as well
      */
     boolean call(Consumer<Node> action) {
-        gate.readLock().lock();
+        lock.readLock().lock();
         try {
             if (!open) {
                 return false;
@@ -36,7 +36,7 @@ final class LiveNode {
         } catch (IllegalStateException shuttingDown) {
             return false;
         } finally {
-            gate.readLock().unlock();
+            lock.readLock().unlock();
         }
     }
 
@@ -45,17 +45,17 @@ final class LiveNode {
         set(true);
     }
 
-    /** No call begins after this returned, and none is under way. */
+    /** No call begins after this returned, and none is in progress. */
     void close() {
         set(false);
     }
 
     private void set(boolean value) {
-        gate.writeLock().lock();
+        lock.writeLock().lock();
         try {
             open = value;
         } finally {
-            gate.writeLock().unlock();
+            lock.writeLock().unlock();
         }
     }
 }

@@ -19,8 +19,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * The way into this node's log. Bounded: what JRaft holds and has not given back is counted, and what exceeds the limit
- * is turned away at once. Any thread; never blocks.
+ * Proposes commands to this node's Raft log. It counts the proposals that JRaft holds and rejects any beyond the limit
+ * at once. Thread-safe; never blocks.
  */
 final class LogProposer implements Proposer {
     private static final long ANY_TERM = -1;
@@ -28,7 +28,7 @@ final class LogProposer implements Proposer {
     private final LiveNode node;
     private final int entryBytesMax;
     private final Semaphore free;
-    private final ProposalWindow line;
+    private final ProposalWindow window;
     private final int capacity;
     private final Duration deadline;
     private final Timers timers;
@@ -40,7 +40,7 @@ final class LogProposer implements Proposer {
         this.entryBytesMax = config.limits().entryBytesMax();
         this.capacity = config.limits().proposalsInFlightMax();
         this.free = new Semaphore(capacity);
-        this.line = new ProposalWindow(config.limits().unappliedBytesMax());
+        this.window = new ProposalWindow(config.limits().unappliedBytesMax());
         this.deadline = config.timing().proposalTimeout();
         this.timers = timers;
         this.completion = completion;
@@ -76,10 +76,10 @@ final class LogProposer implements Proposer {
         }
         Proposal proposal = new Proposal(completion, () -> ended(entry.length), leader);
         Timers.Timer timer = timers.after(deadline, proposal::expire);
-        CompletionStage<Outcome> outcome = proposal.outcome().whenComplete((word, never) -> timer.cancel());
+        CompletionStage<Outcome> outcome = proposal.outcome().whenComplete((result, never) -> timer.cancel());
         Task task = new Task(ByteBuffer.wrap(entry), proposal, expectedTerm);
-        line.enter(entry.length, () -> {
-            // one whose fate was called unknown while it waited must not come true behind what its caller did since
+        window.enter(entry.length, () -> {
+            // A proposal that timed out while it waited must not take effect after its caller's later writes.
             if (proposal.outcome().isDone() || !node.call(open -> open.apply(task))) {
                 proposal.reject();
             }
@@ -89,6 +89,6 @@ final class LogProposer implements Proposer {
 
     private void ended(int entryBytes) {
         free.release();
-        line.leave(entryBytes);
+        window.leave(entryBytes);
     }
 }

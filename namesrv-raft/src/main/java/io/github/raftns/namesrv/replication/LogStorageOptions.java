@@ -7,9 +7,9 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.RocksDB;
 
 /**
- * What JRaft's log storage may use of memory and disk: its own defaults allow three memtables of 64 MiB twice and a
- * gigabyte of write-ahead log. JRaft keeps these once for the process, as RocksDB's own classes, which is why this one
- * class of the room knows them.
+ * Limits the memory and disk that JRaft's log storage uses. Its defaults allow three memtables of 64 MiB twice over,
+ * and a gigabyte of write-ahead log. JRaft takes these options once for the process, as RocksDB's own classes, which is
+ * why this class alone in the package imports them.
  */
 final class LogStorageOptions {
     private static final long MEMTABLE_BYTES = 16L << 20;

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Changes who belongs to the group; works on the leader alone. Any thread; never blocks.
+ * Adds and removes members of the Raft group, which works only on the leader. Any thread; never blocks.
  *
  * <p>JRaft's addPeer may wait for ever on an idle group, since it counts a new peer as level only after a replicated
  * entry; so entries that change nothing are written until it has ended.

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication;
 
-/** The group did not confirm a change of its members. */
+/** Signals that the Raft group did not confirm a membership change. */
 public final class MembershipNotChanged extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -12,10 +12,7 @@ import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.replication.peer.PeerNodeOptions;
 import java.time.Duration;
 
-/**
- * Fills JRaft's mutable options from our configuration: the one place that does. Each number has its reason in the
- * decisions.
- */
+/** Translates a {@link ReplicationConfig} into JRaft's mutable options. No other class sets them. */
 final class NodeOptionsWriter {
     private static final int APPLY_BATCH = 64;
     private static final int SNAPSHOT_CHUNK_BYTES = 1 << 20;
@@ -37,8 +34,7 @@ final class NodeOptionsWriter {
         options.setSnapshotIntervalSecs(
                 Math.toIntExact(timing.snapshotInterval().toSeconds()));
         options.setSnapshotLogIndexMargin(0); // it would refuse snapshots that were asked for, too
-        options.setDisableCli(true); // membership changes come through our own, authenticated door
-        // a timer of its own wakes a thread each millisecond; there are four, and an idle node would be busy with them
+        options.setDisableCli(true); // membership changes must not come through JRaft's unauthenticated CLI service
         options.setSharedElectionTimer(true);
         options.setSharedVoteTimer(true);
         options.setSharedStepDownTimer(true);

@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * JRaft's measures as plain numbers, so that whoever publishes them need not know JRaft or its metrics library: a gauge
- * by its name, a count as {@code name.count}, a distribution as {@code name.p99} beside it. Any thread.
+ * Exposes JRaft's metrics as plain numbers, so that their publisher need not know JRaft or its metrics library. A gauge
+ * keeps its name, a count becomes {@code name.count}, and a distribution adds {@code name.p99}. Thread-safe.
  */
 final class RaftMetrics {
     private RaftMetrics() {}

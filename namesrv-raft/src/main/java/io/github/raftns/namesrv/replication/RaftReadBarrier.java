@@ -16,12 +16,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Reads that wait: for an index, or for what was committed when they came (ReadIndex, confirmed by a majority; never by
- * a lease, which a suspended machine would break). Any thread.
+ * Makes a read wait until this node has applied a given index, or everything that was committed when the read arrived.
+ * The latter uses ReadIndex confirmed by a quorum, and never a leader lease, which a suspended machine would break.
+ * Thread-safe.
  */
 final class RaftReadBarrier implements ReadBarrier {
     private static final byte[] NO_CONTEXT = new byte[0];
-    private static final Duration QUESTION = Duration.ofSeconds(1);
+    private static final Duration COMMIT_INDEX_TIMEOUT = Duration.ofSeconds(1);
     /** JRaft's own timer for these wakes a thread each millisecond for ever. */
     private static final int NO_TIMER = -1;
 
@@ -29,7 +30,7 @@ final class RaftReadBarrier implements ReadBarrier {
     private final AppliedIndexes applied;
     private final Executor completion;
     private final Timers timers;
-    /** How many came since the question that is under way was asked, that one's asker included; 0 when none is. */
+    /** The number of readers since the ReadIndex in flight was sent, including its sender; 0 if none is in flight. */
     private final AtomicInteger waiting = new AtomicInteger();
 
     RaftReadBarrier(LiveNode node, AppliedIndexes applied, Executor completion, Timers timers) {
@@ -44,7 +45,7 @@ final class RaftReadBarrier implements ReadBarrier {
         if (policy instanceof ReadPolicy.AtLeast atLeast) {
             CompletionStage<Void> passed = applied.await(new LogIndex(Math.max(0, atLeast.index())), timeout);
             if (atLeast.index() > applied.applied().value()) {
-                hurry();
+                refreshCommitIndex();
             }
             return passed;
         }
@@ -52,23 +53,22 @@ final class RaftReadBarrier implements ReadBarrier {
     }
 
     /**
-     * Has the leader say how far it has committed. A follower else learns that its last entry is committed with the
-     * next entry or heartbeat (a tenth of the election timeout), and a single change sent through it would take that
-     * long.
+     * Asks the leader for its commit index. Otherwise a follower learns that its last entry is committed only with the
+     * next entry or heartbeat (a tenth of the election timeout), and a single write through it would take that long.
      */
-    private void hurry() {
+    private void refreshCommitIndex() {
         if (waiting.getAndIncrement() == 0) {
-            askHowFar();
+            requestCommitIndex();
         }
     }
 
-    private void askHowFar() {
+    private void requestCommitIndex() {
         int askedFor = waiting.get();
-        readIndex(QUESTION).whenComplete((none, unanswered) -> {
+        readIndex(COMMIT_INDEX_TIMEOUT).whenComplete((none, unanswered) -> {
             if (unanswered != null) {
-                waiting.set(0); // no haste without a leader: the next heartbeat tells
+                waiting.set(0); // no leader answered: the next heartbeat brings the commit index
             } else if (!waiting.compareAndSet(askedFor, 0)) {
-                askHowFar(); // who came meanwhile may wait for what was committed after the question
+                requestCommitIndex(); // later readers may wait for an entry that was committed after that request
             }
         });
     }

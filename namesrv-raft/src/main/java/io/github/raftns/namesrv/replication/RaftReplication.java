@@ -65,18 +65,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's part in the Raft group, whole: its ports exist from the beginning and turn everything away until {@link
- * #start} returned; {@link #close} hands the leadership over and gives everything back. Started and closed once, by the
- * composition root; ports are for any thread.
+ * Assembles, starts and stops this node's member of the Raft group. Its proposer, read barrier and forwarder exist from
+ * construction, and reject everything until {@link #start} has returned. {@link #close} transfers the leadership and
+ * releases all resources. The node starts and closes it once; any thread may use the rest.
  */
 public final class RaftReplication implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftReplication.class);
     private static final long DRAIN_SECONDS = 5;
     /** In election timeouts; without a leader the answer comes at once. */
-    private static final int CATCH_UP_PATIENCE = 30;
+    private static final int CATCH_UP_TIMEOUTS = 30;
 
     /** About what a leader needs from its election to its first commit. */
-    private static final Duration SUCCESSOR_LOOK = Duration.ofMillis(20);
+    private static final Duration SUCCESSOR_POLL = Duration.ofMillis(20);
 
     private final ReplicationConfig config;
     private final StoreOpener stores;
@@ -133,7 +133,7 @@ public final class RaftReplication implements AutoCloseable {
         this.barrier = new RaftReadBarrier(live, indexes, completion, timers);
         this.contact = new LeaderContact(
                 clock,
-                this::inOffice,
+                this::isActiveLeader,
                 indexes::applied,
                 config.timing().electionTimeout().multipliedBy(2));
         this.client = PeerRpcFactory.client(links, config.limits().frameBytesMax());
@@ -175,9 +175,9 @@ public final class RaftReplication implements AutoCloseable {
         toClose.push(state::close);
         LogStorageOptions.register(); // after the store, which loads RocksDB and can say why it may not
         HistoryCheck history = new HistoryCheck(state.applied());
-        ApplyPublisher publication = new ApplyPublisher(listener, digests, indexes, completion);
+        ApplyPublisher publisher = new ApplyPublisher(listener, digests, indexes, completion);
         try (StoreSnapshot rows = state.snapshot()) {
-            publication.reset(state.applied(), rows);
+            publisher.reset(state.applied(), rows);
         }
         Snapshots snapshots = new Snapshots(state, history, snapshotWorker, clock);
         takenSnapshot = snapshots::taken;
@@ -185,7 +185,7 @@ public final class RaftReplication implements AutoCloseable {
                 state,
                 history,
                 snapshots,
-                publication,
+                publisher,
                 new LeadershipEvents(watch, new Peers(config.members()), config.self()),
                 faults,
                 config.limits(),
@@ -214,7 +214,7 @@ public final class RaftReplication implements AutoCloseable {
         toClose.push(server::close);
         if (!node.init(options)) {
             FaultReporter.Fault fault =
-                    faults.first().orElse(new FaultReporter.Fault("JRaft said why in the log", null));
+                    faults.first().orElse(new FaultReporter.Fault("JRaft has logged the reason", null));
             throw new ReplicationNotStarted(
                     "node " + config.self().id() + " cannot start: " + fault.reason(), fault.cause());
         }
@@ -224,7 +224,7 @@ public final class RaftReplication implements AutoCloseable {
         toClose.push(timers.every(config.timing().electionTimeout(), UrgentThreads::raise)::cancel);
         watchForStalls();
         keepConnections();
-        watch.onChange(belief -> confirmLeadership());
+        watch.onChange(leadership -> confirmLeadership());
         toClose.push(timers.every(config.timing().electionTimeout().dividedBy(2), this::confirmLeadership)::cancel);
         LOG.info(
                 "node {} is in group {} at {}",
@@ -241,7 +241,7 @@ public final class RaftReplication implements AutoCloseable {
                         .filter(member -> !member.equals(config.self()))
                         .map(Peers::endpointOf)
                         .toList(),
-                // JRaft's own only to a peer that is there: a candidate would wait for a dial that is under way
+                // Connect JRaft's client only to a reachable peer: a candidate would wait for a pending dial.
                 peer -> client.checkConnection(peer, true) && raft.connect(peer),
                 worker);
         toClose.push(worker::shutdownNow);
@@ -257,9 +257,9 @@ public final class RaftReplication implements AutoCloseable {
                 clock,
                 stallWorker,
                 config.timing().stallTimeout());
-        Timers.Timer looks = stall.watch(timers);
+        Timers.Timer polling = stall.watch(timers);
         toClose.push(stallWorker::shutdown);
-        toClose.push(looks::cancel);
+        toClose.push(polling::cancel);
     }
 
     public Proposer proposer() {
@@ -282,7 +282,7 @@ public final class RaftReplication implements AutoCloseable {
         return digests;
     }
 
-    /** What must not stand still in here. */
+    /** Returns the work that the watchdog checks for stalls. */
     public WatchedWork work() {
         return work;
     }
@@ -302,24 +302,25 @@ public final class RaftReplication implements AutoCloseable {
 
     private CompletionStage<Void> caughtUp(Duration retry) {
         CompletableFuture<Void> caught = new CompletableFuture<>();
-        lookWhetherCaughtUp(caught, retry);
+        pollCaughtUp(caught, retry);
         return caught;
     }
 
-    private boolean inOffice() {
+    private boolean isActiveLeader() {
         return live.isLeader() && watch.current().isLeader();
     }
 
-    /** A leader is only as sure as its last read index: after a freeze it may have a successor it has not heard of. */
+    /**
+     * A leader is only as sure as its last ReadIndex: after a pause it may have a successor that it does not know of.
+     */
     private void confirmLeadership() {
-        if (!inOffice()) {
+        if (!isActiveLeader()) {
             return;
         }
         long asked = contact.now();
-        // passes once all that was committed is applied: behind thousands of large registrations that takes a while,
-        // and
-        // the leader is no less in office
-        barrier.await(ReadPolicy.LINEARIZABLE, config.timing().electionTimeout().multipliedBy(CATCH_UP_PATIENCE))
+        // This passes once all committed entries are applied. Behind thousands of large registrations that takes a
+        // while, although the leadership is not in question.
+        barrier.await(ReadPolicy.LINEARIZABLE, config.timing().electionTimeout().multipliedBy(CATCH_UP_TIMEOUTS))
                 .whenComplete((none, notNow) -> {
                     if (notNow == null) {
                         contact.confirmed(asked);
@@ -327,11 +328,11 @@ public final class RaftReplication implements AutoCloseable {
                 });
     }
 
-    private void lookWhetherCaughtUp(CompletableFuture<Void> caught, Duration retry) {
+    private void pollCaughtUp(CompletableFuture<Void> caught, Duration retry) {
         Duration electionTimeout = config.timing().electionTimeout();
         long asked = contact.now();
         // a node that lags further than it can make up in one wait would run after each new index for ever
-        barrier.await(ReadPolicy.LINEARIZABLE, electionTimeout.multipliedBy(CATCH_UP_PATIENCE))
+        barrier.await(ReadPolicy.LINEARIZABLE, electionTimeout.multipliedBy(CATCH_UP_TIMEOUTS))
                 .whenComplete((none, notYet) -> {
                     if (notYet == null) {
                         contact.confirmed(asked);
@@ -339,7 +340,7 @@ public final class RaftReplication implements AutoCloseable {
                     } else if (closing) {
                         caught.completeExceptionally(notYet);
                     } else {
-                        timers.after(retry, () -> lookWhetherCaughtUp(caught, retry));
+                        timers.after(retry, () -> pollCaughtUp(caught, retry));
                     }
                 });
     }
@@ -405,9 +406,9 @@ public final class RaftReplication implements AutoCloseable {
     /** Stays until a read index passes, which proves the successor's first commit: that may need this node's disk. */
     private void handLeadershipOver() {
         CountDownLatch successor = new CountDownLatch(1);
-        watch.onChange(belief -> {
-            if (belief.leader().isPresent() && !belief.isLeader()) {
-                caughtUp(SUCCESSOR_LOOK).thenRun(successor::countDown);
+        watch.onChange(leadership -> {
+            if (leadership.leader().isPresent() && !leadership.isLeader()) {
+                caughtUp(SUCCESSOR_POLL).thenRun(successor::countDown);
             }
         });
         boolean[] handing = new boolean[1];
@@ -445,7 +446,7 @@ public final class RaftReplication implements AutoCloseable {
         completion.shutdown();
         try {
             if (!completion.awaitTermination(DRAIN_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("outcomes were not taken in time");
+                LOG.warn("the completion thread did not finish in time");
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

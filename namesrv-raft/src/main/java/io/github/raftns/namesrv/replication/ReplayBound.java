@@ -9,14 +9,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a snapshot taken when many entries were applied since the last one. JRaft offers all of those again to a node that
- * restarts, and though each is skipped, a node that wrote much since would be away for minutes.
+ * Triggers a snapshot when many entries have been applied since the last one. JRaft replays all of those at a restart,
+ * and although each is skipped, a node with many of them would be away for minutes.
  *
- * <p>Looks by the timer, whose thread owns the state but for the end of a snapshot.
+ * <p>The timer thread polls and owns the state, except that the end of a snapshot clears a flag.
  */
 final class ReplayBound {
     private static final Logger LOG = LoggerFactory.getLogger(ReplayBound.class);
-    private static final Duration LOOK = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     private final Supplier<LogIndex> applied;
     private final Supplier<LogIndex> snapshot;
@@ -40,10 +40,10 @@ final class ReplayBound {
     }
 
     Timers.Timer watch(Timers timers) {
-        return timers.every(LOOK, this::look);
+        return timers.every(POLL_INTERVAL, this::poll);
     }
 
-    private void look() {
+    private void poll() {
         long entries = applied.get().value() - snapshot.get().value();
         if (taking || entries < entriesMax) {
             return;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication;
 
-/** Replication could not start; the message says why and, where there is one, names the repair. */
+/** Signals that replication could not start. The message says why and, where there is one, names the repair. */
 public final class ReplicationNotStarted extends Exception {
     private static final long serialVersionUID = 1L;
 

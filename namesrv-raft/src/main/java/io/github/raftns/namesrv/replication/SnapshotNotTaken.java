@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication;
 
-/** A snapshot that was asked for was not taken. */
+/** Signals that a requested snapshot was not taken. */
 public final class SnapshotNotTaken extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The threads by which JRaft hears other nodes and is heard. They get the priority of those that answer lookups: on a
- * machine without an idle core a heartbeat would wait behind thousands of these, and followers would take their leader
- * for dead. JRaft and bolt make them whenever they need one more and ask nobody for its priority, so new ones are looked
- * for at times.
+ * Raises the threads on which JRaft exchanges messages with other nodes to the priority of the lookup threads. On a
+ * machine without an idle core, a Raft heartbeat would otherwise wait behind thousands of lookups, and followers would
+ * take their leader for dead. JRaft and bolt create these threads on demand and offer no hook for their priority, so
+ * they are searched for periodically.
  */
 final class UrgentThreads {
     /** Of their names. What writes, applies and takes snapshots is not among them: it would hold lookups up. */

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Marks the writes of JRaft's log. They all come from the log manager's one disk thread
- * (<a href="https://github.com/sofastack/sofa-jraft/blob/1.3.14/jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/LogManagerImpl.java">
- * {@code LogManagerImpl.StableClosureEventHandler}</a>); reads come from any, and {@linkplain LastReadEntry the last one} is
- * kept until the next write.
+ * Wraps JRaft's log storage so that the watchdog can detect a stuck write. Writes all come from the log manager's one
+ * disk thread (<a href="https://github.com/sofastack/sofa-jraft/blob/1.3.14/jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/LogManagerImpl.java">
+ * {@code LogManagerImpl.StableClosureEventHandler}</a>); reads come from any, and {@linkplain LastReadEntry the last one}
+ * is kept until the next write.
  */
 final class WatchedLog implements LogStorage {
     private final LogStorage log;

@@ -5,7 +5,7 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import io.github.raftns.namesrv.metrics.WatchedSection;
 
-/** JRaft's own storages, with a log whose writes are marked. */
+/** Creates JRaft's default storages, but wraps the log in a {@link WatchedLog}. */
 final class WatchedStorages extends DefaultJRaftServiceFactory {
     private final WatchedSection logWrites;
 

@@ -3,12 +3,11 @@ package io.github.raftns.namesrv.replication;
 import io.github.raftns.namesrv.metrics.WatchedSection;
 
 /**
- * The work of replication that must come to an end, for a watchdog to look at.
+ * Lists the replication work that the watchdog checks for stalls.
  *
- * @param applying what JRaft's apply thread does in this room, except loading a snapshot, which takes as long as the
- *     state is large
- * @param logWrites Raft's log on its way to the disk
- * @param stateWrites batches of the state on their way to the disk
+ * @param applying the work of JRaft's apply thread, except loading a snapshot, whose duration grows with the state
+ * @param logWrites writes of the Raft log to disk
+ * @param stateWrites writes of state batches to disk
  */
 public record WatchedWork(WatchedSection applying, WatchedSection logWrites, WatchedSection stateWrites) {
     static WatchedWork begin() {

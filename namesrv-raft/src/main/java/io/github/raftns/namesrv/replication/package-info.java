@@ -1,12 +1,15 @@
 /**
- * The ballot: propose, apply in order, snapshot, read index, forward. The only importer of SOFAJRaft, bolt and Hessian.
+ * Runs this node's member of the Raft group on SOFAJRaft. This package and its subpackages are the only code that
+ * imports SOFAJRaft, its RPC library bolt, and Hessian.
  *
- * <p>Owns the Raft node and the state. The state belongs to JRaft's apply thread (to the starting thread before the
- * node started); outcomes and passed reads leave on one completion thread; what may block (connecting, checksums of
- * snapshots, handing the leadership over) has workers of its own. May know {@code command}, {@code leadership}, {@code
- * machine}, {@code read}, {@code observe}, {@code store} and {@code store.checkpoint}.
+ * <p>{@link RaftReplication} starts and stops everything. A write enters through {@link LogProposer}, waits in the
+ * {@link ProposalWindow}, and goes to JRaft through {@link LiveNode}. Once it is committed, the subpackage
+ * {@code apply} applies it. {@link RaftReadBarrier} makes reads wait for an index or a ReadIndex. In the background,
+ * {@link LeaderStall} transfers the leadership away from a stuck disk and {@link ReplayBound} triggers snapshots. The
+ * subpackage {@code peer} has the RPC between nodes, and {@code config} the settings.
  *
- * <p>Some classes know more than JRaft: {@code FrameLimit}, {@code FrameLimits} and {@code AcceptedConnections} stand in
- * bolt's Netty pipeline, and {@code LogStorageOptions} speaks of JRaft's log in RocksDB's own terms, as JRaft asks.
+ * <p>JRaft's apply thread owns the state (the starting thread does until the node has started). Outcomes and waiting
+ * reads are completed on one completion thread. Work that may block (connecting, snapshot checksums, leadership
+ * transfer) has workers of its own.
  */
 package io.github.raftns.namesrv.replication;

@@ -16,8 +16,8 @@ class CodecRoundTripTest {
     }
 
     @Provide
-    Arbitrary<ControllerRequest> intents() {
-        return Vocabulary.intents();
+    Arbitrary<ControllerRequest> requests() {
+        return Vocabulary.requests();
     }
 
     @Provide
@@ -37,7 +37,7 @@ class CodecRoundTripTest {
     }
 
     @Property(tries = 300)
-    void anIntentIsReadBackEqual(@ForAll("intents") ControllerRequest request) {
+    void aRequestIsReadBackEqual(@ForAll("requests") ControllerRequest request) {
         byte[] bytes = ControllerRequestCodec.encode(request);
 
         assertThat(ControllerRequestCodec.decode(amidOthers(bytes))).isEqualTo(request);

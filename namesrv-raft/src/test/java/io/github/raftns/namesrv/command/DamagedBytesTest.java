@@ -16,7 +16,9 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.Size;
 
-/** Whatever the bytes are, they are a value that is written and read back equal, or a {@link CommandFormatException}. */
+/**
+ * Whatever the bytes are, they are a value that is written and read back equal, or a {@link CommandFormatException}.
+ */
 class DamagedBytesTest {
     /** Sets one byte, and cuts the rest off or repeats the bytes from there on. */
     record Damage(double where, byte value, Kind kind) {
@@ -62,8 +64,8 @@ class DamagedBytesTest {
     }
 
     @Provide
-    Arbitrary<byte[]> intents() {
-        return goldenOrAny(Golden.intents().values(), Vocabulary.intents(), ControllerRequestCodec::encode);
+    Arbitrary<byte[]> requests() {
+        return goldenOrAny(Golden.requests().values(), Vocabulary.requests(), ControllerRequestCodec::encode);
     }
 
     @Provide
@@ -84,8 +86,8 @@ class DamagedBytesTest {
     }
 
     @Property(tries = 2000)
-    void aDamagedIntentIsAnIntentOrRefused(
-            @ForAll("intents") byte[] original, @ForAll @From("damages") List<Damage> damages) {
+    void aDamagedRequestIsARequestOrRefused(
+            @ForAll("requests") byte[] original, @ForAll @From("damages") List<Damage> damages) {
         check(damaged(original, damages), ControllerRequestCodec::decode, ControllerRequestCodec::encode);
     }
 

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The commands, intents and outcomes whose bytes are kept in {@code golden}, by the name of their file. */
+/** The commands, controller requests and outcomes whose bytes are kept in {@code golden}, by the name of their file. */
 final class Golden {
     private static final BrokerIdentity BROKER = new BrokerIdentity(
             new ClusterName("DefaultCluster"),
@@ -153,30 +153,30 @@ final class Golden {
         return commands;
     }
 
-    static SortedMap<String, ControllerRequest> intents() {
-        SortedMap<String, ControllerRequest> intents = new TreeMap<>();
-        intents.put(
+    static SortedMap<String, ControllerRequest> requests() {
+        SortedMap<String, ControllerRequest> requests = new TreeMap<>();
+        requests.put(
                 "intent-1-register",
                 new ControllerRequest.Register(fullRegistration().registration()));
-        intents.put(
+        requests.put(
                 "intent-1-difference",
                 new ControllerRequest.Register(
                         fullRegistration().registration(), new Base(new Epoch(7), new LogIndex(300))));
-        intents.put(
+        requests.put(
                 "intent-1-update",
                 new ControllerRequest.Update(fullRegistration().registration(), new Epoch(300)));
-        intents.put("intent-1-direct", new ControllerRequest.Direct(new UnregisterBroker(BROKER, new Epoch(7))));
-        intents.put("intent-1-direct-put-kv", new ControllerRequest.Direct(new PutKv(ORDER, new KvValue(""))));
-        intents.put(
+        requests.put("intent-1-direct", new ControllerRequest.Direct(new UnregisterBroker(BROKER, new Epoch(7))));
+        requests.put("intent-1-direct-put-kv", new ControllerRequest.Direct(new PutKv(ORDER, new KvValue(""))));
+        requests.put(
                 "intent-1-worded",
                 new ControllerRequest.Register(fullRegistration().registration(), null, new RegistrationHash(-1, 300)));
-        intents.put(
+        requests.put(
                 "intent-1-offer", new ControllerRequest.Offer(BROKER.key(), new RegistrationHash(Long.MIN_VALUE, 7)));
-        intents.put(
+        requests.put(
                 "intent-1-confirm",
                 new ControllerRequest.Confirm(
                         new BrokerKey(new BrokerName("broker-a"), new BrokerId(-1)), new Epoch(300)));
-        return intents;
+        return requests;
     }
 
     static SortedMap<String, Outcome> outcomes() {

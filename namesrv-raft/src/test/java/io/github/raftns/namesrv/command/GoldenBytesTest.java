@@ -20,8 +20,8 @@ class GoldenBytesTest {
         return Golden.commands().keySet().stream();
     }
 
-    static Stream<String> intents() {
-        return Golden.intents().keySet().stream();
+    static Stream<String> requests() {
+        return Golden.requests().keySet().stream();
     }
 
     static Stream<String> outcomes() {
@@ -39,9 +39,9 @@ class GoldenBytesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("intents")
-    void anIntentIsWrittenAndReadAsEver(String file) throws IOException {
-        ControllerRequest request = Golden.intents().get(file);
+    @MethodSource("requests")
+    void aRequestIsWrittenAndReadAsEver(String file) throws IOException {
+        ControllerRequest request = Golden.requests().get(file);
         String written = hex(ControllerRequestCodec.encode(request));
 
         assertThat(written).as("%s: %s", file, written).isEqualTo(golden(file));

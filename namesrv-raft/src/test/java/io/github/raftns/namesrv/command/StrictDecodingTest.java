@@ -235,7 +235,7 @@ class StrictDecodingTest {
     }
 
     @Test
-    void namesAndTextsOfTheConfigurationAreCheckedAsAtTheDoor() throws InvalidProtocolBufferException {
+    void namesAndTextsOfTheConfigurationAreCheckedAsOnTheClientPort() throws InvalidProtocolBufferException {
         CommandWire.CommandEnvelope.Builder blankKey = golden("command-1-put-kv");
         blankKey.getPutKvBuilder().setKey(" ");
         CommandWire.CommandEnvelope.Builder longValue = golden("command-1-put-kv");
@@ -279,7 +279,7 @@ class StrictDecodingTest {
     }
 
     @Test
-    void aQuestionForARegistrationNamesItWhole() {
+    void aConfirmationForARegistrationNamesItWhole() {
         ControllerRequestWire.Confirm whole = ControllerRequestWire.Confirm.newBuilder()
                 .setBrokerName("a")
                 .setBrokerId(0)
@@ -291,42 +291,42 @@ class StrictDecodingTest {
                 "epoch", whole.toBuilder().clearEpoch(),
                 "is missing or blank", whole.toBuilder().setBrokerName(" "),
                 "Epoch is negative", whole.toBuilder().setEpoch(-1));
-        broken.forEach((word, standing) -> assertThatThrownBy(() -> ControllerRequestCodec.decode(
+        broken.forEach((expected, confirm) -> assertThatThrownBy(() -> ControllerRequestCodec.decode(
                         ByteBuffer.wrap(ControllerRequestWire.ControllerRequestEnvelope.newBuilder()
                                 .setFormat(1)
-                                .setConfirm(standing)
+                                .setConfirm(confirm)
                                 .build()
                                 .toByteArray())))
-                .as(word)
+                .as(expected)
                 .isInstanceOf(CommandFormatException.class)
-                .hasMessageContaining(word));
+                .hasMessageContaining(expected));
     }
 
     @Test
     void anUpdateHasChangesAndNamesWhatItUpdates() throws InvalidProtocolBufferException {
         ControllerRequestWire.ControllerRequestEnvelope whole =
                 ControllerRequestWire.ControllerRequestEnvelope.parseFrom(
-                        ControllerRequestCodec.encode(Golden.intents().get("intent-1-update")));
+                        ControllerRequestCodec.encode(Golden.requests().get("intent-1-update")));
         Map<String, ControllerRequestWire.Update.Builder> broken = Map.of(
                 "Update.changes", whole.getUpdate().toBuilder().clearChanges(),
                 "Update.epoch", whole.getUpdate().toBuilder().clearEpoch());
-        broken.forEach((word, update) -> assertThatThrownBy(() -> ControllerRequestCodec.decode(ByteBuffer.wrap(
+        broken.forEach((expected, update) -> assertThatThrownBy(() -> ControllerRequestCodec.decode(ByteBuffer.wrap(
                         whole.toBuilder().setUpdate(update).build().toByteArray())))
-                .as(word)
+                .as(expected)
                 .isInstanceOf(CommandFormatException.class)
-                .hasMessageContaining(word));
+                .hasMessageContaining(expected));
     }
 
     @Test
-    void intentsAndOutcomesOfAnotherFormatAreRefused() {
-        byte[] intent = ControllerRequestWire.ControllerRequestEnvelope.newBuilder()
+    void requestsAndOutcomesOfAnotherFormatAreRefused() {
+        byte[] request = ControllerRequestWire.ControllerRequestEnvelope.newBuilder()
                 .setFormat(3)
                 .build()
                 .toByteArray();
         byte[] outcome =
                 OutcomeWire.OutcomeEnvelope.newBuilder().setFormat(3).build().toByteArray();
 
-        assertThatThrownBy(() -> ControllerRequestCodec.decode(ByteBuffer.wrap(intent)))
+        assertThatThrownBy(() -> ControllerRequestCodec.decode(ByteBuffer.wrap(request)))
                 .isInstanceOf(CommandFormatException.class)
                 .hasMessageContaining("format 3");
         assertThatThrownBy(() -> OutcomeCodec.decode(ByteBuffer.wrap(outcome)))

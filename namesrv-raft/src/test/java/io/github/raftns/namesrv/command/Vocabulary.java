@@ -128,11 +128,11 @@ public final class Vocabulary {
                 .as((broker, epoch) -> new UnregisterBroker(broker, new Epoch(epoch)));
         Arbitrary<Command> expire = Combinators.combine(
                         names(), numbers(), counts(), counts(), versions().injectNull(0.3))
-                .as((name, id, epoch, term, judged) -> new ExpireBroker(
+                .as((name, id, epoch, term, expectedVersion) -> new ExpireBroker(
                         new BrokerKey(new BrokerName(name), new BrokerId(id)),
                         new Epoch(epoch),
                         new Term(term),
-                        judged));
+                        expectedVersion));
         Arbitrary<Command> fence = Combinators.combine(
                         names(),
                         numbers(),
@@ -141,13 +141,13 @@ public final class Vocabulary {
                         Arbitraries.of(FenceCause.class),
                         numbers(),
                         versions().injectNull(0.3))
-                .as((name, id, epoch, term, cause, time, judged) -> new FenceBroker(
+                .as((name, id, epoch, term, cause, time, expectedVersion) -> new FenceBroker(
                         new BrokerKey(new BrokerName(name), new BrokerId(id)),
                         new Epoch(epoch),
                         new Term(term),
                         cause,
                         time,
-                        judged));
+                        expectedVersion));
         Arbitrary<Command> unfence = Combinators.combine(names(), numbers(), counts(), counts())
                 .as((name, id, epoch, term) -> new UnfenceBroker(
                         new BrokerKey(new BrokerName(name), new BrokerId(id)), new Epoch(epoch), new Term(term)));
@@ -232,7 +232,7 @@ public final class Vocabulary {
                 .as((values, initial) -> new ChangeSettings(new TreeMap<>(values), initial));
     }
 
-    static Arbitrary<ControllerRequest> intents() {
+    static Arbitrary<ControllerRequest> requests() {
         Arbitrary<ControllerRequest> register = registrations().map(ControllerRequest.Register::new);
         Arbitrary<ControllerRequest> update = Combinators.combine(registrations(), counts())
                 .as((changes, epoch) -> new ControllerRequest.Update(changes, new Epoch(epoch)));
@@ -243,14 +243,14 @@ public final class Vocabulary {
         Arbitrary<ControllerRequest> confirm = Combinators.combine(names(), numbers(), counts())
                 .as((name, id, epoch) -> new ControllerRequest.Confirm(
                         new BrokerKey(new BrokerName(name), new BrokerId(id)), new Epoch(epoch)));
-        Arbitrary<RegistrationHash> wordings =
+        Arbitrary<RegistrationHash> hashes =
                 Combinators.combine(Arbitraries.longs(), Arbitraries.longs()).as(RegistrationHash::new);
-        Arbitrary<ControllerRequest> worded = Combinators.combine(registrations(), wordings)
+        Arbitrary<ControllerRequest> hashed = Combinators.combine(registrations(), hashes)
                 .as((registration, hash) -> new ControllerRequest.Register(registration, null, hash));
-        Arbitrary<ControllerRequest> offer = Combinators.combine(names(), numbers(), wordings)
+        Arbitrary<ControllerRequest> offer = Combinators.combine(names(), numbers(), hashes)
                 .as((name, id, hash) ->
                         new ControllerRequest.Offer(new BrokerKey(new BrokerName(name), new BrokerId(id)), hash));
-        return Arbitraries.oneOf(register, difference, worded, offer, update, direct, confirm);
+        return Arbitraries.oneOf(register, difference, hashed, offer, update, direct, confirm);
     }
 
     static Arbitrary<Outcome> outcomes() {

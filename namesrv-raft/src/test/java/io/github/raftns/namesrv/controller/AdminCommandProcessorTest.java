@@ -52,9 +52,9 @@ class AdminCommandProcessorTest {
     void aProposerThatThrowsTakesNoPlaceForGood() {
         broken = true;
         for (int i = 0; i < 3 * JOBS; i++) {
-            Optional<CompletionStage<Outcome>> word = processor.handle(new MarkState());
-            assertThat(word).isPresent();
-            assertThat(word.get().toCompletableFuture()).isCompletedExceptionally();
+            Optional<CompletionStage<Outcome>> result = processor.handle(new MarkState());
+            assertThat(result).isPresent();
+            assertThat(result.get().toCompletableFuture()).isCompletedExceptionally();
         }
 
         broken = false;

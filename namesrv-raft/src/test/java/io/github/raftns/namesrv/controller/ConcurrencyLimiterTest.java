@@ -6,28 +6,28 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import org.junit.jupiter.api.Test;
 
 class ConcurrencyLimiterTest {
-    private final ConcurrencyLimiter<String> turns = new ConcurrencyLimiter<>(2);
+    private final ConcurrencyLimiter<String> limiter = new ConcurrencyLimiter<>(2);
 
     @Test
     void aFewRunAndTheOthersFollowInTheOrderOfTheirComing() {
-        assertThat(turns.enter("a")).isTrue();
-        assertThat(turns.enter("b")).isTrue();
-        assertThat(turns.enter("c")).isFalse();
-        assertThat(turns.enter("d")).isFalse();
-        assertThat(turns.waiting()).isEqualTo(2);
+        assertThat(limiter.enter("a")).isTrue();
+        assertThat(limiter.enter("b")).isTrue();
+        assertThat(limiter.enter("c")).isFalse();
+        assertThat(limiter.enter("d")).isFalse();
+        assertThat(limiter.waiting()).isEqualTo(2);
 
-        assertThat(turns.leave("b")).contains("c");
-        assertThat(turns.leave("a")).contains("d");
-        assertThat(turns.leave("c")).isEmpty();
-        assertThat(turns.enter("e")).isTrue();
+        assertThat(limiter.leave("b")).contains("c");
+        assertThat(limiter.leave("a")).contains("d");
+        assertThat(limiter.leave("c")).isEmpty();
+        assertThat(limiter.enter("e")).isTrue();
     }
 
     @Test
-    void onlyWhoseTurnItIsGivesItAway() {
-        turns.enter("a");
-        turns.enter("b");
-        turns.enter("c");
+    void onlyARunningJobCanLeave() {
+        limiter.enter("a");
+        limiter.enter("b");
+        limiter.enter("c");
 
-        assertThatIllegalStateException().isThrownBy(() -> turns.leave("c"));
+        assertThatIllegalStateException().isThrownBy(() -> limiter.leave("c"));
     }
 }

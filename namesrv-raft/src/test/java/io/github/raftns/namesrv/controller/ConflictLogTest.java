@@ -111,7 +111,7 @@ class ConflictLogTest {
     }
 
     @Test
-    void whatWasNotDecidedIsNotToldOf() {
+    void whatWasNotDecidedIsNotReported() {
         conflicts.record(CLAIM, new Outcome.Overloaded("workers"));
         conflicts.record(CLAIM, new Outcome.NotLeader("n2"));
 

@@ -31,7 +31,9 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the leader's desk says of a registration that differs in nothing: liveness has the last word (design D8). */
+/**
+ * A registration that changes nothing is acknowledged only after liveness confirms that the broker is still registered.
+ */
 class ControllerConfirmationTest {
     private static final Brokers BROKER = broker("b").with("t1");
     private static final BrokerKey B = BROKER.identity().key();
@@ -63,14 +65,14 @@ class ControllerConfirmationTest {
     }
 
     @Test
-    void whatIsWrittenIsASignOfLifeWithoutAnyReport() {
-        liveness.heard.clear();
+    void whatIsWrittenCountsAsAHeartbeatWithoutAnyReport() {
+        liveness.heartbeats.clear();
 
         controller.handle(
                 new ControllerRequest.Register(BROKER.with("t2").versioned(2).registration()));
 
-        ControllerRequest.Confirm sign = new ControllerRequest.Confirm(B, new Epoch(1));
-        assertThat(liveness.heard).as("before it is written and after").containsExactly(sign, sign);
+        ControllerRequest.Confirm heartbeat = new ControllerRequest.Confirm(B, new Epoch(1));
+        assertThat(liveness.heartbeats).as("before it is written and after").containsExactly(heartbeat, heartbeat);
     }
 
     @Test
@@ -86,7 +88,7 @@ class ControllerConfirmationTest {
     }
 
     @Test
-    void whatLivenessRefusesIsJudgedAnewAndRegisteredAtOnce() {
+    void whatLivenessRefusesIsEvaluatedAgainAndRegisteredAtOnce() {
         CompletableFuture<Outcome> renewal = register();
         log.append(new UnregisterBroker(BROKER.identity(), new Epoch(1)));
 
@@ -117,22 +119,22 @@ class ControllerConfirmationTest {
     }
 
     @Test
-    void aRenewalThatMeetsAGoodbyeUnderWayWaitsForItAndIsRegisteredAnew() {
+    void aRenewalThatMeetsAnUnregisterInFlightWaitsForItAndIsRegisteredAnew() {
         log.hold();
-        CompletableFuture<Outcome> goodbye = direct(new UnregisterBroker(BROKER.identity(), new Epoch(1)));
+        CompletableFuture<Outcome> unregister = direct(new UnregisterBroker(BROKER.identity(), new Epoch(1)));
         CompletableFuture<Outcome> renewal = register();
         assertThat(renewal).isNotDone();
         assertThat(liveness.asked).isEmpty();
 
         log.release();
 
-        assertThat(goodbye).isCompletedWithValue(new Outcome.Applied(new LogIndex(2), 0));
+        assertThat(unregister).isCompletedWithValue(new Outcome.Applied(new LogIndex(2), 0));
         assertThat(renewal).isCompletedWithValue(new Outcome.Applied(new LogIndex(3), 0));
         assertThat(log.window().view().member(B).epoch()).isEqualTo(new Epoch(3));
     }
 
     @Test
-    void aGoodbyeThatFailedIsNotWaitedForAnyMore() {
+    void anUnregisterThatFailedIsNotWaitedForAnyMore() {
         log.answerNextWith(new Outcome.Unknown("no majority"));
         assertThat(direct(new UnregisterBroker(BROKER.identity(), new Epoch(1))))
                 .isDone();
@@ -143,11 +145,11 @@ class ControllerConfirmationTest {
     }
 
     @Test
-    void aQuestionThatMeetsAGoodbyeUnderWayIsPutAfterIt() {
+    void aConfirmationThatMeetsAnUnregisterInFlightWaitsForIt() {
         log.hold();
         assertThat(direct(new UnregisterBroker(BROKER.identity(), new Epoch(1))))
                 .isNotDone();
-        CompletableFuture<Outcome> word = controller
+        CompletableFuture<Outcome> result = controller
                 .handle(new ControllerRequest.Confirm(B, new Epoch(1)))
                 .toCompletableFuture();
         assertThat(liveness.asked).isEmpty();
@@ -156,7 +158,7 @@ class ControllerConfirmationTest {
         assertThat(liveness.asked).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1)));
         liveness.say(GONE);
 
-        assertThat(word).isCompletedWithValue(GONE);
+        assertThat(result).isCompletedWithValue(GONE);
     }
 
     private CompletableFuture<Outcome> register() {
@@ -172,11 +174,11 @@ class ControllerConfirmationTest {
     /** Answers when the test says so. */
     private static final class AskedLiveness implements LeaderLiveness {
         private final List<ControllerRequest.Confirm> asked = new ArrayList<>();
-        private final List<ControllerRequest.Confirm> heard = new ArrayList<>();
+        private final List<ControllerRequest.Confirm> heartbeats = new ArrayList<>();
         private CompletableFuture<Outcome> last;
 
-        void say(Outcome word) {
-            last.complete(word);
+        void say(Outcome result) {
+            last.complete(result);
         }
 
         @Override
@@ -186,7 +188,7 @@ class ControllerConfirmationTest {
 
         @Override
         public void registered(BrokerKey broker, Epoch epoch, long atNanos) {
-            heard.add(new ControllerRequest.Confirm(broker, epoch));
+            heartbeats.add(new ControllerRequest.Confirm(broker, epoch));
         }
 
         @Override

@@ -26,7 +26,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The desk on real threads, with the log on one of its own. */
+/** The controller on real threads, with the log on one of its own. */
 @Timeout(60)
 class ControllerRaceTest {
     private static final int BROKERS = 8;
@@ -34,20 +34,20 @@ class ControllerRaceTest {
     private static final int NODES = 3;
 
     @Test
-    void everyRegistrationThroughThreeNodesAtOnceIsAnsweredAndNoLaneSticks() {
+    void everyRegistrationThroughThreeNodesAtOnceIsAnsweredAndNoQueueSticks() {
         InMemoryLog log = new InMemoryLog();
         ExecutorService apply = Executors.newSingleThreadExecutor();
         ExecutorService nodes = Executors.newFixedThreadPool(NODES);
         try (WorkerPool workers = new WorkerPool("race", 3, 10_000)) {
-            Controller controller = desk(log, apply, workers);
+            Controller controller = newController(log, apply, workers);
             List<CompletableFuture<List<CompletableFuture<Outcome>>>> arriving = new ArrayList<>();
             for (int node = 0; node < NODES; node++) {
                 arriving.add(CompletableFuture.supplyAsync(() -> registerAll(controller), nodes));
             }
-            for (CompletableFuture<List<CompletableFuture<Outcome>>> words : arriving) {
-                assertThat(words.join())
-                        .hasSize(BROKERS * VERSIONS)
-                        .allSatisfy(word -> assertThat(word.join().isSuccess()).isTrue());
+            for (CompletableFuture<List<CompletableFuture<Outcome>>> results : arriving) {
+                assertThat(results.join()).hasSize(BROKERS * VERSIONS).allSatisfy(result -> assertThat(
+                                result.join().isSuccess())
+                        .isTrue());
             }
 
             assertThat(controller.inFlight()).isZero();
@@ -65,13 +65,13 @@ class ControllerRaceTest {
     }
 
     private static List<CompletableFuture<Outcome>> registerAll(Controller controller) {
-        List<CompletableFuture<Outcome>> words = new ArrayList<>();
+        List<CompletableFuture<Outcome>> results = new ArrayList<>();
         for (int version = 0; version < VERSIONS; version++) {
             for (int number = 0; number < BROKERS; number++) {
-                words.add(handle(controller, number, version));
+                results.add(handle(controller, number, version));
             }
         }
-        return words;
+        return results;
     }
 
     private static CompletableFuture<Outcome> handle(Controller controller, int number, int version) {
@@ -83,7 +83,7 @@ class ControllerRaceTest {
                 .toCompletableFuture();
     }
 
-    private static Controller desk(InMemoryLog log, ExecutorService apply, WorkerPool workers) {
+    private static Controller newController(InMemoryLog log, ExecutorService apply, WorkerPool workers) {
         LeadershipWatch leadership = new LeadershipWatch();
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         Proposer onItsThread = new Proposer() {
@@ -95,7 +95,7 @@ class ControllerRaceTest {
 
             @Override
             public CompletionStage<Outcome> propose(Command command, Term expectedTerm) {
-                throw new AssertionError("the desk passes no verdicts");
+                throw new AssertionError("the controller proposes no evictions");
             }
         };
         return new Controller(

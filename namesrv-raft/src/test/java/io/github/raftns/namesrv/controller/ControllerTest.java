@@ -62,7 +62,7 @@ class ControllerTest {
     @BeforeEach
     void lead() {
         leadership.publish(Nodes.leads(Nodes.N1, 1));
-        controller = desk(ControllerLimits.DEFAULT);
+        controller = newController(ControllerLimits.DEFAULT);
     }
 
     @Test
@@ -85,7 +85,7 @@ class ControllerTest {
     }
 
     @Test
-    void anUpdateIsJudgedAgainstTheRegistrationThatItNames() {
+    void anUpdateIsEvaluatedAgainstTheRegistrationThatItNames() {
         register(broker("b").with("t1", "t2"));
 
         Outcome outcome = update(broker("b").versioned(2).with("t3"), new Epoch(1));
@@ -106,7 +106,7 @@ class ControllerTest {
         assertThat(update(broker("b").at("elsewhere:1").versioned(2).with("t3"), new Epoch(1)))
                 .satisfies(ControllerTest::isStale);
 
-        // gone between the judging and the entry
+        // gone between the evaluation and the entry
         log.goesBeforeNext(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
         assertThat(update(broker("b").versioned(2).with("t3"), new Epoch(1))).satisfies(ControllerTest::isStale);
 
@@ -157,7 +157,7 @@ class ControllerTest {
                         .isEqualTo(Refusal.BASE_MOVED));
         assertThat(log.entries()).hasSize(entries);
 
-        // and also when something comes between its judgement and its entry
+        // and also when something comes between its evaluation and its entry
         log.goesBeforeNext(new RegisterBroker(broker("b", 1).registration(), null, true, 0));
         assertThat(differing(broker("b").versioned(3).with("t4"), new Base(new Epoch(1), new LogIndex(2))))
                 .isInstanceOf(Outcome.Refused.class);
@@ -214,17 +214,17 @@ class ControllerTest {
     }
 
     @Test
-    void aGoodbyeSaidToEveryNodeIsLoggedOnce() {
+    void anUnregisterSentToEveryNodeIsLoggedOnce() {
         register(broker("b").with("t1"));
-        UnregisterBroker goodbye = new UnregisterBroker(broker("b").identity(), new Epoch(1));
+        UnregisterBroker unregister = new UnregisterBroker(broker("b").identity(), new Epoch(1));
 
-        assertThat(direct(goodbye)).isEqualTo(new Outcome.Applied(new LogIndex(2), 0));
-        assertThat(direct(goodbye)).isEqualTo(new Outcome.Unchanged(new LogIndex(2)));
+        assertThat(direct(unregister)).isEqualTo(new Outcome.Applied(new LogIndex(2), 0));
+        assertThat(direct(unregister)).isEqualTo(new Outcome.Unchanged(new LogIndex(2)));
         assertThat(log.entries()).hasSize(2);
     }
 
     @Test
-    void aGoodbyeForARegistrationNotYetSeenHereIsLeftToTheLog() {
+    void anUnregisterForARegistrationNotYetSeenHereIsLeftToTheLog() {
         register(broker("b").with("t1"));
         UnregisterBroker ahead = new UnregisterBroker(broker("b").identity(), new Epoch(9));
 
@@ -234,7 +234,7 @@ class ControllerTest {
     }
 
     @Test
-    void aRemovalJudgedAtARevisionThatHasPassedIsRefusedWithoutAnEntry() {
+    void aRemovalComputedAtARevisionThatHasPassedIsRefusedWithoutAnEntry() {
         turnOn(ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION);
         register(broker("b").with("t1", "t2"));
         register(broker("b").versioned(2).with("t1"));
@@ -269,7 +269,7 @@ class ControllerTest {
     }
 
     @Test
-    void aTakenNameIsRefusedAtEachRepeatWithoutAnEntryAndToldOfOnce() {
+    void aTakenNameIsRefusedAtEachRepeatWithoutAnEntryAndReportedOnce() {
         register(broker("b").with("t1"));
         strictNames();
 
@@ -287,7 +287,7 @@ class ControllerTest {
     }
 
     @Test
-    void aBrokerThatStrictNamesKeepInItsClusterIsToldOf() {
+    void aBrokerThatStrictNamesKeepInItsClusterIsReported() {
         register(broker("b").with("t1"));
         strictNames();
 
@@ -310,7 +310,7 @@ class ControllerTest {
     }
 
     @Test
-    void aNameThatBecomesStrictBeforeItsClaimIsAppliedIsRefusedByTheLogAndToldOf() {
+    void aNameThatBecomesStrictBeforeItsClaimIsAppliedIsRefusedByTheLogAndReported() {
         register(broker("b").with("t1"));
         log.goesBeforeNext(new ChangeSettings(
                 new TreeMap<>(Collections.singletonMap(ClusterSetting.STRICT_BROKER_NAMES, true)), false));
@@ -321,7 +321,7 @@ class ControllerTest {
     }
 
     @Test
-    void twoBrokersThatTakeAnIdFromEachOtherAreServedAsInStockAndToldOfOnce() {
+    void twoBrokersThatTakeAnIdFromEachOtherAreServedAsInStockAndReportedOnce() {
         register(broker("b").with("t1"));
         for (int heartbeat = 0; heartbeat < 3; heartbeat++) {
             time.advance(Duration.ofSeconds(30));
@@ -333,7 +333,7 @@ class ControllerTest {
     }
 
     @Test
-    void aNameInTwoClustersIsSharedAsInStockAndToldOfWhenTheSecondJoins() {
+    void aNameInTwoClustersIsSharedAsInStockAndReportedWhenTheSecondJoins() {
         register(broker("b").with("t1"));
         register(broker("b", 1).in("c2"));
         register(broker("b", 1).in("c2").versioned(2));
@@ -345,7 +345,7 @@ class ControllerTest {
     @Test
     void aBigClaimThatGoesInPartsIsOneConflict() {
         register(broker("b").with("t1"));
-        controller = desk(new ControllerLimits(10, 10, 100, Duration.ofSeconds(1)));
+        controller = newController(new ControllerLimits(10, 10, 100, Duration.ofSeconds(1)));
 
         assertThat(register(broker("b").at("elsewhere:1").with("t1", "t2", "t3", "t4", "t5", "t6", "t7", "t8")))
                 .isInstanceOf(Outcome.Applied.class);
@@ -355,7 +355,7 @@ class ControllerTest {
     }
 
     @Test
-    void aClaimOfUnknownFateIsToldOfWhenItIsDecided() {
+    void aClaimWithAnUnknownOutcomeIsReportedWhenItIsDecided() {
         register(broker("b").with("t1"));
         log.answerNextWith(new Outcome.Unknown("timed out"));
         register(broker("b").at("elsewhere:1"));
@@ -380,18 +380,18 @@ class ControllerTest {
     @Test
     void theSameChangeThroughThreeNodesIsProposedOnce() {
         log.hold();
-        List<CompletableFuture<Outcome>> words = new ArrayList<>();
+        List<CompletableFuture<Outcome>> results = new ArrayList<>();
         for (int node = 0; node < 3; node++) {
-            words.add(submit(broker("b").with("t1")));
+            results.add(submit(broker("b").with("t1")));
         }
         assertThat(log.waiting()).isEqualTo(1);
 
         log.release();
 
         assertThat(log.entries()).hasSize(1);
-        assertThat(words.get(0)).isCompletedWithValue(new Outcome.Applied(new LogIndex(1), 0));
-        assertThat(words.get(1)).isCompletedWithValue(new Outcome.Unchanged(new LogIndex(1)));
-        assertThat(words.get(2)).isCompletedWithValue(new Outcome.Unchanged(new LogIndex(1)));
+        assertThat(results.get(0)).isCompletedWithValue(new Outcome.Applied(new LogIndex(1), 0));
+        assertThat(results.get(1)).isCompletedWithValue(new Outcome.Unchanged(new LogIndex(1)));
+        assertThat(results.get(2)).isCompletedWithValue(new Outcome.Unchanged(new LogIndex(1)));
         assertThat(controller.inFlight()).isZero();
     }
 
@@ -413,7 +413,7 @@ class ControllerTest {
         log.hold();
         CompletableFuture<Outcome> first = submit(broker("b").versioned(2).with("t1"));
         CompletableFuture<Outcome> comesBack = submit(broker("b").versioned(2).with("t1"));
-        // a goodbye is applied while the word on the first is still out; the other one came after it
+        // an unregister is applied before the first has its outcome; the other one came after it
         log.goesAfterNext(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
 
         log.release();
@@ -438,7 +438,7 @@ class ControllerTest {
     }
 
     @Test
-    void aMovedBaseIsJudgedAnew() {
+    void aMovedBaseIsEvaluatedAgain() {
         register(broker("b").with("t1"));
         log.goesBeforeNext(register(broker("b", 1), 0));
 
@@ -467,7 +467,7 @@ class ControllerTest {
 
     @Test
     void aBigChangeGoesInPartsAndItsVersionWithTheLast() {
-        controller = desk(new ControllerLimits(10, 10, 120, Duration.ofSeconds(1)));
+        controller = newController(new ControllerLimits(10, 10, 120, Duration.ofSeconds(1)));
         List<DataVersion> versions = new ArrayList<>();
         List<String> all = List.of("t1", "t2", "t3", "t4", "t5");
 
@@ -492,17 +492,17 @@ class ControllerTest {
     @Test
     void whatComesBetweenTwoPartsIsSeenByTheNext() {
         register(broker("b").with("t0"));
-        controller = desk(new ControllerLimits(10, 10, 120, Duration.ofSeconds(1)));
+        controller = newController(new ControllerLimits(10, 10, 120, Duration.ofSeconds(1)));
         workers.hold();
-        CompletableFuture<Outcome> word = submit(broker("b").versioned(2).with("t1", "t2", "t3", "t4"));
+        CompletableFuture<Outcome> result = submit(broker("b").versioned(2).with("t1", "t2", "t3", "t4"));
         workersDoOneStep();
         assertThat(topics(1)).containsExactly("t1", "t2");
-        // judged at the old version, and newer than the message that is under way
+        // deleted at the old version, and after the registration that is in flight arrived
         log.append(new DeleteTopic(new TopicName("t1"), null));
 
         workers.release();
 
-        assertThat(word.join().isSuccess()).isTrue();
+        assertThat(result.join().isSuccess()).isTrue();
         assertThat(topicsOfB()).containsExactly("t0", "t2", "t3", "t4");
         assertThat(log.window().view().member(B).dataVersion()).isEqualTo(Brokers.version(2));
 
@@ -510,7 +510,7 @@ class ControllerTest {
         assertThat(topicsOfB()).as("a message that came later").contains("t1");
     }
 
-    /** Each deletion moves the base, until the table goes whole; and its node asks again, as it has heard nothing. */
+    /** Each deletion moves the base, until the full table is proposed; and its node retries, as it has no response. */
     @Test
     void noDeletionIsUndoneByATableThatGoesWholeNorByItsRepeat() {
         register(broker("b").with("t1", "t2", "t3", "t4", "t5"));
@@ -530,15 +530,15 @@ class ControllerTest {
 
     @Test
     void aBrokerThatLeftBetweenTwoPartsIsRegisteredWhole() {
-        controller = desk(new ControllerLimits(10, 10, 120, Duration.ofSeconds(1)));
+        controller = newController(new ControllerLimits(10, 10, 120, Duration.ofSeconds(1)));
         workers.hold();
-        CompletableFuture<Outcome> word = submit(broker("b").with("t1", "t2", "t3"));
+        CompletableFuture<Outcome> result = submit(broker("b").with("t1", "t2", "t3"));
         workersDoOneStep();
         log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
 
         workers.release();
 
-        assertThat(word.join().isSuccess()).isTrue();
+        assertThat(result.join().isSuccess()).isTrue();
         assertThat(log.window().view().group(B.name()).topicCount()).isEqualTo(3);
         assertThat(log.window().view().member(B).epoch()).isEqualTo(new Epoch(3));
     }
@@ -546,7 +546,7 @@ class ControllerTest {
     @Test
     void aWholeTableThatIsTooBigGoesInPartsToo() {
         register(broker("b").with("t0"));
-        controller = desk(new ControllerLimits(10, 10, 120, Duration.ofSeconds(1)));
+        controller = newController(new ControllerLimits(10, 10, 120, Duration.ofSeconds(1)));
         for (int slave = 1; slave <= 4; slave++) {
             log.goesBeforeNext(register(broker("b", slave), 0));
         }
@@ -572,7 +572,7 @@ class ControllerTest {
     }
 
     @Test
-    void aNodeThatDoesNotLeadJudgesNothing() {
+    void aNodeThatDoesNotLeadEvaluatesNothing() {
         leadership.publish(Nodes.follows(Nodes.N2, 2));
 
         assertThat(register(broker("b"))).isEqualTo(new Outcome.NotLeader("n2"));
@@ -581,13 +581,13 @@ class ControllerTest {
     }
 
     @Test
-    void whatWaitedUntilLeadershipWasLostIsNotJudged() {
+    void whatWaitedUntilLeadershipWasLostIsNotEvaluated() {
         workers.hold();
-        CompletableFuture<Outcome> word = submit(broker("b"));
+        CompletableFuture<Outcome> result = submit(broker("b"));
         leadership.publish(Nodes.follows(Nodes.N2, 2));
         workers.release();
 
-        assertThat(word).isCompletedWithValue(new Outcome.NotLeader("n2"));
+        assertThat(result).isCompletedWithValue(new Outcome.NotLeader("n2"));
     }
 
     @Test
@@ -597,8 +597,8 @@ class ControllerTest {
     }
 
     @Test
-    void aFullDeskShedsAtOnceAndSaysSoInTheMeters() {
-        controller = desk(new ControllerLimits(2, 1, 1_000, Duration.ofSeconds(1)));
+    void aFullControllerShedsAtOnceAndSaysSoInTheMetrics() {
+        controller = newController(new ControllerLimits(2, 1, 1_000, Duration.ofSeconds(1)));
         log.hold();
         begin(broker("b").with("t1"));
         begin(broker("b").with("t2"));
@@ -611,8 +611,8 @@ class ControllerTest {
     }
 
     @Test
-    void manyTopicsFillTheDeskAsManyRegistrationsDoButALargeOneIsTakenAlone() {
-        controller = desk(new ControllerLimits(10, 3, 1, 1_000, Duration.ofSeconds(1)));
+    void manyTopicsFillTheControllerAsManyRegistrationsDoButALargeOneIsTakenAlone() {
+        controller = newController(new ControllerLimits(10, 3, 1, 1_000, Duration.ofSeconds(1)));
         log.hold();
         begin(broker("b").with("t1", "t2", "t3", "t4"));
         assertThat(submit(broker("c").with("t1"))).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
@@ -627,8 +627,8 @@ class ControllerTest {
     }
 
     @Test
-    void aFullLaneShedsWithoutTakingThePlaceOfOthers() {
-        controller = desk(new ControllerLimits(10, 1, 1_000, Duration.ofSeconds(1)));
+    void aFullQueueShedsWithoutTakingThePlaceOfOthers() {
+        controller = newController(new ControllerLimits(10, 1, 1_000, Duration.ofSeconds(1)));
         log.hold();
         begin(broker("b").with("t1"));
         begin(broker("b").with("t2"));
@@ -639,7 +639,7 @@ class ControllerTest {
     }
 
     @Test
-    void fullWorkersShedAndLeaveTheLaneFree() {
+    void fullWorkersShedAndLeaveTheQueueFree() {
         workers.full(true);
         assertThat(register(broker("b"))).isInstanceOf(Outcome.Overloaded.class);
 
@@ -650,7 +650,7 @@ class ControllerTest {
     @Test
     void thousandsThatWaitEndWhenWorkersTakeNoMore() {
         int waiting = 10_000;
-        controller = desk(new ControllerLimits(waiting + 1, waiting, 1_000, Duration.ofSeconds(1)));
+        controller = newController(new ControllerLimits(waiting + 1, waiting, 1_000, Duration.ofSeconds(1)));
         log.hold();
         begin(broker("b"));
         for (int id = 1; id <= waiting; id++) {
@@ -661,12 +661,12 @@ class ControllerTest {
         log.release();
 
         assertThat(started.get(0)).isCompletedWithValueMatching(Outcome::isSuccess);
-        assertThat(started.subList(1, started.size())).allSatisfy(word -> assertThat(word)
+        assertThat(started.subList(1, started.size())).allSatisfy(result -> assertThat(result)
                 .isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance));
         assertThat(controller.inFlight()).isZero();
     }
 
-    /** Its broker was told that others are before it, and may have said goodbye since. */
+    /** Its broker was told that others are before it, and may have unregistered since. */
     @Test
     void whatWaitedForLongerThanItsBrokerDoesIsNotRegistered() {
         log.hold();
@@ -711,9 +711,9 @@ class ControllerTest {
     }
 
     private Outcome register(Brokers broker) {
-        CompletableFuture<Outcome> word = submit(broker);
-        assertThat(word).isDone();
-        return word.join();
+        CompletableFuture<Outcome> result = submit(broker);
+        assertThat(result).isDone();
+        return result.join();
     }
 
     private static RegisterBroker register(Brokers broker, long time) {
@@ -727,7 +727,7 @@ class ControllerTest {
                 .join();
     }
 
-    private Controller desk(ControllerLimits limits) {
+    private Controller newController(ControllerLimits limits) {
         return new Controller(
                 new Controller.Ports(
                         log.window(),

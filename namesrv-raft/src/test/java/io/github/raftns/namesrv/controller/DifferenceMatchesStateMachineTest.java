@@ -48,8 +48,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.BeforeTry;
 
 /**
- * Random histories of a few brokers that share names, ids and addresses, through the desk into one log and as whole
- * tables into another. Marks fill up whichever log is shorter, so that both number alike.
+ * Random histories of a few brokers that share names, ids and addresses, through the controller into one log and as
+ * whole tables into another. Marks fill up whichever log is shorter, so that both number alike.
  */
 class DifferenceMatchesStateMachineTest {
     private static final long TIME = 1_000;
@@ -63,11 +63,11 @@ class DifferenceMatchesStateMachineTest {
     void start() {
         byDifferences = new InMemoryLog();
         byTables = new InMemoryLog();
-        controller = desk(ControllerLimits.DEFAULT, byDifferences);
+        controller = newController(ControllerLimits.DEFAULT, byDifferences);
     }
 
     @Property(tries = 100)
-    void registrationsThroughTheDeskEndInTheRowsOfWholeTables(@ForAll long seed) {
+    void registrationsThroughTheControllerEndInTheRowsOfWholeTables(@ForAll long seed) {
         Random random = new Random(seed);
         for (int step = 0; step < 40; step++) {
             if (random.nextInt(4) > 0) {
@@ -80,12 +80,12 @@ class DifferenceMatchesStateMachineTest {
         }
     }
 
-    /** A verdict that never comes would agree with anything. */
+    /** An outcome that never occurs would agree with anything. */
     @Example
     void theHistoriesReachBothRefusals() {
         for (long seed = 1; seed <= 20; seed++) {
             start();
-            registrationsThroughTheDeskEndInTheRowsOfWholeTables(seed);
+            registrationsThroughTheControllerEndInTheRowsOfWholeTables(seed);
         }
         assertThat(refusals).containsExactlyInAnyOrder(Refusal.NEWER_STATE_VERSION, Refusal.NAME_TAKEN);
     }
@@ -93,7 +93,7 @@ class DifferenceMatchesStateMachineTest {
     @Property(tries = 50)
     void tablesThatGoInPartsEndInTheSameRowsButForTheirIndexes(@ForAll long seed) {
         Random random = new Random(seed);
-        Controller inParts = desk(new ControllerLimits(10, 10, 150, Duration.ofSeconds(1)), byDifferences);
+        Controller inParts = newController(new ControllerLimits(10, 10, 150, Duration.ofSeconds(1)), byDifferences);
         for (int step = 0; step < 25; step++) {
             Brokers broker = random(random);
             Outcome outcome = inParts.handle(new ControllerRequest.Register(broker.registration()))
@@ -119,7 +119,7 @@ class DifferenceMatchesStateMachineTest {
                 .as("what is no difference changes no row: %s", broker)
                 .isTrue();
         assertThat(difference.refusal())
-                .as("the machine's verdict, in its words, on %s", broker)
+                .as("the state machine's refusal, with its text, for %s", broker)
                 .isEqualTo(Optional.of(machines)
                         .filter(Outcome.Refused.class::isInstance)
                         .map(Outcome.Refused.class::cast));
@@ -198,7 +198,7 @@ class DifferenceMatchesStateMachineTest {
                 .toList();
     }
 
-    private static Controller desk(ControllerLimits limits, InMemoryLog log) {
+    private static Controller newController(ControllerLimits limits, InMemoryLog log) {
         LeadershipWatch leadership = new LeadershipWatch();
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         return new Controller(

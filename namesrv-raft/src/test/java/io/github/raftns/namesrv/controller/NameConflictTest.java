@@ -22,7 +22,7 @@ class NameConflictTest {
     private final InMemoryLog log = new InMemoryLog();
 
     @BeforeEach
-    void aMasterStands() {
+    void registerAMaster() {
         register(MASTER);
     }
 
@@ -82,7 +82,7 @@ class NameConflictTest {
     }
 
     @Test
-    void aMemberThatStandsInAnotherClusterMeetsNobodyAgain() {
+    void aMemberRegisteredInAnotherClusterMeetsNobodyAgain() {
         Brokers stranger = broker("b", 1).in("c2");
         register(stranger);
 

@@ -24,92 +24,92 @@ import org.junit.jupiter.api.Test;
 class RegistrationDeduplicatorTest {
     private static final Brokers BROKER = broker("b").with("t1");
     private static final BrokerKey B = BROKER.identity().key();
-    private static final RegistrationHash WORDING = new RegistrationHash(1, 2);
+    private static final RegistrationHash HASH = new RegistrationHash(1, 2);
 
     private final TestNode node = new TestNode();
 
     @Test
-    void whatItWasNotToldMustBeSent() {
-        assertUnheard(offer(WORDING));
-        register(BROKER, WORDING);
-        assertUnheard(offer(new RegistrationHash(1, 3)));
+    void anUnknownRegistrationMustBeSent() {
+        assertBodyRequired(offer(HASH));
+        register(BROKER, HASH);
+        assertBodyRequired(offer(new RegistrationHash(1, 3)));
     }
 
     @Test
-    void whatItWasToldAndStandsNeedNotBe() {
-        register(BROKER, WORDING);
+    void aKnownRegistrationThatIsStillValidNeedNotBeSent() {
+        register(BROKER, HASH);
 
-        assertThat(said(offer(WORDING))).isInstanceOf(Outcome.Unchanged.class);
+        assertThat(outcomeOf(offer(HASH))).isInstanceOf(Outcome.Unchanged.class);
         assertThat(node.log.entries()).hasSize(1);
     }
 
     @Test
-    void anOfferWaitsForWhatIsUnderWay() {
+    void anOfferWaitsForWhatIsInFlight() {
         node.log.hold();
-        register(BROKER, WORDING);
-        CompletableFuture<Outcome> offer = offer(WORDING);
+        register(BROKER, HASH);
+        CompletableFuture<Outcome> offer = offer(HASH);
         assertThat(offer).isNotDone();
 
         node.log.release();
 
-        assertThat(said(offer)).isInstanceOf(Outcome.Unchanged.class);
+        assertThat(outcomeOf(offer)).isInstanceOf(Outcome.Unchanged.class);
     }
 
     @Test
     void whatCameToNothingMustBeSent() {
         node.log.answerNextWith(new Outcome.Refused(Refusal.TABLE_FULL, "full"));
-        register(BROKER, WORDING);
+        register(BROKER, HASH);
 
-        assertUnheard(offer(WORDING));
+        assertBodyRequired(offer(HASH));
     }
 
     @Test
     void whatHasGoneMustBeSentAgain() {
-        register(BROKER, WORDING);
+        register(BROKER, HASH);
         node.log.append(new UnregisterBroker(BROKER.identity(), new Epoch(1)));
 
-        assertUnheard(offer(WORDING));
+        assertBodyRequired(offer(HASH));
     }
 
     @Test
-    void onlyTheLastWordOfABrokerCounts() {
-        register(BROKER, WORDING);
+    void onlyTheLastRegistrationOfABrokerCounts() {
+        register(BROKER, HASH);
         register(BROKER.with("t2").versioned(2), null);
 
-        assertUnheard(offer(WORDING));
+        assertBodyRequired(offer(HASH));
     }
 
     @Test
-    void whatWasToldInAFormerTermMustBeSent() {
-        register(BROKER, WORDING);
+    void whatWasReceivedInAFormerTermMustBeSent() {
+        register(BROKER, HASH);
         node.leadership.publish(Nodes.leads(Nodes.N1, 2));
 
-        assertUnheard(offer(WORDING));
+        assertBodyRequired(offer(HASH));
     }
 
     @Test
     void whatThisNodeStillHasToReadIsWaitedFor() {
-        Runnable decided = node.controller.expect(B, WORDING);
-        Runnable another = node.controller.expect(B, WORDING);
-        assertThat(said(offer(WORDING))).isInstanceOf(Outcome.Overloaded.class);
+        Runnable decided = node.controller.expect(B, HASH);
+        Runnable another = node.controller.expect(B, HASH);
+        assertThat(outcomeOf(offer(HASH))).isInstanceOf(Outcome.Overloaded.class);
 
         decided.run();
-        assertThat(said(offer(WORDING))).isInstanceOf(Outcome.Overloaded.class);
+        assertThat(outcomeOf(offer(HASH))).isInstanceOf(Outcome.Overloaded.class);
 
         another.run();
-        assertUnheard(offer(WORDING));
+        assertBodyRequired(offer(HASH));
     }
 
     @Test
     void whileManyAreReadNoOtherIsAskedFor() {
         List<Runnable> read = IntStream.range(0, 2)
-                .mapToObj(i -> node.controller.expect(broker("b" + i).identity().key(), WORDING))
+                .mapToObj(i -> node.controller.expect(broker("b" + i).identity().key(), HASH))
                 .toList();
-        assertThat(said(offer(WORDING))).isInstanceOf(Outcome.Overloaded.class);
+        assertThat(outcomeOf(offer(HASH))).isInstanceOf(Outcome.Overloaded.class);
 
         read.get(1).run();
 
-        assertUnheard(offer(WORDING));
+        assertBodyRequired(offer(HASH));
     }
 
     @Test
@@ -130,7 +130,7 @@ class RegistrationDeduplicatorTest {
     }
 
     @Test
-    void aLargeOneWhoseTurnComesTooLateIsNotApplied() {
+    void aLargeOneThatWaitedTooLongIsNotApplied() {
         String[] topics = IntStream.range(0, 1_000).mapToObj(i -> "topic-" + i).toArray(String[]::new);
         node.log.hold();
         for (int i = 0; i < 3; i++) {
@@ -152,14 +152,15 @@ class RegistrationDeduplicatorTest {
         return node.controller.handle(new ControllerRequest.Offer(B, hash)).toCompletableFuture();
     }
 
-    private Outcome said(CompletableFuture<Outcome> offer) {
+    private Outcome outcomeOf(CompletableFuture<Outcome> offer) {
         node.time.advance(Duration.ZERO); // liveness has a thread of its own
         assertThat(offer).isDone();
         return offer.join();
     }
 
-    private void assertUnheard(CompletableFuture<Outcome> word) {
-        assertThat(said(word)).isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                .isEqualTo(Refusal.BODY_REQUIRED));
+    private void assertBodyRequired(CompletableFuture<Outcome> result) {
+        assertThat(outcomeOf(result))
+                .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
+                        .isEqualTo(Refusal.BODY_REQUIRED));
     }
 }

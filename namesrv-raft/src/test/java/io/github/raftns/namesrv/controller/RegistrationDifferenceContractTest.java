@@ -12,7 +12,7 @@ import io.github.raftns.rpc.model.TopicTable;
 import java.util.List;
 import java.util.Optional;
 
-/** The difference that the desk proposes, under the machine's own contract for differences. */
+/** The difference that the controller proposes, under the state machine's own contract for differences. */
 class RegistrationDifferenceContractTest implements DifferenceContract {
     @Override
     public RegistrationDiffer differ() {

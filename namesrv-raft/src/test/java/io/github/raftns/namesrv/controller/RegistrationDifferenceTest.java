@@ -168,7 +168,7 @@ class RegistrationDifferenceTest {
     }
 
     @Test
-    void aMasterThatComesBackAsASlaveIsJudgedWithoutItsOldId() {
+    void aMasterThatComesBackAsASlaveIsEvaluatedWithoutItsOldId() {
         register(broker("b", 0));
 
         assertThat(difference(broker("b", 1).at("b-0:10911").with("t1")).topics())
@@ -235,7 +235,7 @@ class RegistrationDifferenceTest {
 
         assertThat(difference(KNOWN).isEmpty()).isTrue();
         assertThat(difference(broker("b", 1).in("c2")).isEmpty())
-                .as("it stood before")
+                .as("it existed before")
                 .isTrue();
         assertThat(difference(KNOWN.versioned(2).with("t9")).refusal()).isEmpty();
         assertThat(difference(broker("b", 2)).refusal()).isEmpty();

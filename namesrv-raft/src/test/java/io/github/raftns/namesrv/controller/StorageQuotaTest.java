@@ -88,7 +88,7 @@ class StorageQuotaTest {
         log.append(new PutKv(ITEM, new KvValue("value")));
         log.append(new DeleteTopic(new TopicName("t1"), null));
         log.append(new DeleteKv(ITEM));
-        log.append(goodbye(broker("b")));
+        log.append(unregister(broker("b")));
         assertThat(view().weightBytes()).isEqualTo(RowWeight.of(ITEM.namespace()));
     }
 
@@ -113,7 +113,7 @@ class StorageQuotaTest {
         assertThat(registry.get("raftns.table.refusals").counter().count()).isEqualTo(3);
     }
 
-    /** Another try of it may be in the log, and would be applied when there is room. */
+    /** Another try of it may be in the log, and would be applied once there is space. */
     @Test
     void aWriteInASessionIsNotRefusedForGoodByAFullTable() {
         SessionId session = new SessionId(
@@ -145,13 +145,13 @@ class StorageQuotaTest {
                 new DeleteKv(ITEM),
                 new DeleteTopic(new TopicName("t2"), null),
                 new ExpireBroker(member.key(), member.epoch(), log.term()),
-                goodbye(broker("b")));
+                unregister(broker("b")));
         for (Command command : light) {
             assertThat(propose(bound, command)).as(command.toString()).isInstanceOf(Outcome.Applied.class);
         }
     }
 
-    /** A word on each member stays behind for each topic that is deleted. */
+    /** The tombstone of each deleted topic stores a data version for each member. */
     @Test
     void aNameHasNoMoreMembersThanAnybodyNeeds() {
         StorageQuota bound = bound(1 << 20);
@@ -169,7 +169,7 @@ class StorageQuotaTest {
     }
 
     @Test
-    void growthUnderWayCountsUntilItIsDecided() {
+    void growthInFlightCountsUntilItIsDecided() {
         StorageQuota bound = bound(900);
         log.hold();
         CompletableFuture<Outcome> first = bound.propose(registers(broker("b").with(Brokers.topics(names(4)))))
@@ -179,7 +179,7 @@ class StorageQuotaTest {
         log.answerNextWith(new Outcome.Overloaded("full"));
         log.release();
         assertThat(first.join()).isInstanceOf(Outcome.Applied.class);
-        log.append(goodbye(broker("b")));
+        log.append(unregister(broker("b")));
         assertThat(propose(bound, registers(broker("c").with(Brokers.topics(names(4))))))
                 .isEqualTo(new Outcome.Overloaded("full"));
         assertThat(propose(bound, registers(broker("c").with(Brokers.topics(names(4))))))
@@ -252,7 +252,7 @@ class StorageQuotaTest {
         return new RegisterBroker(broker.registration(), null, true, 0);
     }
 
-    private Command goodbye(Brokers broker) {
+    private Command unregister(Brokers broker) {
         MemberRecord member = view().member(broker.identity().key());
         return new UnregisterBroker(member.identity(), member.epoch());
     }

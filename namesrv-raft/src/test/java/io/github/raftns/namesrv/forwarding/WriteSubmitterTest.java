@@ -38,7 +38,7 @@ class WriteSubmitterTest {
     private static final ControllerRequest REGISTRATION =
             new ControllerRequest.Register(broker("b").with("t").registration());
     private static final ControllerRequest MARK = new ControllerRequest.Direct(new MarkState());
-    private static final ControllerRequest GOODBYE =
+    private static final ControllerRequest UNREGISTER =
             new ControllerRequest.Direct(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
     private static final ControllerRequest WIPE =
             new ControllerRequest.Direct(new ChangePermission(new BrokerName("b"), false, 0));
@@ -52,7 +52,7 @@ class WriteSubmitterTest {
     private final ManualWorkers workers = new ManualWorkers();
     private final LeadershipWatch leadership = new LeadershipWatch();
     private final ScriptedForwarder forwarder = new ScriptedForwarder();
-    private final Desk desk = new Desk();
+    private final FakeController controller = new FakeController();
     private final List<CompletableFuture<Void>> barriers = new ArrayList<>();
     private final List<ReadPolicy> policies = new ArrayList<>();
     private final List<CompletableFuture<Outcome>> started = new ArrayList<>();
@@ -64,7 +64,7 @@ class WriteSubmitterTest {
                 new WriteSubmitter.Ports(
                         Nodes.N1.id(),
                         leadership,
-                        desk,
+                        controller,
                         forwarder,
                         (policy, timeout) -> {
                             policies.add(policy);
@@ -79,12 +79,12 @@ class WriteSubmitterTest {
     }
 
     @Test
-    void theLeaderAsksItsOwnDesk() {
+    void theLeaderAsksItsOwnController() {
         leadership.publish(Nodes.leads(Nodes.N1, 1));
-        CompletableFuture<Outcome> word = submit(REGISTRATION);
-        desk.answerLast(APPLIED);
+        CompletableFuture<Outcome> result = submit(REGISTRATION);
+        controller.answerLast(APPLIED);
 
-        assertThat(word).isCompletedWithValue(APPLIED);
+        assertThat(result).isCompletedWithValue(APPLIED);
         assertThat(forwarder.forwarded()).isEmpty();
         assertThat(policies).isEmpty();
         assertThat(time.pending()).isZero();
@@ -93,48 +93,48 @@ class WriteSubmitterTest {
     @Test
     void aFollowerForwardsOnceAndSucceedsOnlyWhenItShowsTheChangeItself() {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
-        CompletableFuture<Outcome> word = submit(REGISTRATION);
+        CompletableFuture<Outcome> result = submit(REGISTRATION);
         assertThat(forwarder.forwarded()).singleElement().satisfies(forwarded -> {
             assertThat(forwarded.leader()).isEqualTo(Nodes.N2);
             assertThat(forwarded.intent()).isEqualTo(REGISTRATION);
         });
 
         answerLast(APPLIED);
-        assertThat(word).isNotDone();
+        assertThat(result).isNotDone();
         assertThat(policies).containsExactly(new ReadPolicy.AtLeast(7));
 
         barriers.get(0).complete(null);
-        assertThat(word).isCompletedWithValue(APPLIED);
-        assertThat(desk.intents).isEmpty();
+        assertThat(result).isCompletedWithValue(APPLIED);
+        assertThat(controller.requests).isEmpty();
     }
 
     @Test
     void nothingChangedAtTheLeaderIsAwaitedHereToo() {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
-        CompletableFuture<Outcome> word = submit(REGISTRATION);
+        CompletableFuture<Outcome> result = submit(REGISTRATION);
         answerLast(UNCHANGED);
-        assertThat(word).isNotDone();
+        assertThat(result).isNotDone();
 
         barriers.get(0).complete(null);
-        assertThat(word).isCompletedWithValue(UNCHANGED);
+        assertThat(result).isCompletedWithValue(UNCHANGED);
     }
 
     @Test
-    void aChangeThatThisNodeDoesNotShowInTimeIsOfUnknownFate() {
+    void aChangeThatThisNodeDoesNotShowInTimeHasAnUnknownOutcome() {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
-        CompletableFuture<Outcome> word = submit(REGISTRATION);
+        CompletableFuture<Outcome> result = submit(REGISTRATION);
         answerLast(APPLIED);
         barriers.get(0).completeExceptionally(new ReadNotPossible("lag"));
 
-        assertThat(word).isCompletedWithValueMatching(Outcome.Unknown.class::isInstance);
+        assertThat(result).isCompletedWithValueMatching(Outcome.Unknown.class::isInstance);
     }
 
     @Test
     void aRegistrationIsHeldThroughAnElectionAndGoesToTheNewLeader() {
         leadership.publish(Nodes.noLeader(1));
-        CompletableFuture<Outcome> word = submit(REGISTRATION);
+        CompletableFuture<Outcome> result = submit(REGISTRATION);
         advance(3_000);
-        assertThat(word).isNotDone();
+        assertThat(result).isNotDone();
         assertThat(forwarder.forwarded()).isEmpty();
 
         leadership.publish(Nodes.follows(Nodes.N3, 2));
@@ -142,11 +142,11 @@ class WriteSubmitterTest {
         answerLast(APPLIED);
         barriers.get(0).complete(null);
 
-        assertThat(word).isCompletedWithValue(APPLIED);
+        assertThat(result).isCompletedWithValue(APPLIED);
     }
 
     @Test
-    void aNewLeaderThatIsNotInOfficeYetIsAskedAgainAfterGrowingPauses() {
+    void aNewLeaderThatHasNotCommittedYetIsAskedAgainAfterGrowingPauses() {
         leadership.publish(Nodes.noLeader(1));
         begin(REGISTRATION);
         leadership.publish(Nodes.follows(Nodes.N3, 2));
@@ -167,26 +167,26 @@ class WriteSubmitterTest {
     }
 
     @Test
-    void aNodeThatBecomesLeaderItselfTakesWhatItHeldToItsOwnDesk() {
-        leadership.publish(Nodes.follows(Nodes.N1, 2)); // elected, not yet in office
-        CompletableFuture<Outcome> word = submit(REGISTRATION);
+    void aNodeThatBecomesLeaderItselfTakesWhatItHeldToItsOwnController() {
+        leadership.publish(Nodes.follows(Nodes.N1, 2)); // elected, but it has not committed an entry yet
+        CompletableFuture<Outcome> result = submit(REGISTRATION);
         assertThat(forwarder.forwarded()).isEmpty();
 
         leadership.publish(Nodes.leads(Nodes.N1, 2));
-        desk.answerLast(APPLIED);
+        controller.answerLast(APPLIED);
 
-        assertThat(word).isCompletedWithValue(APPLIED);
+        assertThat(result).isCompletedWithValue(APPLIED);
     }
 
     @Test
-    void aNodeThatStoodStillDoesNotHandOverWhatNobodyWaitsForAnyMore() {
+    void aNodeThatWasPausedDoesNotHandOverWhatNobodyWaitsForAnyMore() {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
-        CompletableFuture<Outcome> word = submit(GOODBYE);
+        CompletableFuture<Outcome> result = submit(UNREGISTER);
         answerLast(new Outcome.NotLeader(""));
 
         time.freeze(Duration.ofSeconds(30)); // its next try is due before its deadline
 
-        assertThat(word).isCompletedWithValueMatching(Outcome.NotLeader.class::isInstance);
+        assertThat(result).isCompletedWithValueMatching(Outcome.NotLeader.class::isInstance);
         assertThat(forwarder.forwarded()).hasSize(1);
     }
 
@@ -203,9 +203,9 @@ class WriteSubmitterTest {
     }
 
     @Test
-    void unknownFateIsAskedAgainForWhatDoesNoHarmTwice() {
+    void anUnknownOutcomeIsRetriedForWhatDoesNoHarmTwice() {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
-        for (ControllerRequest request : List.of(REGISTRATION, GOODBYE, MARK)) {
+        for (ControllerRequest request : List.of(REGISTRATION, UNREGISTER, MARK)) {
             int before = forwarder.forwarded().size();
             begin(request);
             answerLast(UNKNOWN);
@@ -216,12 +216,12 @@ class WriteSubmitterTest {
     }
 
     @Test
-    void unknownFateIsTheAnswerForWhatMayDoHarmTwice() {
+    void anUnknownOutcomeIsTheAnswerForWhatMayDoHarmTwice() {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
         for (ControllerRequest request : List.of(WIPE, DELETION)) {
-            CompletableFuture<Outcome> word = submit(request);
+            CompletableFuture<Outcome> result = submit(request);
             answerLast(UNKNOWN);
-            assertThat(word).isCompletedWithValue(UNKNOWN);
+            assertThat(result).isCompletedWithValue(UNKNOWN);
         }
         advance(10_000);
         assertThat(forwarder.forwarded()).hasSize(2);
@@ -250,7 +250,7 @@ class WriteSubmitterTest {
     @Test
     void duringAnElectionNothingIsTriedInVain() {
         leadership.publish(Nodes.noLeader(1));
-        CompletableFuture<Outcome> word = submit(REGISTRATION);
+        CompletableFuture<Outcome> result = submit(REGISTRATION);
         workers.hold();
         advance(3_000);
         assertThat(workers.waiting()).isZero();
@@ -261,64 +261,64 @@ class WriteSubmitterTest {
         answerLast(APPLIED);
         barriers.get(0).complete(null);
 
-        assertThat(word).isCompletedWithValue(APPLIED);
+        assertThat(result).isCompletedWithValue(APPLIED);
     }
 
     @Test
     void withoutALeaderItFailsWhenItsTimeIsUpAndSaysThatNothingChanged() {
         leadership.publish(Nodes.noLeader(1));
-        CompletableFuture<Outcome> word = submit(REGISTRATION);
+        CompletableFuture<Outcome> result = submit(REGISTRATION);
         advance(4_999);
-        assertThat(word).isNotDone();
+        assertThat(result).isNotDone();
         advance(1);
 
-        assertThat(word).isCompletedWithValue(new Outcome.NotLeader(""));
+        assertThat(result).isCompletedWithValue(new Outcome.NotLeader(""));
         advance(10_000);
         assertThat(time.pending()).isZero();
     }
 
     @Test
     void whatComesWhenItsTimeIsUpIsNotHandedOverAndNotBlamedOnTheLeader() {
-        CompletableFuture<Outcome> word =
+        CompletableFuture<Outcome> result =
                 submitter.submit(REGISTRATION, Duration.ZERO).toCompletableFuture();
 
-        assertThat(word).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
+        assertThat(result).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
         assertThat(forwarder.forwarded()).isEmpty();
     }
 
     @Test
-    void aLeaderThatNeverAnswersLeavesTheFateUnknown() {
+    void aLeaderThatNeverAnswersLeavesTheOutcomeUnknown() {
         leadership.publish(Nodes.leads(Nodes.N1, 1));
-        CompletableFuture<Outcome> word = submit(REGISTRATION);
+        CompletableFuture<Outcome> result = submit(REGISTRATION);
         advance(5_000);
 
-        assertThat(word).isCompletedWithValueMatching(Outcome.Unknown.class::isInstance);
-        desk.answerLast(APPLIED); // too late, and harmless
-        assertThat(word).isCompletedWithValueMatching(Outcome.Unknown.class::isInstance);
+        assertThat(result).isCompletedWithValueMatching(Outcome.Unknown.class::isInstance);
+        controller.answerLast(APPLIED); // too late, and harmless
+        assertThat(result).isCompletedWithValueMatching(Outcome.Unknown.class::isInstance);
     }
 
     @Test
-    void onceOfUnknownFateItStaysSoEvenWhenTheLastTryWasNotTaken() {
+    void anUnknownOutcomeStaysUnknownEvenWhenTheLastTryWasNotTaken() {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
-        CompletableFuture<Outcome> word = submit(REGISTRATION);
+        CompletableFuture<Outcome> result = submit(REGISTRATION);
         answerLast(UNKNOWN);
         leadership.publish(Nodes.noLeader(2));
         advance(5_000);
 
-        assertThat(word).isCompletedWithValue(UNKNOWN);
+        assertThat(result).isCompletedWithValue(UNKNOWN);
     }
 
     @Test
-    void onceOfUnknownFateItStaysSoWhenTheLastTryTellsOfItselfAlone() {
+    void anUnknownOutcomeStaysUnknownWhenTheLastTryTellsOfItselfAlone() {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
         for (Outcome last :
                 List.of(new Outcome.Overloaded("queue"), new Outcome.Refused(Refusal.SESSION_EXPIRED, "closed"))) {
-            CompletableFuture<Outcome> word = submit(REGISTRATION);
+            CompletableFuture<Outcome> result = submit(REGISTRATION);
             answerLast(UNKNOWN);
             advance(100);
             answerLast(last);
 
-            assertThat(word).isCompletedWithValue(UNKNOWN);
+            assertThat(result).isCompletedWithValue(UNKNOWN);
         }
     }
 
@@ -337,9 +337,9 @@ class WriteSubmitterTest {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
         for (Outcome answer :
                 List.of(new Outcome.Refused(Refusal.STALE_EPOCH, "old"), new Outcome.Overloaded("queue"))) {
-            CompletableFuture<Outcome> word = submit(REGISTRATION);
+            CompletableFuture<Outcome> result = submit(REGISTRATION);
             answerLast(answer);
-            assertThat(word).isCompletedWithValue(answer);
+            assertThat(result).isCompletedWithValue(answer);
         }
         advance(10_000);
         assertThat(forwarder.forwarded()).hasSize(2);
@@ -348,7 +348,7 @@ class WriteSubmitterTest {
     @Test
     void fullWorkersDelayARetryAndLoseNothing() {
         leadership.publish(Nodes.noLeader(1));
-        CompletableFuture<Outcome> word = submit(REGISTRATION);
+        CompletableFuture<Outcome> result = submit(REGISTRATION);
         workers.full(true);
         leadership.publish(Nodes.follows(Nodes.N2, 2));
         assertThat(forwarder.forwarded()).isEmpty();
@@ -358,16 +358,16 @@ class WriteSubmitterTest {
         answerLast(APPLIED);
         barriers.get(0).complete(null);
 
-        assertThat(word).isCompletedWithValue(APPLIED);
+        assertThat(result).isCompletedWithValue(APPLIED);
     }
 
     @Test
-    void aPortThatBreaksItsPromiseLeavesTheFateUnknown() {
+    void aPortThatBreaksItsPromiseLeavesTheOutcomeUnknown() {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
-        CompletableFuture<Outcome> word = submit(WIPE);
+        CompletableFuture<Outcome> result = submit(WIPE);
         forwarder.forwarded().get(0).word().completeExceptionally(new IllegalStateException("broken"));
 
-        assertThat(word).isCompletedWithValueMatching(Outcome.Unknown.class::isInstance);
+        assertThat(result).isCompletedWithValueMatching(Outcome.Unknown.class::isInstance);
     }
 
     /** Submits what the test does not wait for. */
@@ -387,20 +387,20 @@ class WriteSubmitterTest {
         time.advance(Duration.ofMillis(millis));
     }
 
-    private static final class Desk implements ControllerApi {
-        private final List<ControllerRequest> intents = new ArrayList<>();
-        private final List<CompletableFuture<Outcome>> words = new ArrayList<>();
+    private static final class FakeController implements ControllerApi {
+        private final List<ControllerRequest> requests = new ArrayList<>();
+        private final List<CompletableFuture<Outcome>> results = new ArrayList<>();
 
         void answerLast(Outcome outcome) {
-            words.get(words.size() - 1).complete(outcome);
+            results.get(results.size() - 1).complete(outcome);
         }
 
         @Override
         public CompletionStage<Outcome> handle(ControllerRequest request) {
-            intents.add(request);
-            CompletableFuture<Outcome> word = new CompletableFuture<>();
-            words.add(word);
-            return word;
+            requests.add(request);
+            CompletableFuture<Outcome> result = new CompletableFuture<>();
+            results.add(result);
+            return result;
         }
 
         @Override

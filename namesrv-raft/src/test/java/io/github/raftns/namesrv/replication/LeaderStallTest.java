@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** A leader whose writes do not end while proposals wait. */
 class LeaderStallTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final ManualTimers time = new ManualTimers();
     private final AtomicInteger waiting = new AtomicInteger();
@@ -41,7 +41,7 @@ class LeaderStallTest {
                         faults,
                         time,
                         task -> worker.get().execute(task),
-                        PATIENCE)
+                        TIMEOUT)
                 .watch(time);
     }
 
@@ -62,46 +62,46 @@ class LeaderStallTest {
     void itOffersTheLeadershipAgainAndAgainAndIsAFaultWhenNobodyEverTakesIt() {
         waiting.set(1);
         logWrites.enter();
-        time.advance(PATIENCE.dividedBy(2));
+        time.advance(TIMEOUT.dividedBy(2));
         assertThat(handed).hasValue(0);
-        time.advance(PATIENCE);
+        time.advance(TIMEOUT);
         assertThat(handed).hasValue(1);
-        time.advance(PATIENCE);
+        time.advance(TIMEOUT);
         assertThat(handed).hasValue(2);
-        time.advance(PATIENCE.multipliedBy(LeaderStall.OFFERS - 2L));
-        assertThat(handed).hasValue(LeaderStall.OFFERS);
+        time.advance(TIMEOUT.multipliedBy(LeaderStall.TRANSFERS_MAX - 2L));
+        assertThat(handed).hasValue(LeaderStall.TRANSFERS_MAX);
         assertThat(faults.first()).isEmpty();
-        time.advance(PATIENCE);
-        assertThat(handed).hasValue(LeaderStall.OFFERS);
+        time.advance(TIMEOUT);
+        assertThat(handed).hasValue(LeaderStall.TRANSFERS_MAX);
         assertThat(faults.first()).isPresent();
     }
 
     @Test
-    void anOfferThatCannotBeMadeForAPatienceIsAFault() {
+    void aTransferThatCannotStartWithinTheTimeoutIsAFault() {
         List<Runnable> stuck = new ArrayList<>();
         worker.set(stuck::add);
         waiting.set(1);
         applying.enter();
-        time.advance(PATIENCE.multipliedBy(2).minusMillis(1));
+        time.advance(TIMEOUT.multipliedBy(2).minusMillis(1));
         assertThat(stuck).hasSize(1);
         assertThat(faults.first()).isEmpty();
-        time.advance(PATIENCE.dividedBy(2));
+        time.advance(TIMEOUT.dividedBy(2));
         assertThat(stuck).hasSize(1);
         assertThat(faults.first()).isPresent();
     }
 
     /** Thousands of registrations at once keep a leader busy for long: nobody else would be faster. */
     @Test
-    void aLeaderThatIsBusyKeepsItsOffice() {
+    void aLeaderThatIsBusyKeepsItsLeadership() {
         waiting.set(1);
         applying.enter();
         for (int i = 0; i < 20; i++) {
-            time.advance(PATIENCE.dividedBy(2));
+            time.advance(TIMEOUT.dividedBy(2));
             applying.next();
         }
         applying.leave();
         assertThat(handed).as("after one entry upon another").hasValue(0);
-        time.advance(PATIENCE.multipliedBy(5));
+        time.advance(TIMEOUT.multipliedBy(5));
         assertThat(handed).as("while followers are slow").hasValue(0);
     }
 
@@ -111,7 +111,7 @@ class LeaderStallTest {
         applying.enter();
         for (int i = 0; i < 100; i++) {
             logWrites.enter();
-            time.advance(PATIENCE.dividedBy(20));
+            time.advance(TIMEOUT.dividedBy(20));
             logWrites.leave();
         }
         assertThat(handed).hasValueGreaterThan(1);
@@ -120,10 +120,10 @@ class LeaderStallTest {
     @Test
     void aLeaderWithNothingToDoAndAFollowerAreLeftAlone() {
         applying.enter();
-        time.advance(PATIENCE.multipliedBy(5));
+        time.advance(TIMEOUT.multipliedBy(5));
         waiting.set(1);
         leading.set(false);
-        time.advance(PATIENCE.multipliedBy(5));
+        time.advance(TIMEOUT.multipliedBy(5));
         assertThat(handed).hasValue(0);
         assertThat(faults.first()).isEmpty();
     }

@@ -52,9 +52,9 @@ class LogProposerTest {
         return new LogProposer(live, config, timers, Runnable::run, () -> "");
     }
 
-    /** Its caller was told that nobody knows, and has asked and been told of the state since. */
+    /** Its caller got an unknown outcome, and may have read the state since. */
     @Test
-    void whatExpiredBeforeItsTurnIsNeverWritten() {
+    void whatExpiredWhileQueuedIsNeverWritten() {
         proposer.propose(Brokers.register("first"));
         CompletableFuture<Outcome> late =
                 proposer.propose(Brokers.register("late")).toCompletableFuture();

@@ -28,9 +28,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
-/** One running node of a {@link ReplicaGroup}; its desk proposes what is forwarded to it. */
+/** One running node of a {@link ReplicaGroup}; its controller proposes what is forwarded to it. */
 public final class Replica implements AutoCloseable, ControllerApi, LivenessQueryHandler {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final ReplicationConfig config;
     private final LeadershipWatch watch = new LeadershipWatch();
@@ -70,7 +70,7 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
         return watch;
     }
 
-    /** Proposes and waits for the word. */
+    /** Proposes and waits for the outcome. */
     public Outcome propose(Command command) {
         return outcomeOf(replication.proposer().propose(command));
     }
@@ -84,12 +84,12 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
 
     Outcome forward(Member leader, Command command) {
         return outcomeOf(
-                replication.forwarder().forward(leader, new ControllerRequest.Direct(command), PATIENCE.dividedBy(4)));
+                replication.forwarder().forward(leader, new ControllerRequest.Direct(command), TIMEOUT.dividedBy(4)));
     }
 
     public static Outcome outcomeOf(CompletionStage<Outcome> outcome) {
         return outcome.toCompletableFuture()
-                .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
 
@@ -100,7 +100,7 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
                     .barrier()
                     .await(policy, timeout)
                     .toCompletableFuture()
-                    .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                    .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
             return true;
         } catch (CompletionException refused) {
@@ -131,7 +131,7 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
         return List.copyOf(queries);
     }
 
-    /** Ends the dials of this node's testimonies: none of those with one is ready before. */
+    /** Ends the dials of this node's liveness replies: none of those with one is ready before. */
     void endDials() {
         dials.complete(null);
     }
@@ -161,13 +161,13 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
     }
 
     CompletableFuture<Optional<LivenessReply>> ask(Member member, LivenessQuery query) {
-        return replication.forwarder().ask(member, query, PATIENCE).toCompletableFuture();
+        return replication.forwarder().ask(member, query, TIMEOUT).toCompletableFuture();
     }
 
     /** Asks and waits for what is said. */
     public Optional<LivenessReply> queryAndWait(Member member, LivenessQuery query) {
         return ask(member, query)
-                .orTimeout(PATIENCE.toMillis() * 2, TimeUnit.MILLISECONDS)
+                .orTimeout(TIMEOUT.toMillis() * 2, TimeUnit.MILLISECONDS)
                 .join();
     }
 

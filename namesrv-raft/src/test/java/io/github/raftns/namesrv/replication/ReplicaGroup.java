@@ -28,8 +28,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Three nodes in one process, on real sockets and real disks, and the words that tests speak with them: stop, start,
- * cut, heal. Every wait is bounded by a multiple of the election timeout.
+ * Three nodes in one process, on real sockets and real disks, and the operations that tests need: stop, start, cut,
+ * heal. Every wait is bounded by a multiple of the election timeout.
  */
 public final class ReplicaGroup implements AutoCloseable {
     static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
@@ -203,7 +203,9 @@ public final class ReplicaGroup implements AutoCloseable {
         return running.values().stream().filter(node -> node != one).toList();
     }
 
-    /** All running nodes have applied this entry, and are equal there, by digest and by what their listeners were told. */
+    /**
+     * All running nodes have applied this entry, and are equal there, by digest and by what their listeners were told.
+     */
     void awaitEqualAt(LogIndex index) {
         await().atMost(STABLE).pollInterval(LOOK).untilAsserted(() -> {
             for (Replica node : running.values()) {

@@ -13,8 +13,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Those who wait until this node has applied an index. The apply thread tells how far it is; waiters are completed on
- * the completion thread. Any thread; never blocks but for the shortest of locks.
+ * Lets callers wait until this node has applied a log index, which is how a node reads its own writes. The apply thread
+ * reports its progress, and waiters are completed on the completion thread. Thread-safe; it holds a lock only briefly.
  */
 public final class AppliedIndexes {
     private final Executor completion;
@@ -32,26 +32,26 @@ public final class AppliedIndexes {
 
     private record Waiter(LogIndex index, CompletableFuture<Void> passed) {}
 
-    /** The apply thread has come to this index, and listeners know. */
+    /** Called when the apply thread has reached this index and the listener has been notified. */
     void advance(LogIndex index) {
         applied = index;
-        serve(index);
+        completeUpTo(index);
     }
 
-    /** How far the state is, as the listener knows it. */
+    /** Returns the last index that was applied and passed to the listener. */
     public LogIndex applied() {
         return applied;
     }
 
-    private void serve(LogIndex index) {
-        List<Waiter> served = new ArrayList<>();
+    private void completeUpTo(LogIndex index) {
+        List<Waiter> reached = new ArrayList<>();
         synchronized (waiters) {
             while (!waiters.isEmpty() && waiters.peek().index().compareTo(index) <= 0) {
-                served.add(waiters.poll());
+                reached.add(waiters.poll());
             }
         }
-        if (!served.isEmpty()) {
-            completion.execute(() -> served.forEach(waiter -> waiter.passed().complete(null)));
+        if (!reached.isEmpty()) {
+            completion.execute(() -> reached.forEach(waiter -> waiter.passed().complete(null)));
         }
     }
 
@@ -69,7 +69,7 @@ public final class AppliedIndexes {
         Timers.Timer timer = timers.after(timeout, () -> expire(waiter));
         CompletionStage<Void> passed = waiter.passed().whenComplete((none, late) -> timer.cancel());
         if (applied.compareTo(index) >= 0) {
-            serve(applied); // it came to be applied between the first look and the entry into the queue
+            completeUpTo(applied); // it was applied between the first check and joining the queue
         }
         return passed;
     }

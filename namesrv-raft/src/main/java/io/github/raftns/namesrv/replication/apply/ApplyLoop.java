@@ -26,12 +26,12 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What happens to a committed entry, the same on every node: decode its bytes, apply it, write a batch of such with the
- * applied point as one, tell the listener, and only then let outcomes out, on another thread. Whatever fails on that
- * way ends this replica: nothing of the batch counts, nothing is skipped, and the restarted node applies the same
- * entries again.
+ * Applies committed log entries to the state machine, in the same way on every node. It decodes and applies a batch of
+ * entries, writes the batch and the applied index atomically, notifies the listener, and only then completes the
+ * proposals, on another thread. Any failure halts this replica: nothing of the batch counts, nothing is skipped, and
+ * the restarted node applies the same entries again.
  *
- * <p>Called by JRaft on its apply thread alone, which owns the state.
+ * <p>Only JRaft calls it, on its apply thread, which owns the state.
  */
 public final class ApplyLoop extends StateMachineAdapter {
     /** An entry of this size has hundreds of topics. */
@@ -40,19 +40,19 @@ public final class ApplyLoop extends StateMachineAdapter {
     private final ReplicatedState state;
     private final HistoryCheck history;
     private final Snapshots snapshots;
-    private final ApplyPublisher publication;
+    private final ApplyPublisher publisher;
     private final LeadershipEvents leadership;
     private final FaultReporter faults;
     private final ReplicationLimits limits;
     private final WatchedSection section;
     private final LongAdder appliedBytes = new LongAdder(); // read by any thread
 
-    /** @param section that its caller enters; moves on with each entry, since thousands may come at once */
+    /** @param section entered by the caller; it advances with each entry, since thousands may come in one call */
     public ApplyLoop(
             ReplicatedState state,
             HistoryCheck history,
             Snapshots snapshots,
-            ApplyPublisher publication,
+            ApplyPublisher publisher,
             LeadershipEvents leadership,
             FaultReporter faults,
             ReplicationLimits limits,
@@ -60,7 +60,7 @@ public final class ApplyLoop extends StateMachineAdapter {
         this.state = state;
         this.history = history;
         this.snapshots = snapshots;
-        this.publication = publication;
+        this.publisher = publisher;
         this.leadership = leadership;
         this.faults = faults;
         this.limits = limits;
@@ -69,84 +69,83 @@ public final class ApplyLoop extends StateMachineAdapter {
 
     @Override
     public void onApply(Iterator entries) {
-        boolean going = true;
-        while (going && entries.hasNext()) {
-            going = applySome(entries);
+        boolean healthy = true;
+        while (healthy && entries.hasNext()) {
+            healthy = tryApplyBatch(entries);
         }
     }
 
-    /** One batch; false after a fault. */
-    @SuppressWarnings(
-            "IllegalCatch") // the edge of the apply thread: whatever fails here halts the replica, and says so
-    private boolean applySome(Iterator entries) {
+    /** Applies one batch, and returns false after a fault. */
+    @SuppressWarnings("IllegalCatch") // top of the apply thread: any failure halts the replica and is reported
+    private boolean tryApplyBatch(Iterator entries) {
         long first = entries.getIndex();
-        Taken taken = new Taken();
+        BatchProgress progress = new BatchProgress();
         try {
             boolean bulk = entries.getData().remaining() >= BULK_BYTES;
-            appliedBytes.add(bulk ? BulkWork.call(() -> applyBatch(entries, taken)) : applyBatch(entries, taken));
+            appliedBytes.add(bulk ? BulkWork.call(() -> applyBatch(entries, progress)) : applyBatch(entries, progress));
             if (entries.hasNext()) {
-                // else JRaft would tell nobody how far this is before it has come to the end of a long line: reads wait
-                // for that, and a leader takes it for proof of its office
+                // Otherwise JRaft reports no progress before the end of a long backlog. Reads wait for that progress,
+                // and the leader needs it to confirm its leadership.
                 entries.commit();
                 advance(entries);
             }
             return true;
         } catch (RuntimeException | Error fault) {
             halt(entries, first, fault);
-            publication.completeAsUnknown(taken.outcomes, "the leader failed while applying it");
+            publisher.completeAsUnknown(progress.outcomes, "the leader failed while applying it");
             return false;
         }
     }
 
-    /** Returns the size of its entries, in bytes. */
-    private long applyBatch(Iterator entries, Taken taken) {
+    /** Returns the size of the batch's entries in bytes. */
+    private long applyBatch(Iterator entries, BatchProgress progress) {
         Batch batch = state.begin();
-        take(entries, batch, taken);
-        while (taken.mayGrow(limits) && advance(entries)) {
-            take(entries, batch, taken);
+        applyEntry(entries, batch, progress);
+        while (progress.mayGrow(limits) && advance(entries)) {
+            applyEntry(entries, batch, progress);
         }
-        publish(batch.commit(), taken);
-        return taken.bytes;
+        publish(batch.commit(), progress);
+        return progress.bytes;
     }
 
-    /** Of all entries since the start. */
+    /** Returns the size of all entries applied since the node started. */
     public long appliedBytes() {
         return appliedBytes.sum();
     }
 
-    /** To the next entry; false when there is none. */
+    /** Moves to the next entry, and returns false if there is none. */
     private boolean advance(Iterator entries) {
         entries.next();
         section.next();
         return entries.hasNext();
     }
 
-    private void take(Iterator entries, Batch batch, Taken taken) {
+    private void applyEntry(Iterator entries, Batch batch, BatchProgress progress) {
         LogIndex index = new LogIndex(entries.getIndex());
         Proposal proposal = entries.done() instanceof Proposal ours ? ours : null;
-        taken.add(proposal, entries.getData().remaining());
+        progress.add(proposal, entries.getData().remaining());
         if (!history.isNew(index, new Term(entries.getTerm()))) {
-            return; // with a proposal only when JRaft offers entries a second time; its outcome is not known any more
+            return; // it has a proposal only if JRaft delivers it twice; the outcome is then no longer known
         }
         Command command = CommandCodec.decode(entries.getData());
-        taken.applied(batch.apply(index, new Term(entries.getTerm()), command), command instanceof MarkState);
+        progress.applied(batch.apply(index, new Term(entries.getTerm()), command), command instanceof MarkState);
     }
 
-    private void publish(AppliedBatch applied, Taken taken) {
+    private void publish(AppliedBatch applied, BatchProgress progress) {
         if (!applied.digests().isEmpty()) {
             history.advanceTo(applied.applied());
-            StoreSnapshot marked = taken.mark ? state.snapshot() : null;
-            publication.applied(applied, marked);
+            StoreSnapshot marked = progress.mark ? state.snapshot() : null;
+            publisher.applied(applied, marked);
         }
-        publication.complete(taken.outcomes);
+        publisher.complete(progress.outcomes);
     }
 
-    /** JRaft takes back all entries of the batch, this one included, and lets no further one come. */
+    /** Makes JRaft roll back all entries of the batch, including this one, and deliver no more. */
     private void halt(Iterator entries, long first, Throwable fault) {
         String reason = "cannot apply entries from " + first + " on: " + fault.getMessage();
-        long taken = entries.getIndex() - first + (entries.hasNext() ? 1 : 0);
+        long rolledBack = entries.getIndex() - first + (entries.hasNext() ? 1 : 0);
         faults.report(reason, fault);
-        entries.setErrorAndRollback(Math.max(1, taken), new Status(RaftError.ESTATEMACHINE, "%s", reason));
+        entries.setErrorAndRollback(Math.max(1, rolledBack), new Status(RaftError.ESTATEMACHINE, "%s", reason));
     }
 
     @Override
@@ -155,13 +154,12 @@ public final class ApplyLoop extends StateMachineAdapter {
     }
 
     @Override
-    @SuppressWarnings(
-            "IllegalCatch") // the edge of the apply thread: whatever fails here halts the replica, and says so
+    @SuppressWarnings("IllegalCatch") // top of the apply thread: any failure halts the replica and is reported
     public boolean onSnapshotLoad(SnapshotReader reader) {
         try {
             if (snapshots.load(reader)) {
                 try (StoreSnapshot rows = state.snapshot()) {
-                    publication.reset(state.applied(), rows);
+                    publisher.reset(state.applied(), rows);
                 }
             }
             return true;
@@ -198,14 +196,14 @@ public final class ApplyLoop extends StateMachineAdapter {
     }
 
     /** The entries of one batch so far. */
-    private static final class Taken {
+    private static final class BatchProgress {
         private final List<ApplyPublisher.ProposalResult> outcomes = new ArrayList<>();
         private int entries;
         private long bytes;
         private boolean mark;
-        private Proposal latest; // of the entry taken last, null when it came from another node
+        private Proposal latest; // of the last entry; null if another node proposed it
 
-        /** Ends at a mark, so that the state on disk is the state at the mark. */
+        /** A batch ends at a {@code MarkState}, so that the state on disk is the state at that entry. */
         boolean mayGrow(ReplicationLimits limits) {
             return !mark && entries < limits.batchEntriesMax() && bytes < limits.batchBytesMax();
         }

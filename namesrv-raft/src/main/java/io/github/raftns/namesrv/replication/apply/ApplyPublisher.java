@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * Tells the world what was applied, in the one right order: listener (which makes the view), digests, those who wait
- * for an index, and last those who proposed. Called by the apply thread; outcomes leave it for the completion thread.
+ * Publishes an applied batch in the required order: to the listener (which builds the route view), the digest history,
+ * the callers that wait for an index, and last the proposers. The apply thread calls it, and outcomes are completed on
+ * the completion thread.
  */
 public final class ApplyPublisher {
     private final StateListener listener;
@@ -25,7 +26,7 @@ public final class ApplyPublisher {
         this.completion = completion;
     }
 
-    /** A proposal that an entry brought back, and what became of it. */
+    /** A proposal of this node and the outcome of its entry. */
     record ProposalResult(Proposal proposal, Outcome outcome) {}
 
     public void reset(AppliedPoint point, Reads rows) {
@@ -34,7 +35,7 @@ public final class ApplyPublisher {
         indexes.advance(point.index());
     }
 
-    /** @param marked handle of the state, for the listener, when the batch ends with a mark; else null */
+    /** @param marked a snapshot of the state for the listener if the batch ends with a {@code MarkState}, else null */
     void applied(AppliedBatch batch, StoreSnapshot marked) {
         listener.applied(batch.applied(), batch.changes());
         if (marked != null) {
@@ -44,15 +45,15 @@ public final class ApplyPublisher {
         indexes.advance(batch.applied().index());
     }
 
-    void complete(List<ProposalResult> ended) {
-        if (!ended.isEmpty()) {
-            completion.execute(() -> ended.forEach(one -> one.proposal().end(one.outcome())));
+    void complete(List<ProposalResult> results) {
+        if (!results.isEmpty()) {
+            completion.execute(() -> results.forEach(result -> result.proposal().end(result.outcome())));
         }
     }
 
-    void completeAsUnknown(List<ProposalResult> ended, String why) {
-        complete(ended.stream()
-                .map(one -> new ProposalResult(one.proposal(), new Outcome.Unknown(why)))
+    void completeAsUnknown(List<ProposalResult> results, String why) {
+        complete(results.stream()
+                .map(result -> new ProposalResult(result.proposal(), new Outcome.Unknown(why)))
                 .toList());
     }
 }

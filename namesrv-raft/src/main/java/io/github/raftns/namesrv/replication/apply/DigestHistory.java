@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The digest after each of the last entries, so that nodes can be compared at an index that all know (design D5).
- * Written by the apply thread, read by any.
+ * Keeps the state digest after each recent entry, so that nodes can be compared at an index that all of them have
+ * applied. The apply thread writes it, and any thread may read it.
  */
 public final class DigestHistory {
     private static final int ENTRIES_MAX = 4_096;
@@ -20,7 +20,7 @@ public final class DigestHistory {
 
     public DigestHistory() {}
 
-    /** The digest at this index: that of the last entry up to it, since entries of Raft itself change no state. */
+    /** Returns the digest of the last entry up to this index. Raft's own entries do not change the state. */
     public synchronized Optional<StateDigest> at(LogIndex index) {
         if (digests.isEmpty() || index.compareTo(digests.lastKey()) > 0) {
             return Optional.empty();
@@ -28,7 +28,7 @@ public final class DigestHistory {
         return Optional.ofNullable(digests.floorEntry(index)).map(Map.Entry::getValue);
     }
 
-    /** Oldest and newest index with a known digest. */
+    /** Returns the oldest and newest index with a known digest. */
     public synchronized StateAudit.Range known() {
         return digests.isEmpty()
                 ? new StateAudit.Range(0, 0)
@@ -36,7 +36,7 @@ public final class DigestHistory {
                         digests.firstKey().value(), digests.lastKey().value());
     }
 
-    /** The state is another one: what was known of the old one is forgotten. */
+    /** Forgets all digests because the state was replaced. */
     synchronized void restart(AppliedPoint point) {
         digests.clear();
         digests.put(point.index(), point.digest());

@@ -7,23 +7,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The first fault of this replica. Before the node has started it is what start throws; afterwards the listener is
- * told, once, on a thread of its own, since what it does (ending the process) waits for the thread that found the
- * fault. Any thread.
+ * Records the first fatal fault of this replica and reports it. During startup the fault is thrown by {@code start}.
+ * Afterwards the listener is called once, on a thread of its own, because it ends the process and that waits for the
+ * thread that found the fault. Thread-safe.
  */
 public final class FaultReporter {
     private static final Logger LOG = LoggerFactory.getLogger(FaultReporter.class);
 
     private final AtomicReference<Fault> first = new AtomicReference<>();
-    private final AtomicReference<StateListener> told = new AtomicReference<>();
+    private final AtomicReference<StateListener> pendingListener = new AtomicReference<>();
 
     public record Fault(String reason, Throwable cause) {}
 
-    /** Later faults are consequences and only logged. */
+    /** Reports a fault. Any after the first are consequences of it and are only logged. */
     public void report(String reason, Throwable cause) {
         LOG.error("fault: {}", reason, cause);
         if (first.compareAndSet(null, new Fault(reason, cause))) {
-            tell();
+            notifyListener();
         }
     }
 
@@ -31,18 +31,18 @@ public final class FaultReporter {
         return Optional.ofNullable(first.get());
     }
 
-    /** From now on the listener hears of the first fault, even if it was before. */
+    /** Sets the listener, which is also notified of a fault that has already happened. */
     public void setListener(StateListener listener) {
-        told.set(listener);
-        tell();
+        pendingListener.set(listener);
+        notifyListener();
     }
 
-    private void tell() {
+    private void notifyListener() {
         Fault fault = first.get();
         if (fault == null) {
             return;
         }
-        StateListener listener = told.getAndSet(null);
+        StateListener listener = pendingListener.getAndSet(null);
         if (listener != null) {
             DaemonThreads.named("replication-fault")
                     .newThread(() -> listener.failed(fault.reason(), fault.cause()))

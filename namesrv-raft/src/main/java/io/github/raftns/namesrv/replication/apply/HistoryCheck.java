@@ -5,17 +5,16 @@ import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 
 /**
- * Tells entries that the state already holds from new ones, and lets none pass before the log was seen to be the one
- * that the state comes from: the entry at the state's index must be there, with the state's term (design D4). Owned by
- * the apply thread.
+ * Separates new log entries from those that the state already contains, and verifies that the state was built from this
+ * log. No new entry passes until the log has shown an entry with the state's index and term. The apply thread owns it.
  *
  * <pre>
- * entry's index against the state's    agreed                 not agreed yet
- * -----------------------------------  ---------------------  ------------------------------------------------
- * below                                held already           held already
- * equal, equal term                    held already           held already; agreed from here on
- * equal, other term                    foreign history        foreign history
- * above                                new                    foreign history: the state's own entry was none
+ * entry index vs. state index   log verified       not verified yet
+ * ----------------------------  -----------------  ---------------------------------------------------
+ * lower                         already applied    already applied
+ * equal, same term              already applied    already applied; verified from here on
+ * equal, other term             ForeignHistory     ForeignHistory
+ * higher                        new                ForeignHistory: the log lacks the state's last entry
  * </pre>
  */
 public final class HistoryCheck {
@@ -26,13 +25,13 @@ public final class HistoryCheck {
         opened(state);
     }
 
-    /** A state found on disk; an empty one agrees with every log. */
+    /** Starts from a state found on disk. An empty state matches every log. */
     void opened(AppliedPoint found) {
         state = found;
         verified = found.index().equals(LogIndex.NONE);
     }
 
-    /** The state was just made from what the log says. */
+    /** Moves to a state that was just built from this log. */
     void advanceTo(AppliedPoint made) {
         state = made;
         verified = true;
@@ -42,19 +41,19 @@ public final class HistoryCheck {
         return verified;
     }
 
-    /** @throws ForeignHistory when state and log cannot be of one history */
+    /** @throws ForeignHistory when the state cannot have been built from this log */
     boolean isNew(LogIndex index, Term term) {
         int order = index.compareTo(state.index());
         if (order == 0) {
             confirm(index, term);
         } else if (order > 0 && !verified) {
             throw new ForeignHistory("the log goes from below entry " + state.index() + " to " + index
-                    + ", and its entry " + state.index() + " is not the state's");
+                    + ", and its entry " + state.index() + " is not the one that the state applied");
         }
         return order > 0;
     }
 
-    /** The log, or a snapshot of it, speaks of the very entry at which the state stands. */
+    /** Checks the term that the log, or a snapshot of it, has for the state's last entry. */
     void confirm(LogIndex index, Term term) {
         if (!term.equals(state.term())) {
             throw new ForeignHistory(

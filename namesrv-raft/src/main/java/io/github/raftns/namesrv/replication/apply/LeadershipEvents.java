@@ -9,8 +9,8 @@ import io.github.raftns.rpc.model.Term;
 import java.util.Optional;
 
 /**
- * Turns what JRaft says of leaders into the node's belief. Called by the apply thread alone, so that beliefs come in
- * order.
+ * Publishes JRaft's leader changes to the {@link LeadershipWatch}. Only the apply thread calls it, so the changes are
+ * published in order.
  */
 public final class LeadershipEvents {
     private final LeadershipWatch watch;
@@ -29,7 +29,7 @@ public final class LeadershipEvents {
         watch.publish(new Leadership(Leadership.Role.LEADER, term, Optional.of(self)));
     }
 
-    /** A leader whom the configuration does not name is as good as none: nobody could send it anything. */
+    /** A leader that is not in the configuration counts as no leader, since nothing can be sent to it. */
     void following(PeerId leader, Term now) {
         term = now;
         watch.publish(new Leadership(Leadership.Role.FOLLOWER, term, peers.memberOf(leader)));

@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * A command on its way through the log of the node that proposed it. It carries the outcome back and nothing else: what
- * is applied is decoded from the entry's bytes, here as on every other node. JRaft gives it back either with the entry,
- * or with a status; its own deadline may complete the stage before, but only JRaft ends it.
+ * Returns the outcome of a proposed command to its proposer. It does not carry the command: this node decodes that from
+ * the log entry, like every other node. JRaft hands the proposal back either with the committed entry or with an error
+ * status. The proposer's deadline may complete the outcome earlier, but only JRaft ends the proposal.
  */
 public final class Proposal implements Closure {
     private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
@@ -35,36 +35,36 @@ public final class Proposal implements Closure {
         return outcome;
     }
 
-    /** On the completion thread: the entry was applied, and the view shows it; or its fate here is not known. */
-    void end(Outcome word) {
+    /** Called on the completion thread, once the view includes the entry or the proposal has failed here. */
+    void end(Outcome result) {
         if (ended.compareAndSet(false, true)) {
             onEnd.run();
         }
-        outcome.complete(word);
+        outcome.complete(result);
     }
 
-    /** The node is closed, so JRaft never took it. */
+    /** Ends a proposal that was never given to JRaft, because the node is closed or the deadline has passed. */
     public void reject() {
         completion.execute(() -> end(new Outcome.NotLeader("")));
     }
 
-    /** JRaft gives the command back: it was not proposed, or nobody knows. */
+    /** Called by JRaft when the command was not proposed, or its outcome is unknown. */
     @Override
     public void run(Status status) {
-        Outcome word = wordOn(status);
-        completion.execute(() -> end(word));
+        Outcome result = outcomeOf(status);
+        completion.execute(() -> end(result));
     }
 
-    /** The deadline of the proposer passed; JRaft still holds the command. */
+    /** Called when the proposer's deadline has passed while JRaft still holds the command. */
     public void expire() {
         completion.execute(() -> outcome.complete(new Outcome.Unknown("proposed, not applied in time")));
     }
 
     /**
-     * JRaft says with one code that a command was refused and that it was appended and then lost sight of, so the texts
-     * of the certain refusals are told apart; everything else is unknown.
+     * JRaft uses the same error code for a rejected command and for one that was appended and may still commit. So the
+     * definite rejections are recognised by their text, and everything else is unknown.
      */
-    private Outcome wordOn(Status status) {
+    private Outcome outcomeOf(Status status) {
         String text = String.valueOf(status.getErrorMsg());
         if (status.getRaftError() == RaftError.EPERM
                 && (text.equals("Is not leader.") || text.startsWith("expected_term="))) {

@@ -14,8 +14,8 @@ import io.github.raftns.store.checkpoint.VerifiedCheckpoint;
 import java.nio.file.Path;
 
 /**
- * The state of this node: the machine, and the directory of the store it works on. Owned by the apply thread (by the
- * starting thread before that); {@link #snapshot} and {@link #close} may be called by any.
+ * Holds this node's state machine and the directory of its store. The apply thread owns it (the starting thread does
+ * before that), but any thread may call {@link #snapshot} and {@link #close}.
  */
 public final class ReplicatedState implements AutoCloseable {
     private final StateDirectory directory;
@@ -28,7 +28,7 @@ public final class ReplicatedState implements AutoCloseable {
 
     /**
      * @throws io.github.raftns.store.StoreFault when the directory cannot be opened
-     * @throws StateFault when what is in it is not this release's
+     * @throws StateFault when its content is not in this release's format
      */
     public static ReplicatedState open(Path path, StoreOpener opener) {
         StateDirectory directory = StateDirectory.open(path, opener);
@@ -60,10 +60,10 @@ public final class ReplicatedState implements AutoCloseable {
     }
 
     /**
-     * Puts the content of a checkpoint in place of the present one, which stays readable for those who read it.
+     * Replaces the state with a checkpoint. The old state stays readable for its current readers.
      *
-     * @throws StateFault when the rows are not what the checkpoint's manifest says; the state is what it was then, also
-     *     after the next start
+     * @throws StateFault when the rows do not match the checkpoint's manifest; the state is then unchanged, also after
+     *     a restart
      */
     void replaceWith(VerifiedCheckpoint checkpoint) {
         machine = new StateMachine(directory.replaceWith(checkpoint, store -> recount(store, checkpoint)));

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Snapshots as JRaft stores and ships them: a checkpoint of the store below {@value #STATE}, sealed with its manifest.
- * The checkpoint is taken on the apply thread, where the state stands still; reading its files for their checksums is
- * not.
+ * Saves and loads the snapshots that JRaft stores and sends to followers. A snapshot is a checkpoint of the store in
+ * the directory {@value #STATE}, with a manifest. The checkpoint is taken on the apply thread, so the state cannot
+ * change meanwhile; the checksums of its files are computed on a worker.
  */
 public final class Snapshots {
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
@@ -46,12 +46,12 @@ public final class Snapshots {
         this.clock = clock;
     }
 
-    /** On the apply thread. The closure gets its answer later, on the worker. */
+    /** Called on the apply thread. The closure runs later, on the worker. */
     void save(SnapshotWriter writer, Closure done) {
         AppliedPoint point = state.applied();
         long logIndex = writer.getCurrentMeta().getLastIncludedIndex();
         if (!history.verified() || point.index().value() > logIndex) {
-            // after a crash the state may stand ahead of this node's log; a snapshot must not say more than its index
+            // After a crash the state may be ahead of this node's log, and a snapshot must not go beyond its index.
             done.run(new Status(
                     RaftError.EAGAIN,
                     "the state is at %d, the log at %d",
@@ -71,12 +71,12 @@ public final class Snapshots {
         }
     }
 
-    /** Of the last one that was taken or offered; NONE before any. Any thread. */
+    /** Returns the index of the last snapshot that was taken or loaded, or {@code NONE}. Any thread may call. */
     public LogIndex latest() {
         return latest;
     }
 
-    /** The last one that was taken. Any thread. */
+    /** Returns the last snapshot that this node took. Any thread may call. */
     public TakenSnapshot taken() {
         return taken;
     }
@@ -105,17 +105,17 @@ public final class Snapshots {
     }
 
     private static Status failed(StoreFault fault) {
-        LOG.error("no snapshot", fault);
+        LOG.error("cannot take a snapshot", fault);
         return new Status(RaftError.EIO, "%s", String.valueOf(fault.getMessage()));
     }
 
     /**
-     * Brings the state to a snapshot, on the apply thread.
+     * Loads a snapshot, on the apply thread.
      *
-     * @return whether the state is another one now; false when it holds all of the snapshot already
+     * @return whether the state was replaced; false if it already contains the snapshot
      * @throws StoreFault when the snapshot is damaged
-     * @throws StateFault when it is not what it says
-     * @throws ForeignHistory when state and snapshot stand at one index with unequal terms
+     * @throws StateFault when its rows do not match its manifest
+     * @throws ForeignHistory when state and snapshot have the same index but different terms
      */
     boolean load(SnapshotReader reader) {
         Path checkpoint = Path.of(reader.getPath()).resolve(STATE);
@@ -132,7 +132,7 @@ public final class Snapshots {
             return false;
         }
         if (index.compareTo(point.index()) < 0) {
-            return false; // replay goes on from here, and finds the entry at which the state stands
+            return false; // replay continues from the snapshot and reaches the state's last entry
         }
         VerifiedCheckpoint verified = CheckpointVerifier.verify(checkpoint);
         state.replaceWith(verified);

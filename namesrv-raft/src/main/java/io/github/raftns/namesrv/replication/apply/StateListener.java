@@ -7,25 +7,25 @@ import io.github.raftns.store.StoreSnapshot;
 import java.util.List;
 
 /**
- * Port: told of every change of this node's state, in order. The first three are called by the thread that changes the
- * state (the starting thread before the node has started, the apply thread afterwards), so they must be quick; what
- * they throw is a fault.
+ * Receives every change of this node's state, in order. All methods but {@link #failed} are called by the thread that
+ * changes the state (the starting thread at first, then the apply thread). They must be quick, and an exception from
+ * them halts the node.
  */
 public interface StateListener {
     /**
-     * The rows that entries up to this point changed, in order; the state already holds them, and no outcome is out
-     * yet.
+     * Reports the rows that the entries up to this point changed, in order. The store already has them, and no proposer
+     * has its outcome yet.
      */
     void applied(AppliedPoint point, List<RouteChange> changes);
 
     /**
-     * The state is another one from here on: at start, and when a snapshot was installed.
+     * Reports that the whole state was replaced: at start, and when a snapshot was installed.
      *
      * @param rows readable during the call only
      */
     void reset(AppliedPoint point, Reads rows);
 
-    /** The state as it stands at a mark. The listener owns the handle and must close it. */
+    /** Passes the state at a {@code MarkState} entry. The listener owns the handle and must close it. */
     void marked(AppliedPoint point, StoreSnapshot state);
 
     /**

@@ -4,13 +4,13 @@ import io.github.raftns.rpc.model.LogIndex;
 import java.time.Duration;
 
 /**
- * The last snapshot that this node took since it was started.
+ * Describes the last snapshot that this node took since it started.
  *
- * @param index of the last entry in it
- * @param bytes of all its files
- * @param took from the first step to the last, most of it beside the apply thread
+ * @param index the last entry in the snapshot
+ * @param bytes the size of all its files
+ * @param took the total time, most of it off the apply thread
  */
 public record TakenSnapshot(LogIndex index, long bytes, Duration took) {
-    /** Before any. */
+    /** The value before the first snapshot. */
     public static final TakenSnapshot NONE = new TakenSnapshot(LogIndex.NONE, 0, Duration.ZERO);
 }

@@ -11,7 +11,9 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.github.raftns.namesrv.metrics.WatchedSection;
 
-/** Marks what the apply thread does. Called by it alone. */
+/**
+ * Wraps JRaft's state machine callbacks so that the watchdog can detect a stuck one. Only the apply thread calls it.
+ */
 public final class WatchedApply implements StateMachine {
     private final StateMachine machine;
     private final WatchedSection section;
@@ -38,7 +40,7 @@ public final class WatchedApply implements StateMachine {
 
     @Override
     public boolean onSnapshotLoad(SnapshotReader reader) {
-        return machine.onSnapshotLoad(reader); // takes as long as the state is large
+        return machine.onSnapshotLoad(reader); // not watched: its duration grows with the state
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.github.raftns.store.StoreSnapshot;
 import io.github.raftns.store.WriteBatch;
 import java.nio.file.Path;
 
-/** Stores whose writes are marked; only one thread writes. */
+/** Opens stores whose writes the watchdog can observe, to detect a stuck disk. Only one thread writes. */
 public record WatchedStores(StoreOpener stores, WatchedSection writes) implements StoreOpener {
     @Override
     public KeyValueStore open(Path directory, Runnable released) {

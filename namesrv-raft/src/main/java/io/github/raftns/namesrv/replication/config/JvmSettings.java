@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * What JRaft and bolt can only be told through system properties, before its classes load, and once for the process.
- * What the operator set is left alone.
+ * Sets the options that JRaft and bolt read only from system properties, once for the process and before their classes
+ * load. A property that the operator has set is left alone.
  */
 public final class JvmSettings {
     private JvmSettings() {}

@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.leadership.Member;
 import java.util.List;
 import java.util.Optional;
 
-/** The members as JRaft names them: by Raft address. Immutable. */
+/** Translates between cluster members and JRaft's peer ids, which are their Raft addresses. Immutable. */
 public final class Peers {
     private final List<Member> members;
 

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * One node's part in its cluster.
+ * Describes this node's place in its Raft group.
  *
  * @param cluster part of the Raft group's name, so that nodes of two clusters never vote together
  * @param self this node

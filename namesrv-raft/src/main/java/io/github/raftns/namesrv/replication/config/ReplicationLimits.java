@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.replication.config;
 
 /**
- * What bounds the memory of replication.
+ * Holds the limits that bound the memory of replication.
  *
  * @param entryBytesMax of one proposed command; a larger one must be split by its proposer
  * @param frameBytesMax of one message between nodes; above all a forwarded registration or a batch of entries
@@ -11,7 +11,7 @@ package io.github.raftns.namesrv.replication.config;
  * @param waitersMax reads waiting for an index
  * @param batchEntriesMax entries applied as one write to the store
  * @param batchBytesMax the same in bytes of entries; one larger entry is a batch of its own. A few large registrations:
- *     what is applied shows, and is answered, when its batch ends
+ *     an entry becomes visible, and is answered, only when its batch ends
  * @param logBytesInMemoryMax of entries not yet replicated to all or not yet applied
  * @param ringEntriesMax slots of each of JRaft's queues, a power of two
  * @param replayEntriesMax since the last snapshot; with more another one is taken, whatever the clock says

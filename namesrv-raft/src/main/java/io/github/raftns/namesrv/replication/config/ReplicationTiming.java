@@ -3,15 +3,16 @@ package io.github.raftns.namesrv.replication.config;
 import java.time.Duration;
 
 /**
- * The waits of replication.
+ * Holds the timeouts and intervals of replication.
  *
  * @param electionTimeout silence of the leader after which a follower stands for election
  * @param electionDelayMax the random part on top of it
  * @param connectTimeout of a connection to a peer; JRaft connects under its write lock, so it must be a fraction of the
  *     election timeout, or one unreachable host delays elections by minutes
  * @param rpcTimeout of a message to a peer
- * @param proposalTimeout after which the fate of a proposal is called unknown
- * @param stallTimeout how long one write of the log, or the applying of one entry, may take a leader while proposals wait
+ * @param proposalTimeout after which the outcome of a proposal is reported as unknown
+ * @param stallTimeout how long one write of the log, or the applying of one entry, may take a leader while proposals
+ *     wait
  * @param snapshotInterval between snapshots taken by the clock
  */
 public record ReplicationTiming(

@@ -10,9 +10,9 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.util.List;
 
 /**
- * The connections of one server, each with a {@link FrameLimit} before anything else. Bolt closes what it has accepted
- * when it stops, but not what it is accepting just then: such a connection would stay open with nobody behind it, and
- * a leader at its other end would send its snapshot there again and again. Any thread.
+ * Tracks the connections of one server so that all can be closed, and puts a {@link FrameLimit} first in each pipeline.
+ * Bolt closes what it has accepted when it stops, but not what it is accepting just then: such a connection would stay
+ * open with nobody behind it, and a leader at its other end would send its snapshot there again and again. Any thread.
  */
 final class AcceptedConnections implements ExtendedNettyChannelHandler, AutoCloseable {
     private final int frameBytesMax;

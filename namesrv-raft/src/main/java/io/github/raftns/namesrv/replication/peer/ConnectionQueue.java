@@ -11,11 +11,14 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Messages that wait for a connection with their peer. One look serves all who wait for the same one: while a leader is
- * dead there may be thousands, and each look is a try to connect.
+ * Queues messages until there is a connection to their peer. One connection attempt serves all messages for the same
+ * peer, since thousands may wait while a leader is dead.
  */
 final class ConnectionQueue {
-    /** Who waits. It is told once: of a connection on one of the threads, else on any. */
+    /**
+     * A waiting message. It is called once: {@code connected} on one of the queue's threads, {@code unreachable} on
+     * any.
+     */
     interface Waiter {
         void connected();
 
@@ -28,42 +31,42 @@ final class ConnectionQueue {
         boolean connect(Endpoint peer);
     }
 
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-    private static final class Place {
+    private static final class Entry {
         private final Waiter waiter;
-        private long looksLeft;
+        private long pollsLeft;
 
-        Place(Waiter waiter, long looksLeft) {
+        Entry(Waiter waiter, long pollsLeft) {
             this.waiter = waiter;
-            this.looksLeft = looksLeft;
+            this.pollsLeft = pollsLeft;
         }
 
-        /** Whether that was the last one it waits for. */
-        boolean countLook() {
-            looksLeft--;
-            return looksLeft <= 0;
+        /** Counts a failed attempt, and returns whether it was the last one. */
+        boolean countPoll() {
+            pollsLeft--;
+            return pollsLeft <= 0;
         }
     }
 
     private final Connector connector;
     private final Executor threads;
     private final Timers timers;
-    private final long looksMax;
-    private final Map<Endpoint, List<Place>> places = new HashMap<>(); // guarded by itself
+    private final long pollsMax;
+    private final Map<Endpoint, List<Entry>> waiting = new HashMap<>(); // guarded by itself
 
     /**
      * @param threads may refuse work
-     * @param patience how long a peer may take to be there
+     * @param timeout how long a message waits for a connection
      */
-    ConnectionQueue(Connector connector, Executor threads, Timers timers, Duration patience) {
+    ConnectionQueue(Connector connector, Executor threads, Timers timers, Duration timeout) {
         this.connector = connector;
         this.threads = threads;
         this.timers = timers;
-        this.looksMax = Math.max(1, patience.dividedBy(LOOK));
+        this.pollsMax = Math.max(1, timeout.dividedBy(POLL_INTERVAL));
     }
 
-    /** Any thread; when there is a connection, the waiter is told at once. */
+    /** Any thread; when there is a connection, the waiter is called at once. */
     void await(Endpoint peer, Waiter waiter) {
         if (isAwaited(peer)) {
             enter(peer, waiter);
@@ -90,49 +93,49 @@ final class ConnectionQueue {
 
     private void enter(Endpoint peer, Waiter waiter) {
         boolean first;
-        synchronized (places) {
-            first = !places.containsKey(peer);
-            places.computeIfAbsent(peer, none -> new ArrayList<>()).add(new Place(waiter, looksMax));
+        synchronized (waiting) {
+            first = !waiting.containsKey(peer);
+            waiting.computeIfAbsent(peer, none -> new ArrayList<>()).add(new Entry(waiter, pollsMax));
         }
         if (first) {
-            lookLater(peer);
+            pollLater(peer);
         }
     }
 
     private boolean isAwaited(Endpoint peer) {
-        synchronized (places) {
-            return places.containsKey(peer);
+        synchronized (waiting) {
+            return waiting.containsKey(peer);
         }
     }
 
-    private void lookLater(Endpoint peer) {
-        timers.after(LOOK, () -> run(() -> look(peer), () -> looked(peer, false)));
+    private void pollLater(Endpoint peer) {
+        timers.after(POLL_INTERVAL, () -> run(() -> poll(peer), () -> onPolled(peer, false)));
     }
 
-    private void look(Endpoint peer) {
+    private void poll(Endpoint peer) {
         boolean connected = false;
         try {
             connected = connector.connect(peer);
         } finally {
-            looked(peer, connected); // or nobody would look for them ever again
+            onPolled(peer, connected); // otherwise these waiters would never be polled again
         }
     }
 
-    private void looked(Endpoint peer, boolean connected) {
+    private void onPolled(Endpoint peer, boolean connected) {
         List<Waiter> served = new ArrayList<>();
         boolean awaited;
-        synchronized (places) {
-            List<Place> queue = places.get(peer);
-            queue.removeIf(place -> {
-                boolean leaves = connected || place.countLook();
+        synchronized (waiting) {
+            List<Entry> queue = waiting.get(peer);
+            queue.removeIf(entry -> {
+                boolean leaves = connected || entry.countPoll();
                 if (leaves) {
-                    served.add(place.waiter);
+                    served.add(entry.waiter);
                 }
                 return leaves;
             });
             awaited = !queue.isEmpty();
             if (!awaited) {
-                places.remove(peer);
+                waiting.remove(peer);
             }
         }
         for (Waiter waiter : served) {
@@ -144,7 +147,7 @@ final class ConnectionQueue {
             }
         }
         if (awaited) {
-            lookLater(peer);
+            pollLater(peer);
         }
     }
 }

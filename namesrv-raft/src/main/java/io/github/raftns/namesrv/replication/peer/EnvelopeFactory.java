@@ -7,9 +7,9 @@ import com.caucho.hessian.io.Serializer;
 import com.caucho.hessian.io.SerializerFactory;
 
 /**
- * A Hessian factory that knows the {@link Envelopes} and the byte array they carry, and refuses every other class by
- * name, before it is loaded: collections, arrays, throwables and remote objects too. The second lock behind {@link
- * EnvelopeGrammar}. Any thread.
+ * Restricts Hessian to the {@link Envelopes} and the byte array that they carry. It refuses every other class by name,
+ * before it is loaded: collections, arrays, throwables and remote objects too. It is the second line of defence behind
+ * {@link EnvelopeGrammar}. Thread-safe.
  */
 final class EnvelopeFactory extends SerializerFactory {
     @Override

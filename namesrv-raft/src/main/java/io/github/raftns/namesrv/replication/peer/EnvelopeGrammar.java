@@ -4,9 +4,9 @@ import com.alipay.remoting.exception.CodecException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The part of the Hessian 2 grammar that our envelopes use, and a reader that refuses everything else before a Hessian
- * object exists: one class definition of an allowed name, its few field names, one instance, and values that are
- * numbers, strings, bytes or null. No lists, maps, references, remote objects or nested objects, so nothing can be
+ * Checks that a message uses only the part of the Hessian 2 grammar that the {@link Envelopes} need, before Hessian
+ * reads it. That part is one class definition of an allowed name, its few field names, one instance, and values that
+ * are numbers, strings, bytes or null. No lists, maps, references, remote objects or nested objects, so nothing can be
  * deep, cyclic or larger than its frame.
  *
  * <p>One instance reads one message; not shared between threads.

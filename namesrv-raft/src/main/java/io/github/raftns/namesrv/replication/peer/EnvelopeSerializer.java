@@ -13,10 +13,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Stands in bolt's Hessian slot, for the whole process. Hessian, left to itself, makes objects of whatever class the
- * bytes name; here the bytes must first pass {@link EnvelopeGrammar}, which knows six classes, and Hessian then works
- * with a factory that knows no others. An error is plain text in both directions, never an object; a reply that is
- * refused is a failure for whoever waits for it. Any thread.
+ * Replaces bolt's Hessian serializer, for the whole process, with one that accepts only the {@link Envelopes}. Hessian,
+ * left to itself, makes objects of whatever class the bytes name; here the bytes must first pass
+ * {@link EnvelopeGrammar}, which knows six classes, and Hessian then works with a factory that knows no others. An
+ * error is plain text in both directions, never an object; a reply that is refused is a failure for whoever waits for
+ * it. Any thread.
  */
 public final class EnvelopeSerializer implements Serializer {
     /** First byte of a text; no Hessian message starts so. */

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The classes that may travel between nodes as Hessian, and nothing else ever: a closed set of six, three
- * requests and their replies, known by exact name. Any thread.
+ * Lists the only classes that may travel between nodes as Hessian: three requests and their replies, matched by exact
+ * name. Any thread.
  */
 final class Envelopes {
     private static final Set<Class<?>> CLASSES = Set.of(

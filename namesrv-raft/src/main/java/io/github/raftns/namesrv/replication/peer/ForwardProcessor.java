@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a follower's intent to the {@link ControllerApi} and sends back what the desk says, whenever it says it. The desk
- * judges or says that it does not lead; nothing is forwarded a second time.
+ * Passes a write that a follower forwarded to the {@link ControllerApi}, and sends back the outcome when it is known. A
+ * node that is not the leader answers {@code NotLeader}; nothing is forwarded a second time.
  */
 final class ForwardProcessor extends PeerProcessor<ForwardRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(ForwardProcessor.class);
@@ -34,7 +34,7 @@ final class ForwardProcessor extends PeerProcessor<ForwardRequest> {
 
     /** It may have been done all the same: not a refusal. */
     private static Outcome failed(Throwable fault) {
-        LOG.error("the desk failed at a forwarded intent", fault);
-        return new Outcome.Unknown("the leader failed at it");
+        LOG.error("the controller failed on a forwarded request", fault);
+        return new Outcome.Unknown("the leader failed while handling the request");
     }
 }

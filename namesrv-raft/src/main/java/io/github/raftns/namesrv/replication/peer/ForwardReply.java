@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.peer;
 
-/** The leader's outcome of a {@link ForwardRequest}. */
+/** Carries the leader's outcome of a {@link ForwardRequest}. */
 final class ForwardReply extends PeerReply {
     private static final long serialVersionUID = 1L;
 

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.replication.peer;
 import java.nio.ByteBuffer;
 
 /**
- * What the first bytes of a bolt frame say of its length.
+ * Reads the length of a bolt frame from its first bytes.
  *
  * <pre>
  * protocol 1:  protocol(1) type(1) command(2) version(1) id(4) codec(1)
@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
  *              and four bytes of checksum at the end when version 2 and switch 1
  * </pre>
  *
- * A request has a timeout, a response a status. Lengths are signed in bolt; a negative one is broken.
+ * <p>A request has a timeout, a response a status. Lengths are signed in bolt; a negative one is broken.
  *
  * @param bodyBytes what follows the header; valid when complete
  */

@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands before bolt's decoder, which would collect a frame of any length its sender claims. Follows the frames by the
- * lengths in their headers, copies nothing, and closes the connection, with one line in the log, at a frame that is too
- * long or is none of bolt's.
+ * Limits the size of incoming frames ahead of bolt's decoder, which would buffer a frame of any length its sender
+ * claims. Follows the frames by the lengths in their headers, copies nothing, and closes the connection, with one line
+ * in the log, at a frame that is too long or is none of bolt's.
  *
  * <p>One instance a connection, on its event loop.
  */

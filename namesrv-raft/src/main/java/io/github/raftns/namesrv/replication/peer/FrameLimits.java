@@ -4,7 +4,7 @@ import com.alipay.remoting.ExtendedNettyChannelHandler;
 import io.netty.channel.ChannelHandler;
 import java.util.List;
 
-/** Gives each connection of a client its {@link FrameLimit} before anything else. Any thread. */
+/** Puts a {@link FrameLimit} first in the pipeline of each client connection. Any thread. */
 final class FrameLimits implements ExtendedNettyChannelHandler {
     private final int frameBytesMax;
 

@@ -11,7 +11,7 @@ import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 
 /**
- * Reports of signs of life and their replies as protobuf. Stateless. Decoding throws {@link IllegalArgumentException}.
+ * Encodes heartbeat reports and their results as protobuf. Stateless. Decoding throws {@link IllegalArgumentException}.
  */
 final class HeartbeatReportCodec {
     private HeartbeatReportCodec() {}

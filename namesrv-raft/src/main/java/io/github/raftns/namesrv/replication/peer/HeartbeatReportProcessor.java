@@ -5,11 +5,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-/** Takes a follower's report to the {@link ControllerApi}. */
+/** Passes a follower's heartbeat report to the {@link ControllerApi} and returns its result. */
 final class HeartbeatReportProcessor extends PeerProcessor<HeartbeatReportRequest> {
     private final ControllerApi controller;
 
-    /** @param workers not those of intents, so that no intent delays a report */
+    /** @param workers separate from those of forwarded writes, so that no write delays a report */
     HeartbeatReportProcessor(String clusterId, ControllerApi controller, Executor workers) {
         super(HeartbeatReportRequest.class, HeartbeatReportReply::new, clusterId, workers);
         this.controller = controller;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.peer;
 
-/** The leader's answer to a {@link HeartbeatReportRequest}. */
+/** Carries the leader's response to a {@link HeartbeatReportRequest}. */
 final class HeartbeatReportReply extends PeerReply {
     private static final long serialVersionUID = 1L;
 

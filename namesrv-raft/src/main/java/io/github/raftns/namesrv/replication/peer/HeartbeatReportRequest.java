@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.peer;
 
-/** A follower's report of signs of life to the leader. */
+/** Carries a follower's report of broker heartbeats to the leader. */
 final class HeartbeatReportRequest extends PeerRequest {
     private static final long serialVersionUID = 1L;
 

@@ -10,33 +10,34 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * How long ago this node exchanged messages with a leader, both ways, and knows that its state has all that the
- * leader's had then (design R5). A follower counts from the sending of a report that a leader accepted, but only once
- * it has applied what that leader had applied: one that hears its leader and lags behind it is as stale as one that
- * hears nobody. A leader counts from the start of its last successful read index: one that was frozen, and still
- * believes that it leads, is as old as it is. Any thread.
+ * Measures how stale this node may be: the time since it last exchanged messages with a leader and had applied all that
+ * the leader had. Lookups use it to decide whether "no such topic" is a safe answer.
+ *
+ * <p>A follower counts from sending a report that the leader accepted, but only once it has applied what that leader
+ * had applied: a lagging follower is as stale as an isolated one. A leader counts from the start of its last successful
+ * ReadIndex, so a paused leader that still believes it leads shows its true age. Thread-safe.
  */
 public final class LeaderContact {
     private final MonotonicClock clock;
     private final BooleanSupplier leading;
     private final Supplier<LogIndex> applied;
-    private final Duration leaderPatience;
+    private final Duration leaderGrace;
     private final AtomicReference<Contact> last = new AtomicReference<>(Contact.NEVER);
 
     /**
      * @param leading whether this node leads and has applied what its predecessors committed
      * @param applied how far this node's view is
-     * @param leaderPatience how old a leader's proof of its leadership may be to count as none
+     * @param leaderGrace up to this age, a leader's last confirmed ReadIndex counts as age 0
      */
     public LeaderContact(
-            MonotonicClock clock, BooleanSupplier leading, Supplier<LogIndex> applied, Duration leaderPatience) {
+            MonotonicClock clock, BooleanSupplier leading, Supplier<LogIndex> applied, Duration leaderGrace) {
         this.clock = clock;
         this.leading = leading;
         this.applied = applied;
-        this.leaderPatience = leaderPatience;
+        this.leaderGrace = leaderGrace;
     }
 
-    /** Empty when there was none since start; 0 on a leader that has lately proven that it leads. */
+    /** Empty when there was none since start; 0 on a leader that has recently confirmed its leadership. */
     public OptionalLong ageMillis() {
         LogIndex reached = applied.get();
         Contact known = last.updateAndGet(contact -> contact.at(reached));
@@ -44,7 +45,7 @@ public final class LeaderContact {
             return OptionalLong.empty();
         }
         long age = TimeUnit.NANOSECONDS.toMillis(Math.max(0, clock.nanoTime() - known.atNanos()));
-        return OptionalLong.of(age <= leaderPatience.toMillis() && leading.getAsBoolean() ? 0 : age);
+        return OptionalLong.of(age <= leaderGrace.toMillis() && leading.getAsBoolean() ? 0 : age);
     }
 
     /**
@@ -69,14 +70,14 @@ public final class LeaderContact {
      */
     void accepted(long sentNanos, LogIndex leaderIndex) {
         LogIndex reached = applied.get();
-        last.updateAndGet(contact -> contact.at(reached).hearing(new Word(sentNanos, leaderIndex), reached));
+        last.updateAndGet(contact -> contact.at(reached).with(new LeaderPosition(sentNanos, leaderIndex), reached));
     }
 
-    /** What a leader said of itself. */
-    private record Word(long sentNanos, LogIndex index) {}
+    /** The leader's applied index in its response to the report that was sent at this time. */
+    private record LeaderPosition(long sentNanos, LogIndex index) {}
 
-    /** @param ahead the oldest word of a leader that this node has not come up with yet, or null */
-    private record Contact(boolean happened, long atNanos, Word ahead) {
+    /** @param ahead the oldest leader position that this node has not reached yet, or null */
+    private record Contact(boolean happened, long atNanos, LeaderPosition ahead) {
         static final Contact NEVER = new Contact(false, 0, null);
 
         Contact at(LogIndex reached) {
@@ -85,11 +86,11 @@ public final class LeaderContact {
                     : this;
         }
 
-        Contact hearing(Word word, LogIndex reached) {
-            if (reached.compareTo(word.index()) >= 0) {
-                return new Contact(true, word.sentNanos(), null);
+        Contact with(LeaderPosition position, LogIndex reached) {
+            if (reached.compareTo(position.index()) >= 0) {
+                return new Contact(true, position.sentNanos(), null);
             }
-            return ahead == null ? new Contact(happened, atNanos, word) : this;
+            return ahead == null ? new Contact(happened, atNanos, position) : this;
         }
     }
 }

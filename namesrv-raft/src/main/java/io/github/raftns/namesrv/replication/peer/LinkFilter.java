@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.replication.peer;
 
 /**
- * Whether this node may speak with a peer. Always, outside of tests; a test cuts links with it, both ways, without
- * touching the machine's network. Any thread.
+ * Decides whether this node may talk to a peer. In production it always may; tests use it to cut links in both
+ * directions without touching the machine's network. Thread-safe.
  */
 @FunctionalInterface
 public interface LinkFilter {

@@ -7,7 +7,9 @@ import io.github.raftns.namesrv.leadership.NodeId;
 import io.github.raftns.namesrv.wire.PeerMessages;
 import io.github.raftns.rpc.model.Term;
 
-/** Inquiries and testimonies as protobuf. Stateless. Decoding throws {@link IllegalArgumentException}. */
+/**
+ * Encodes liveness queries and their replies as protobuf. Stateless. Decoding throws {@link IllegalArgumentException}.
+ */
 final class LivenessQueryCodec {
     private LivenessQueryCodec() {}
 

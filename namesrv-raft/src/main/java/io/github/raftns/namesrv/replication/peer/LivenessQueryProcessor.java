@@ -4,11 +4,13 @@ import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-/** Takes a leader's inquiry to this node's {@link LivenessQueryHandler}, and sends its testimony when all is known. */
+/**
+ * Passes the leader's liveness query to this node's {@link LivenessQueryHandler}, and sends the reply when it is ready.
+ */
 final class LivenessQueryProcessor extends PeerProcessor<LivenessQueryRequest> {
     private final LivenessQueryHandler queryHandler;
 
-    /** @param workers not those of intents, so that no intent delays a testimony */
+    /** @param workers separate from those of forwarded writes, so that no write delays a reply */
     LivenessQueryProcessor(String clusterId, LivenessQueryHandler queryHandler, Executor workers) {
         super(LivenessQueryRequest.class, LivenessQueryReply::new, clusterId, workers);
         this.queryHandler = queryHandler;

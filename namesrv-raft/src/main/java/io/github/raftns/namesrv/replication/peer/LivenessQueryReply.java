@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.peer;
 
-/** The member's testimony on an {@link LivenessQueryRequest}. */
+/** Carries a node's response to a {@link LivenessQueryRequest}. */
 final class LivenessQueryReply extends PeerReply {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.peer;
 
-/** The leader's inquiry of a member before it reaches verdicts. */
+/** Carries the leader's query about silent brokers to another node, before the leader expires or fences them. */
 final class LivenessQueryRequest extends PeerRequest {
     private static final long serialVersionUID = 1L;
 

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's client to its peers: bolt's, behind the node's {@link LinkFilter}. Over a cut link nothing is sent and no
- * answer arrives. Any thread.
+ * Sends this node's requests to its peers through bolt's client, subject to the node's {@link LinkFilter}. Over a cut
+ * link nothing is sent and no answer arrives. Any thread.
  */
 final class PeerClient implements RpcClient {
     private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
@@ -57,8 +57,8 @@ final class PeerClient implements RpcClient {
     }
 
     /**
-     * A connection that ends while bolt 1.6.12 is still making it is put into the peer's pool afterwards, and as long as
-     * there is a pool nobody dials: for ten minutes, until it expires (decision 65). Whoever needs a peer checks first.
+     * A connection that ends while bolt 1.6.12 is still making it is put into the peer's pool afterwards, and as long
+     * as there is a pool nobody dials: for ten minutes, until it expires. Whoever needs a peer checks first.
      */
     private void forgetDeadPool(Endpoint peer) {
         var pools = ((DefaultConnectionManager) bolt.getRpcClient().getConnectionManager()).getConnPools();

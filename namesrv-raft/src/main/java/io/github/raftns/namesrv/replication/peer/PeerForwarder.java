@@ -33,14 +33,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries intents and reports to the leader over the Raft port. Sending runs on threads of its own, since bolt blocks
- * its caller where it has no connection; and nothing is sent before there is one, so that "not handed over" is certain.
- * Any thread.
+ * Sends forwarded writes and heartbeat reports to the leader, and liveness queries to other nodes, over the Raft port.
+ * Sending runs on threads of its own, since bolt blocks its caller when it has no connection. Nothing is sent before a
+ * connection exists, so that "not sent" is certain. Thread-safe.
  */
 public final class PeerForwarder implements Forwarder, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerForwarder.class);
     private static final int SENDERS = 4;
-    private static final int QUESTIONS_QUEUED = 256;
+    private static final int LIVENESS_QUEUED = 256;
     private static final int ENVELOPE_BYTES_MAX = 64 << 10; // three bytes a chunk of 32 KiB, names, header
 
     private final RpcClient client;
@@ -48,9 +48,9 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
     private final int frameBytesMax;
     private final Duration connectTimeout;
     private final ExecutorService senders;
-    private final ExecutorService questioners; // apart: no intent delays a report or an inquiry
-    private final ConnectionQueue toSendIntents;
-    private final ConnectionQueue toAsk;
+    private final ExecutorService livenessSenders; // separate, so that no write delays a report or query
+    private final ConnectionQueue writeQueue;
+    private final ConnectionQueue livenessQueue;
     private final Executor completion;
     private final Semaphore free;
     private final Timers timers;
@@ -63,10 +63,10 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
         this.frameBytesMax = config.limits().frameBytesMax();
         this.connectTimeout = config.timing().connectTimeout();
         this.senders = ThreadPools.bounded("forward", SENDERS, config.limits().forwardsInFlightMax());
-        this.questioners = ThreadPools.bounded("questions", SENDERS, QUESTIONS_QUEUED);
+        this.livenessSenders = ThreadPools.bounded("questions", SENDERS, LIVENESS_QUEUED);
         ConnectionQueue.Connector connector = peer -> client.checkConnection(peer, true);
-        this.toSendIntents = new ConnectionQueue(connector, senders, timers, connectTimeout);
-        this.toAsk = new ConnectionQueue(connector, questioners, timers, connectTimeout);
+        this.writeQueue = new ConnectionQueue(connector, senders, timers, connectTimeout);
+        this.livenessQueue = new ConnectionQueue(connector, livenessSenders, timers, connectTimeout);
         this.completion = completion;
         this.free = new Semaphore(config.limits().forwardsInFlightMax());
         this.timers = timers;
@@ -79,13 +79,13 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
         byte[] bytes = ControllerRequestCodec.encode(write);
         if (bytes.length > frameBytesMax - ENVELOPE_BYTES_MAX) {
             return CompletableFuture.completedFuture(new Outcome.Refused(
-                    Refusal.TOO_LARGE, "an intent of " + bytes.length + " bytes; a frame may have " + frameBytesMax));
+                    Refusal.TOO_LARGE, "a request of " + bytes.length + " bytes; a frame may have " + frameBytesMax));
         }
         if (!free.tryAcquire()) {
             return CompletableFuture.completedFuture(new Outcome.Overloaded("forwards in flight"));
         }
         ForwardRequest request = new ForwardRequest(clusterId, bytes);
-        Sending sending = new Sending(toSendIntents, Peers.endpointOf(leader), request, timeout) {
+        Sending sending = new Sending(writeQueue, Peers.endpointOf(leader), request, timeout) {
             @Override
             void answered(Object reply) {
                 outcome.complete(outcomeIn(reply));
@@ -101,80 +101,80 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
                 outcome.complete(
                         failure instanceof InvokeServerBusyException
                                 ? new Outcome.Overloaded("the leader's queue")
-                                : new Outcome.Unknown("no answer of the leader: " + failure.getMessage()));
+                                : new Outcome.Unknown("no response from the leader: " + failure.getMessage()));
             }
         };
         sending.begin();
-        return outcome.whenComplete((word, never) -> free.release());
+        return outcome.whenComplete((result, never) -> free.release());
     }
 
     @Override
     public CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout) {
         long sent = contact.now();
-        Question<HeartbeatReportResult> question =
-                new Question<>(
+        LivenessCall<HeartbeatReportResult> call =
+                new LivenessCall<>(
                         Peers.endpointOf(leader),
                         new HeartbeatReportRequest(clusterId, HeartbeatReportCodec.encode(report)),
                         timeout,
                         HeartbeatReportReply.class,
                         HeartbeatReportResult.NOT_ACCEPTED) {
                     @Override
-                    HeartbeatReportResult wordIn(PeerReply reply) {
-                        HeartbeatReportResult word = HeartbeatReportCodec.decodeReply(reply.content());
-                        if (word.accepted()) {
-                            contact.accepted(sent, word.leaderIndex());
+                    HeartbeatReportResult decode(PeerReply reply) {
+                        HeartbeatReportResult result = HeartbeatReportCodec.decodeReply(reply.content());
+                        if (result.accepted()) {
+                            contact.accepted(sent, result.leaderIndex());
                         }
-                        return word;
+                        return result;
                     }
                 };
-        return question.answer();
+        return call.answer();
     }
 
     @Override
     public CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout) {
-        Question<Optional<LivenessReply>> question =
-                new Question<>(
+        LivenessCall<Optional<LivenessReply>> call =
+                new LivenessCall<>(
                         Peers.endpointOf(member),
                         new LivenessQueryRequest(clusterId, LivenessQueryCodec.encode(query)),
                         timeout,
                         LivenessQueryReply.class,
                         Optional.empty()) {
                     @Override
-                    Optional<LivenessReply> wordIn(PeerReply reply) {
+                    Optional<LivenessReply> decode(PeerReply reply) {
                         LivenessReply livenessReply = LivenessQueryCodec.decodeReply(reply.content());
                         if (!livenessReply.from().equals(member.id())) {
                             throw new IllegalArgumentException(
-                                    "it is of " + livenessReply.from() + ", not of " + member.id());
+                                    "the reply is from " + livenessReply.from() + ", not from " + member.id());
                         }
                         return Optional.of(livenessReply);
                     }
                 };
-        return question.answer();
+        return call.answer();
     }
 
     @Override
     public void close() {
         senders.shutdownNow();
-        questioners.shutdownNow();
+        livenessSenders.shutdownNow();
         client.shutdown();
     }
 
     private static Outcome outcomeIn(Object reply) {
         if (!(reply instanceof ForwardReply answer) || !answer.isWhole()) {
-            return new Outcome.Unknown("the answer of the leader is none");
+            return new Outcome.Unknown("the leader's response is incomplete or of the wrong type");
         }
         if (!answer.refusal().isEmpty()) {
-            LOG.warn("an intent was refused: {}", answer.refusal());
+            LOG.warn("a forwarded request was refused: {}", answer.refusal());
             return new Outcome.NotLeader("");
         }
         try {
             return OutcomeCodec.decode(ByteBuffer.wrap(answer.content()));
         } catch (CommandFormatException broken) {
-            return new Outcome.Unknown("the answer of the leader is broken: " + broken.getMessage());
+            return new Outcome.Unknown("the leader's response is malformed: " + broken.getMessage());
         }
     }
 
-    /** One message under way. Its end runs on the completion thread. */
+    /** One message in flight. Its completion runs on the completion thread. */
     private abstract class Sending implements InvokeCallback, ConnectionQueue.Waiter {
         private final ConnectionQueue queue;
         private final Endpoint peer;
@@ -190,7 +190,7 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
             this.timeout = timeout;
         }
 
-        /** After this there is no word any more. */
+        /** Returns the time after which no response is expected any more. */
         Duration longest() {
             return timeout.plus(connectTimeout.multipliedBy(2));
         }
@@ -204,7 +204,7 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
 
         void begin() {
             // for the case that bolt forgets us: it does when it cannot read a reply
-            guard = timers.after(longest(), () -> end(() -> lost(new TimeoutException("no word in " + timeout))));
+            guard = timers.after(longest(), () -> end(() -> lost(new TimeoutException("no response in " + timeout))));
             queue.await(peer, this);
         }
 
@@ -217,7 +217,7 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
         public void connected() {
             Duration left = longest().minusNanos(contact.now() - begunNanos);
             if (left.isNegative()) {
-                end(this::notSent); // this process stood still meanwhile, and what was to be said may have changed
+                end(this::notSent); // the process paused meanwhile, so the message may be out of date
                 return;
             }
             try {
@@ -245,20 +245,20 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
             return completion;
         }
 
-        void end(Runnable word) {
+        void end(Runnable callback) {
             guard.cancel();
-            completion.execute(word);
+            completion.execute(callback);
         }
     }
 
-    /** A message whose answer is the same whatever keeps it from being had. */
-    private abstract class Question<T> extends Sending {
+    /** A heartbeat report or liveness query. Every kind of failure gives the same default answer. */
+    private abstract class LivenessCall<T> extends Sending {
         private final CompletableFuture<T> answer = new CompletableFuture<>();
         private final Class<? extends PeerReply> kind;
         private final T none;
 
-        Question(Endpoint peer, PeerRequest request, Duration timeout, Class<? extends PeerReply> kind, T none) {
-            super(toAsk, peer, request, timeout);
+        LivenessCall(Endpoint peer, PeerRequest request, Duration timeout, Class<? extends PeerReply> kind, T none) {
+            super(livenessQueue, peer, request, timeout);
             this.kind = kind;
             this.none = none;
         }
@@ -269,7 +269,7 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
         }
 
         /** @throws IllegalArgumentException when it cannot be read */
-        abstract T wordIn(PeerReply reply);
+        abstract T decode(PeerReply reply);
 
         CompletionStage<T> answer() {
             begin();
@@ -286,13 +286,13 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
                 return none;
             }
             if (!reply.refusal().isEmpty()) {
-                LOG.warn("a node refused: {}", reply.refusal());
+                LOG.warn("a node refused a request: {}", reply.refusal());
                 return none;
             }
             try {
-                return wordIn(reply);
+                return decode(reply);
             } catch (IllegalArgumentException broken) {
-                LOG.warn("{} is broken", kind.getSimpleName(), broken);
+                LOG.warn("{} is malformed", kind.getSimpleName(), broken);
                 return none;
             }
         }

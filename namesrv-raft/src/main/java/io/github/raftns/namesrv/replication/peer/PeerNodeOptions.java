@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.replication.peer;
 import com.alipay.sofa.jraft.option.NodeOptions;
 
 /**
- * JRaft's options of one node, and what its RPC factory, one for the process, must know of that node besides. Written
+ * Extends JRaft's node options with what the process-wide {@link PeerRpcFactory} must know about this node. Written
  * once, before the node starts.
  */
 public final class PeerNodeOptions extends NodeOptions {

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes requests of one kind from nodes of this cluster, and refuses in words what is of another cluster, has no
- * content or cannot be read. The answer is sent whenever it is there, on whichever thread brings it. Runs on a bounded
- * pool that it is given.
+ * Handles one kind of request from the other nodes. A request that is from another cluster, has no content or cannot be
+ * decoded is refused with a text that says why. The answer is sent whenever it is there, on whichever thread brings it.
+ * Runs on a bounded pool that it is given.
  *
  * @param <Q> the kind
  */

@@ -7,8 +7,8 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Epoch;
 
 /**
- * A broker under one registration, as messages between nodes name it. Reading throws {@link IllegalArgumentException}
- * for names and numbers that cannot be.
+ * Identifies a broker and the epoch of its registration in messages between nodes. Reading throws
+ * {@link IllegalArgumentException} for names and numbers that cannot be.
  */
 record PeerRegistration(BrokerKey broker, Epoch epoch) {
     static PeerRegistration of(PeerMessages.Registration message) {

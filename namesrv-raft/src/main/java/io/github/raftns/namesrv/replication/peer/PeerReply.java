@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.replication.peer;
 
 import java.io.Serializable;
 
-/** The word on a {@link PeerRequest}: protobuf, or why the request was not even looked at. */
+/** Carries the response to a {@link PeerRequest}: protobuf bytes, or the reason why the request was refused unread. */
 abstract class PeerReply implements Serializable {
     private static final long serialVersionUID = 1L;
 

@@ -3,8 +3,9 @@ package io.github.raftns.namesrv.replication.peer;
 import java.io.Serializable;
 
 /**
- * What one node asks of another, beside what JRaft says. Travels as Hessian, so the fields are plain and set by
- * reflection; what it carries is protobuf. Made by {@link PeerForwarder}, read by a {@link PeerProcessor}.
+ * Carries a request from one node to another, for everything but JRaft's own messages. Travels as Hessian, so the
+ * fields are plain and set by reflection; what it carries is protobuf. Made by {@link PeerForwarder}, read by a
+ * {@link PeerProcessor}.
  */
 abstract class PeerRequest implements Serializable {
     private static final long serialVersionUID = 1L;

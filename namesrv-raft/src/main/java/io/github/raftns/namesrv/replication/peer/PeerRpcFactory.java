@@ -13,9 +13,9 @@ import com.alipay.sofa.jraft.util.SPI;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 
 /**
- * How JRaft speaks and listens: bolt, but bound to the one configured address, with a limit on frames, and with
- * {@link EnvelopeSerializer} in place of Hessian. JRaft finds it as a service and makes the one instance of the
- * process, which is why it is public; it has no state.
+ * Creates the RPC clients and servers that JRaft uses. They are bolt's, but bound to the one configured address, with a
+ * limit on frames, and with {@link EnvelopeSerializer} in place of Hessian. JRaft finds it as a service and makes the
+ * one instance of the process, which is why it is public; it has no state.
  */
 @SPI(priority = 10)
 public final class PeerRpcFactory extends BoltRaftRpcFactory {

@@ -9,14 +9,14 @@ import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 
-/** The listening end of the Raft port: JRaft's own processors and ours, each kind on threads of its own. */
+/** Listens on the Raft port, and serves JRaft's requests and raftns's own, each kind on its own threads. */
 public final class PeerServer implements AutoCloseable {
     private static final int RAFT_THREADS = 64; // no queue before them, and a snapshot download holds one
     private static final int CLI_THREADS = 4;
     private static final int FORWARD_THREADS = 8;
     private static final int FORWARDS_QUEUED = 256;
-    private static final int SIGNS_THREADS = 2;
-    private static final int SIGNS_QUEUED = 256;
+    private static final int LIVENESS_THREADS = 2;
+    private static final int LIVENESS_QUEUED = 256;
 
     private final AcceptedConnections accepted;
     private final RpcServer server;
@@ -26,15 +26,15 @@ public final class PeerServer implements AutoCloseable {
         ExecutorService raft = ThreadPools.direct("raft-rpc", RAFT_THREADS);
         ExecutorService cli = ThreadPools.direct("raft-cli", CLI_THREADS);
         ExecutorService forwards = ThreadPools.bounded("forwarded", FORWARD_THREADS, FORWARDS_QUEUED);
-        ExecutorService signs = ThreadPools.bounded("signs", SIGNS_THREADS, SIGNS_QUEUED);
+        ExecutorService liveness = ThreadPools.bounded("signs", LIVENESS_THREADS, LIVENESS_QUEUED);
         String cluster = config.cluster().toString();
-        pools = List.of(raft, cli, forwards, signs);
+        pools = List.of(raft, cli, forwards, liveness);
         accepted = new AcceptedConnections(config.limits().frameBytesMax());
         server = PeerRpcFactory.server(Peers.endpointOf(config.self()), accepted);
         RaftRpcServerFactory.addRaftRequestProcessors(server, raft, cli);
         server.registerProcessor(new ForwardProcessor(cluster, controller, forwards));
-        server.registerProcessor(new HeartbeatReportProcessor(cluster, controller, signs));
-        server.registerProcessor(new LivenessQueryProcessor(cluster, queryHandler, signs));
+        server.registerProcessor(new HeartbeatReportProcessor(cluster, controller, liveness));
+        server.registerProcessor(new LivenessQueryProcessor(cluster, queryHandler, liveness));
     }
 
     /** @throws IllegalStateException when the address cannot be bound */

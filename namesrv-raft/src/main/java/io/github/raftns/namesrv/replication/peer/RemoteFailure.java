@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.peer;
 
-/** What went wrong on another node, in its words. */
+/** Reports a failure on another node, with the text that the node sent. */
 final class RemoteFailure extends Exception {
     private static final long serialVersionUID = 1L;
 

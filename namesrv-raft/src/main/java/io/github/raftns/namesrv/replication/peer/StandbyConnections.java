@@ -10,14 +10,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps connections to all other members, not only to the leader. Else a candidate dials each voter in turn, holding JRaft's
- * lock, and followers dial the winner, all while changes wait. State belongs to the timer thread.
+ * Keeps connections to all other members, not only to the leader. Else a candidate dials each voter in turn, holding
+ * JRaft's lock, and followers dial the winner, all while changes wait. State belongs to the timer thread.
  */
 public final class StandbyConnections {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyConnections.class);
 
     /** Shorter than a node takes from joining its group to being ready, when the next one of a rolling restart goes. */
-    static final Duration LOOK = Duration.ofMillis(500);
+    static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final List<Endpoint> peers;
     private final ConnectionQueue.Connector connector;
@@ -32,10 +32,10 @@ public final class StandbyConnections {
     }
 
     public Timers.Timer keep(Timers timers) {
-        return timers.every(LOOK, this::look);
+        return timers.every(POLL_INTERVAL, this::poll);
     }
 
-    private void look() {
+    private void poll() {
         if (round.isDone()) {
             round = CompletableFuture.runAsync(this::connect, worker).exceptionally(failure -> {
                 LOG.debug("no connection in advance; whoever needs one dials", failure);

@@ -8,7 +8,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The threads of this room besides JRaft's own. Any thread. */
+/** Creates the thread pools that replication uses besides JRaft's own. Any thread. */
 public final class ThreadPools {
     private static final long IDLE_SECONDS = 60;
 

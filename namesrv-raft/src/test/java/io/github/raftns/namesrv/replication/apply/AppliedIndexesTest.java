@@ -52,7 +52,7 @@ class AppliedIndexesTest {
     }
 
     @Test
-    void aWaiterGivesUpAfterItsTimeAndMakesRoom() {
+    void aWaiterGivesUpAfterItsTimeAndFreesItsSlot() {
         CompletableFuture<Void> late = await(3);
         timers.advance(SECOND);
         complete();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ConnectionQueueTest {
     private static final int WAITERS = 1_000;
-    private static final Duration PATIENCE = Duration.ofMillis(200);
+    private static final Duration TIMEOUT = Duration.ofMillis(200);
     private static final int LOOKS = 10;
 
     private final Endpoint dead = new Endpoint("127.0.0.1", 1);
@@ -23,9 +23,9 @@ class ConnectionQueueTest {
     private int looks;
     private int connected;
     private int unreachable;
-    private final ConnectionQueue queue = new ConnectionQueue(this::look, this::run, timers, PATIENCE);
+    private final ConnectionQueue queue = new ConnectionQueue(this::poll, this::run, timers, TIMEOUT);
 
-    private boolean look(Endpoint peer) {
+    private boolean poll(Endpoint peer) {
         looks++;
         return reachable.contains(peer);
     }
@@ -54,9 +54,9 @@ class ConnectionQueueTest {
     }
 
     @Test
-    void oneLookServesAllWhoWaitForThePeerOfADeadLeader() {
+    void onePollServesAllWhoWaitForThePeerOfADeadLeader() {
         await(dead, WAITERS);
-        timers.advance(PATIENCE);
+        timers.advance(TIMEOUT);
 
         assertThat(unreachable).isEqualTo(WAITERS);
         assertThat(looks).isEqualTo(1 + LOOKS);
@@ -75,7 +75,7 @@ class ConnectionQueueTest {
     void allGoWithTheConnection() {
         await(dead, WAITERS);
         reachable.add(dead);
-        timers.advance(PATIENCE);
+        timers.advance(TIMEOUT);
         await(dead, 1);
 
         assertThat(connected).isEqualTo(WAITERS + 1);
@@ -85,23 +85,23 @@ class ConnectionQueueTest {
     @Test
     void whoComesLaterWaitsAsLong() {
         await(dead, 1);
-        timers.advance(PATIENCE.dividedBy(2));
+        timers.advance(TIMEOUT.dividedBy(2));
         await(dead, 1);
-        timers.advance(PATIENCE.dividedBy(2));
+        timers.advance(TIMEOUT.dividedBy(2));
         assertThat(unreachable).isEqualTo(1);
 
-        timers.advance(PATIENCE.dividedBy(2));
+        timers.advance(TIMEOUT.dividedBy(2));
         assertThat(unreachable).isEqualTo(2);
     }
 
     @Test
-    void withoutAThreadToLookNobodyWaitsForEver() {
+    void withoutAThreadToPollNobodyWaitsForEver() {
         await(dead, 1);
         busy = true;
         await(well, 1);
         assertThat(unreachable).isEqualTo(1);
 
-        timers.advance(PATIENCE);
+        timers.advance(TIMEOUT);
         assertThat(unreachable).isEqualTo(2);
         assertThat(timers.pending()).isZero();
     }

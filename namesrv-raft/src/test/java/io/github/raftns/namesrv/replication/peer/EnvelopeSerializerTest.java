@@ -8,7 +8,6 @@ import com.alipay.remoting.rpc.exception.RpcServerException;
 import com.alipay.remoting.serialization.HessianSerializer;
 import com.alipay.remoting.serialization.Serializer;
 import com.alipay.remoting.serialization.SerializerManager;
-import io.github.raftns.namesrv.replication.GadgetLog;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -37,14 +36,14 @@ class EnvelopeSerializerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 15, 16, 255, 256, 32_767, 32_768, 32_769, 100_000, 1_000_000})
-    void anIntentOfAnyLengthComesBackAsItWas(int length) throws CodecException {
-        byte[] intent = new byte[length];
-        new Random(length).nextBytes(intent);
-        byte[] bytes = serializer().serialize(new ForwardRequest("cluster-1", intent));
+    void aRequestOfAnyLengthComesBackAsItWas(int length) throws CodecException {
+        byte[] content = new byte[length];
+        new Random(length).nextBytes(content);
+        byte[] bytes = serializer().serialize(new ForwardRequest("cluster-1", content));
         ForwardRequest back = serializer().deserialize(bytes, ENVELOPE);
 
         assertThat(back.clusterId()).isEqualTo("cluster-1");
-        assertThat(back.content()).isEqualTo(intent);
+        assertThat(back.content()).isEqualTo(content);
     }
 
     @Test

@@ -8,7 +8,8 @@ import java.util.TreeMap;
 
 /** What an attacker would send: Hessian messages that name classes of their choice, and bolt frames around them. */
 final class HostileBytes {
-    static final String PACKAGE = "io.github.raftns.namesrv.replication.";
+    /** Of the gadgets, which tests name by text so that they are never loaded. */
+    static final String PACKAGE = GadgetLog.class.getPackageName() + ".";
 
     private HostileBytes() {}
 

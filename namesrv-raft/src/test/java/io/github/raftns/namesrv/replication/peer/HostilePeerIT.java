@@ -15,7 +15,6 @@ import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.leadership.NodeId;
 import io.github.raftns.namesrv.replication.Brokers;
-import io.github.raftns.namesrv.replication.GadgetLog;
 import io.github.raftns.namesrv.replication.Replica;
 import io.github.raftns.namesrv.replication.ReplicaGroup;
 import io.github.raftns.rpc.model.EncodedBody;
@@ -85,7 +84,7 @@ class HostilePeerIT {
 
     @ParameterizedTest
     @ValueSource(classes = {ForwardRequest.class, HeartbeatReportRequest.class, LivenessQueryRequest.class})
-    void anEnvelopeWithMissingOrBrokenPartsIsRefusedInWords(Class<?> type) throws IOException {
+    void anEnvelopeWithMissingOrBrokenPartsIsRefusedWithAReason(Class<?> type) throws IOException {
         String envelope = type.getName();
         try (ReplicaGroup group = ReplicaGroup.single(directory);
                 Socket socket = connect(group.leader().member().raft())) {
@@ -95,22 +94,22 @@ class HostilePeerIT {
             byte[] none = {'N'};
             byte[] broken = {0x23, 1, 2, 3};
             byte[] emptyText = HostileBytes.concat(new byte[] {0x24, 0x1a, 2, 0x0a, 0}); // a part with nothing in it
-            List<String> words = new ArrayList<>();
+            List<String> refusals = new ArrayList<>();
             for (byte[] message : List.of(
                     HostileBytes.object(envelope),
                     HostileBytes.inField(envelope, none),
                     HostileBytes.instance(envelope, cluster, none),
                     HostileBytes.instance(envelope, cluster, broken),
                     HostileBytes.instance(envelope, cluster, emptyText))) {
-                socket.getOutputStream().write(HostileBytes.request(words.size(), envelope, 1, message));
+                socket.getOutputStream().write(HostileBytes.request(refusals.size(), envelope, 1, message));
                 Reply reply = Reply.read(socket);
                 assertThat(reply.status()).isZero();
-                words.add(refusal(envelope.replace("Request", "Reply"), reply));
+                refusals.add(refusal(envelope.replace("Request", "Reply"), reply));
             }
-            assertThat(words.get(0)).contains("this is cluster");
-            assertThat(words.get(1)).contains("this is cluster");
-            assertThat(words.get(2)).contains("missing");
-            assertThat(words.subList(3, 5)).doesNotContain("").doesNotContain("the node failed at it");
+            assertThat(refusals.get(0)).contains("this is cluster");
+            assertThat(refusals.get(1)).contains("this is cluster");
+            assertThat(refusals.get(2)).contains("missing");
+            assertThat(refusals.subList(3, 5)).doesNotContain("").doesNotContain("the node failed at it");
             assertThat(group.leader().queries()).isEmpty();
             assertThat(group.leader().propose(Brokers.register("after"))).isInstanceOf(Outcome.Applied.class);
         }
@@ -143,9 +142,9 @@ class HostilePeerIT {
                         RpcServerException.class.getName())) {
                     for (int status : new int[] {0, 1, 2, 3, 5, 7, 8, 17}) {
                         rogue.answerWith(status, declared, hostile.getValue());
-                        Outcome word =
+                        Outcome outcome =
                                 Replica.outcomeOf(node.replication().forwarder().forward(liar, request, TIMEOUT));
-                        assertThat(word)
+                        assertThat(outcome)
                                 .as("%s as %s with status %d", hostile.getKey(), declared, status)
                                 .matches(it -> it instanceof Outcome.Unknown || it instanceof Outcome.Overloaded);
                     }

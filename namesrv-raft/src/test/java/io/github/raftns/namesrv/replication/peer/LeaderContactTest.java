@@ -42,7 +42,7 @@ class LeaderContactTest {
     }
 
     @Test
-    void whatTheLeaderHadCountsFromItsWordOnceThisNodeHasItToo() {
+    void whatTheLeaderHadCountsFromItsResponseOnceThisNodeHasItToo() {
         contact.accepted(contact.now(), new LogIndex(11));
         assertThat(contact.ageMillis()).isEmpty();
         time.advance(Duration.ofSeconds(3));

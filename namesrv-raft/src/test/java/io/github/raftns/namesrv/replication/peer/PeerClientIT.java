@@ -26,9 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A peer that died while it was dialled is dialled again (decision 65). */
+/** A peer that died while it was dialled is dialled again. */
 class PeerClientIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final RpcClient bolt = new RpcClient();
     private final PeerClient client = new PeerClient(new BoltRpcClient(bolt), LinkFilter.OPEN);
@@ -58,7 +58,7 @@ class PeerClientIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aConnectionThatEndedBeforeItWasPooledIsReplaced(boolean scanned) throws Exception {
-        Connection dead = bolt.createStandaloneConnection(peer.toString(), (int) PATIENCE.toMillis());
+        Connection dead = bolt.createStandaloneConnection(peer.toString(), (int) TIMEOUT.toMillis());
         dead.getPoolKeys().forEach(dead::removePoolKey); // its end finds no pool, as in the race
         dead.getChannel().close().sync();
         bolt.getConnectionManager().add(dead, peer.toString());
@@ -92,6 +92,6 @@ class PeerClientIT {
     }
 
     private void awaitConnection() {
-        await().atMost(PATIENCE).until(() -> client.checkConnection(peer, true));
+        await().atMost(TIMEOUT).until(() -> client.checkConnection(peer, true));
     }
 }

@@ -76,20 +76,20 @@ class PeerForwarderTest {
                 .toCompletableFuture();
     }
 
-    private static Optional<LivenessReply> word(CompletableFuture<Optional<LivenessReply>> answer) {
+    private static Optional<LivenessReply> replyOf(CompletableFuture<Optional<LivenessReply>> answer) {
         return answer.orTimeout(20, TimeUnit.SECONDS).join();
     }
 
     @Test
-    void aMemberIsAskedWhileAllWhoSendIntentsAreStuck() {
-        List<CompletionStage<Outcome>> intents = new ArrayList<>();
+    void aMemberIsAskedWhileAllWhoForwardWritesAreStuck() {
+        List<CompletionStage<Outcome>> writes = new ArrayList<>();
         for (int i = 0; i < SENDERS * 3; i++) {
-            intents.add(forwarder.forward(dead, new ControllerRequest.Direct(new MarkState()), TIMEOUT));
+            writes.add(forwarder.forward(dead, new ControllerRequest.Direct(new MarkState()), TIMEOUT));
         }
         await().until(() -> client.stuck() == SENDERS);
 
-        assertThat(word(ask(other))).contains(reply);
-        assertThat(intents).noneMatch(intent -> intent.toCompletableFuture().isDone());
+        assertThat(replyOf(ask(other))).contains(reply);
+        assertThat(writes).noneMatch(write -> write.toCompletableFuture().isDone());
     }
 
     @Test
@@ -98,13 +98,13 @@ class PeerForwarderTest {
         await().until(() -> client.stuck() == 1);
 
         for (int i = 0; i < SENDERS * 2; i++) {
-            assertThat(word(ask(other))).contains(reply);
+            assertThat(replyOf(ask(other))).contains(reply);
         }
         timers.advance(TIMEOUT.minusMillis(1));
         assertThat(never).isNotDone();
 
         timers.advance(Duration.ofMillis(1));
-        assertThat(word(never)).isEmpty();
+        assertThat(replyOf(never)).isEmpty();
     }
 
     @Test
@@ -114,18 +114,18 @@ class PeerForwarderTest {
             asked.add(ask(dead));
         }
         assertThat(asked).filteredOn(CompletableFuture::isDone).hasSizeGreaterThan(700);
-        assertThat(asked).filteredOn(CompletableFuture::isDone).allMatch(answer -> word(answer)
+        assertThat(asked).filteredOn(CompletableFuture::isDone).allMatch(answer -> replyOf(answer)
                 .isEmpty());
 
         timers.advance(TIMEOUT);
-        assertThat(asked).allMatch(answer -> word(answer).isEmpty());
+        assertThat(asked).allMatch(answer -> replyOf(answer).isEmpty());
         assertThat(timers.pending()).isZero();
     }
 
-    /** This process stood still while it connected; the broker may have said goodbye since. */
+    /** This process paused while it connected, and the broker may have unregistered since. */
     @Test
     void whatIsTooOldWhenThereIsAConnectionIsNotSent() {
-        CompletableFuture<Outcome> intent = forwarder
+        CompletableFuture<Outcome> write = forwarder
                 .forward(dead, new ControllerRequest.Direct(new MarkState()), TIMEOUT)
                 .toCompletableFuture();
         await().until(() -> client.stuck() == 1);
@@ -133,14 +133,14 @@ class PeerForwarderTest {
 
         client.open();
 
-        assertThat(intent.orTimeout(20, TimeUnit.SECONDS).join()).isEqualTo(new Outcome.NotLeader(""));
+        assertThat(write.orTimeout(20, TimeUnit.SECONDS).join()).isEqualTo(new Outcome.NotLeader(""));
         assertThat(client.sent()).isZero();
     }
 
     @Test
-    void aTestimonyOfAnotherThanWhoWasAskedIsNone() {
+    void aReplyFromAnotherNodeThanTheOneAskedIsIgnored() {
         Member third = member("third", 4);
-        assertThat(word(ask(third))).isEmpty();
-        assertThat(word(ask(other))).contains(reply);
+        assertThat(replyOf(ask(third))).isEmpty();
+        assertThat(replyOf(ask(other))).contains(reply);
     }
 }

@@ -22,7 +22,7 @@ class StandbyConnectionsTest {
         new StandbyConnections(List.of(A, B), dialled::add, worker).keep(time);
         worker.hold();
 
-        time.advance(StandbyConnections.LOOK.multipliedBy(10));
+        time.advance(StandbyConnections.POLL_INTERVAL.multipliedBy(10));
         worker.release();
 
         assertThat(dialled).containsExactly(A, B);
@@ -36,7 +36,7 @@ class StandbyConnectionsTest {
         };
         new StandbyConnections(List.of(A), broken, worker).keep(time);
 
-        time.advance(StandbyConnections.LOOK.multipliedBy(2));
+        time.advance(StandbyConnections.POLL_INTERVAL.multipliedBy(2));
 
         assertThat(dialled).containsExactly(A, A);
     }

@@ -1,11 +1,11 @@
-package io.github.raftns.namesrv.replication;
+package io.github.raftns.namesrv.replication.peer;
 
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Which gadgets were touched: a class that was initialised, made, read or hashed has run code that the bytes chose. */
-public final class GadgetLog {
+final class GadgetLog {
     private static final ConcurrentMap<String, AtomicInteger> TOUCHES = new ConcurrentHashMap<>();
 
     private GadgetLog() {}
@@ -14,7 +14,7 @@ public final class GadgetLog {
         TOUCHES.computeIfAbsent(gadget, name -> new AtomicInteger()).incrementAndGet();
     }
 
-    public static int touches(String gadget) {
+    static int touches(String gadget) {
         return TOUCHES.getOrDefault(gadget, new AtomicInteger()).get();
     }
 }

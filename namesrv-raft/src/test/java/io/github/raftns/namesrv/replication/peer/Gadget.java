@@ -1,4 +1,4 @@
-package io.github.raftns.namesrv.replication;
+package io.github.raftns.namesrv.replication.peer;
 
 import java.io.Serializable;
 
