@@ -11,6 +11,7 @@ import io.github.raftns.namesrv.http.Readiness;
 import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.node.NameServerNode;
 import io.github.raftns.namesrv.node.StartRefused;
+import io.github.raftns.namesrv.testing.ElectionControl;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.client.RpcConnection;
@@ -72,7 +73,10 @@ public final class Cluster implements AutoCloseable {
     /** Several lost elections in a row on a loaded machine; what takes longer is broken. */
     static final Duration PATIENCE = ELECTION_TIMEOUT.multipliedBy(50);
 
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration POLL = Duration.ofMillis(20);
+
+    /** Gives a heartbeat every six minutes, which is longer than any test may run. */
+    private static final Duration ENDLESS_ELECTION_TIMEOUT = Duration.ofHours(1);
 
     private final UUID clusterId = UUID.randomUUID();
     private final Path root;
@@ -83,6 +87,7 @@ public final class Cluster implements AutoCloseable {
     private final Map<Integer, NameServerNode> running = new ConcurrentHashMap<>();
     private final ConcurrentLinkedQueue<String> faults = new ConcurrentLinkedQueue<>();
     private final Links links = new Links();
+    private final ElectionControl elections = new ElectionControl();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final EventLoops loops = EventLoops.start("cluster-test", 1);
     private final SystemTime time = new SystemTime("cluster-test-timer");
@@ -164,7 +169,7 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    // ---- who there is
+    // ---- members and roles
 
     public List<Integer> numbers() {
         return List.copyOf(configurations.keySet());
@@ -240,7 +245,7 @@ public final class Cluster implements AutoCloseable {
         return readiness(node).appliedIndex();
     }
 
-    // ---- what befalls them
+    // ---- faults
 
     /** Returns at once; see {@link #awaitServing}. */
     void start(int node) {
@@ -274,6 +279,7 @@ public final class Cluster implements AutoCloseable {
 
     /** As an operator stops a node: it answers what is pending and hands the leadership over. */
     void stop(int node) {
+        elections.beforeFault(member(node));
         NameServerNode stopped = running.remove(node);
         stopped.close();
     }
@@ -304,20 +310,28 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Cuts links: {@code partition(1).from(2)}. */
-    Partition partition(int node) {
-        return other -> links.cut(member(node), member(other));
-    }
-
-    /** Where the cut goes. */
-    @FunctionalInterface
-    interface Partition {
-        void from(int other);
-    }
-
-    /** The node's clients still reach it; no other node does. */
+    /** Cuts the node off from the other nodes. Its clients still reach it. */
     void isolate(int node) {
-        others(node).forEach(partition(node)::from);
+        elections.beforeFault(member(node));
+        others(node).forEach(other -> links.cut(member(node), member(other)));
+    }
+
+    /**
+     * Elects a leader that sends no periodic heartbeat while a test runs, and cuts one follower off. The remaining follower
+     * is then part of every quorum, and learns of a commit only if a node asks for it.
+     *
+     * @return the remaining follower
+     */
+    int stopHeartbeats() {
+        int old = leader();
+        members.values().forEach(member -> elections.setElectionTimeout(member, ENDLESS_ELECTION_TIMEOUT));
+        await(PATIENCE)
+                .until(() -> elections.transferLeadership(
+                        member(old), member(others(old).get(0))));
+        leaderOtherThan(old);
+        List<Integer> followers = followers();
+        isolate(followers.get(1));
+        return followers.get(0);
     }
 
     void heal() {
@@ -357,11 +371,15 @@ public final class Cluster implements AutoCloseable {
         return names;
     }
 
-    // ---- what must hold again
+    // ---- checks
 
-    /** Every node serves, follows one leader, and has applied the same, with the same digest. All nodes must be running. */
+    /**
+     * Waits until every node serves, follows one leader, and has the same applied index and digest. That leader then stays
+     * until the test injects a fault, see {@link ElectionControl}. All nodes must be running.
+     */
     void stabilise() {
         numbers().forEach(this::awaitServing);
+        elections.pin(List.copyOf(members.values()));
         await(PATIENCE).untilAsserted(() -> {
             List<NodeStatus> all = statuses();
             assertThat(all)
@@ -410,7 +428,7 @@ public final class Cluster implements AutoCloseable {
         verify();
     }
 
-    // ---- asking
+    // ---- requests
 
     Broker broker(String name) {
         Broker broker = new Broker(this, name);
@@ -434,7 +452,7 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Whether the node's effective configuration (319) has this line. */
+    /** Whether the node's effective configuration ({@code GET_NAMESRV_CONFIG}) has this line. */
     boolean shows(int node, String line) {
         IncomingResponse answer = clients.get(HeaderForm.JSON)
                 .connect(member(node).remoting(), PATIENCE)
@@ -551,7 +569,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     static ConditionFactory await(Duration atMost) {
-        return Awaitility.await().pollDelay(Duration.ZERO).pollInterval(LOOK).atMost(atMost);
+        return Awaitility.await().pollDelay(Duration.ZERO).pollInterval(POLL).atMost(atMost);
     }
 
     @Override

@@ -20,6 +20,7 @@ final class CommandLine {
                 "-cp",
                 System.getProperty("java.class.path"),
                 "-Dcom.google.protobuf.use_unsafe_pre22_gencode=true",
+                "-Djdk.net.hosts.file=" + Path.of(System.getProperty("raftns.basedir"), "etc", "test-hosts"),
                 "io.github.raftns.client.cli.NsMain"));
         command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

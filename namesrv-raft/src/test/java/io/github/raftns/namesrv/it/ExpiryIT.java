@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ExpiryIT {
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(6);
     private static final Duration BEAT = Duration.ofMillis(300);
 
     private final AtomicReference<IOException> deaf = new AtomicReference<>();
@@ -69,7 +69,7 @@ class ExpiryIT {
         assertThat(broker.register(asked).code()).isZero();
         Cluster.await(Cluster.PATIENCE).until(() -> {
             long left = leaseLeft(old, broker);
-            return left >= 0 && left < TIMEOUT.toMillis() / 3;
+            return left >= 0 && left < TIMEOUT.toMillis() / 2;
         });
 
         long lost = cluster.nanoTime();

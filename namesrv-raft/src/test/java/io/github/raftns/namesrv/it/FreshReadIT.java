@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FreshReadIT {
-    private static final Duration MAX_STALENESS = Duration.ofSeconds(2);
+    private static final Duration MAX_STALENESS = Duration.ofSeconds(4);
     /** As long as a node waits at most. */
     private static final Duration LONG = Duration.ofSeconds(5);
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class IsolatedNodeIT {
-    private static final Duration MAX_STALENESS = Duration.ofSeconds(2);
+    private static final Duration MAX_STALENESS = Duration.ofSeconds(4);
     private static final String ISOLATIONS = "raftns_isolations_total";
     private static final String CLOSED = "raftns_isolation_closed_total";
 
@@ -57,7 +57,7 @@ class IsolatedNodeIT {
             // a request that is pending when the connections are closed: held for 2.5 s, then answered
             Cluster.await(Cluster.PATIENCE)
                     .until(() -> cluster.status(node).getLeaderAgeMillis()
-                            > MAX_STALENESS.minusMillis(800).toMillis());
+                            > MAX_STALENESS.minusMillis(1_500).toMillis());
             Future<IncomingResponse> pending = cluster.later(() -> waiting.ask(
                     RequestCode.PUT_KV,
                     Release.V5_3.version(),

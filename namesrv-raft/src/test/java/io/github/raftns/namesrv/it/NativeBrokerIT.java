@@ -87,7 +87,7 @@ class NativeBrokerIT {
     @Test
     void whatItSaysThroughOneNodeHoldsForAllAndOneThatFallsSilentLeaves() {
         try (Cluster cluster = Cluster.start(directory, Map.of());
-                NativeBroker broker = new NativeBroker(cluster, "short", "127.0.0.1:1", Duration.ofSeconds(3))) {
+                NativeBroker broker = new NativeBroker(cluster, "short", "127.0.0.1:1", SILENCE)) {
             broker.register(1, "First");
             assertThat(broker.update(2, 2, "Second").extFields()).containsEntry(Marker.EPOCH, broker.epoch());
             cluster.stabilise();

@@ -9,17 +9,17 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.transport.EventLoops;
+import io.github.raftns.rpc.wire.RoutesChanged;
 import io.github.raftns.rpc.wire.WatchRequest;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,10 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(120)
 class PromptWatchIT {
-    private static final Map<String, String> SLOW_HEARTBEATS = Map.of("raft.electionTimeout", "5s");
+
     private static final int CHANGES = 21;
-    /** Waiting for heartbeats makes a hundred of it. */
-    private static final int TIMES = 20;
 
     @TempDir
     Path directory;
@@ -41,29 +39,46 @@ class PromptWatchIT {
     @Test
     void watchersOfAFollowerDoNotWaitForAHeartbeat() throws Exception {
         EventLoops loops = EventLoops.start("prompt-test", 1);
-        try (Cluster cluster = Cluster.start(directory, SLOW_HEARTBEATS);
+        try (Cluster cluster = Cluster.start(directory, Map.of());
                 SystemTime time = new SystemTime("prompt-test-timer");
                 RpcClient client = new RpcClient(loops, time, ClientLimits.defaults())) {
+            int follower = cluster.stopHeartbeats();
             int leader = cluster.leader();
-            long atLeader = medianNanos(cluster, client, leader, leader);
-            long atFollower =
-                    medianNanos(cluster, client, leader, cluster.followers().get(0));
+            AtomicLong notifiedIndex = watch(client, cluster.member(follower).remoting());
 
-            assertThat(atFollower)
-                    .as("median of %d changes in ns; at the leader %d", CHANGES, atLeader)
-                    .isLessThan(TIMES * atLeader);
+            for (int change = 0; change < CHANGES; change++) {
+                long before = cluster.applied(leader);
+                assertThat(cluster.broker("b-" + change)
+                                .holds("Watched")
+                                .register(leader)
+                                .code())
+                        .isZero();
+
+                Cluster.await(Cluster.PATIENCE)
+                        .alias("the notification of change " + change)
+                        .until(() -> notifiedIndex.get() > before);
+            }
         } finally {
             loops.close();
         }
     }
 
-    /** From a registration with the leader until a watcher of the node hears of it. */
-    private static long medianNanos(Cluster cluster, RpcClient client, int leader, int watched) throws Exception {
-        RpcConnection connection = client.connect(cluster.member(watched).remoting(), Cluster.PATIENCE)
-                .get();
-        BlockingQueue<Long> heard = new LinkedBlockingQueue<>();
+    /** Starts a watch. The result follows the log index of the latest notification that named a changed topic. */
+    private static AtomicLong watch(RpcClient client, HostPort node) throws Exception {
+        RpcConnection connection = client.connect(node, Cluster.PATIENCE).get();
+        AtomicLong notifiedIndex = new AtomicLong();
+        CompletableFuture<Void> started = new CompletableFuture<>();
         connection.answerBy(RequestCode.ROUTES_CHANGED, request -> {
-            heard.add(cluster.nanoTime());
+            try {
+                RoutesChanged notification =
+                        RoutesChanged.parseFrom(request.body().buffer());
+                if (notification.getChangesCount() > 0) {
+                    notifiedIndex.set(notification.getIndex());
+                }
+            } catch (IOException unreadable) {
+                return CompletableFuture.failedFuture(unreadable);
+            }
+            started.complete(null);
             return CompletableFuture.completedFuture(Response.ok());
         });
         EncodedBody watch = EncodedBody.owning(WatchRequest.newBuilder()
@@ -74,22 +89,7 @@ class PromptWatchIT {
         connection
                 .send(OutgoingRequest.of(RequestCode.WATCH, new TreeMap<>(), watch), Cluster.PATIENCE)
                 .get();
-        heard.take();
-        long[] took = new long[CHANGES];
-        for (int change = 0; change < CHANGES; change++) {
-            heard.clear(); // beats
-            long begun = cluster.nanoTime();
-            register(cluster, leader, change, watched);
-            took[change] = heard.take() - begun;
-        }
-        connection.close();
-        Arrays.sort(took);
-        return took[CHANGES / 2];
-    }
-
-    /** One more broker has the topic. */
-    private static void register(Cluster cluster, int node, int change, int watched) throws IOException {
-        Broker broker = cluster.broker("b-" + watched + "-" + change).holds("Watched");
-        assertThat(broker.register(node).code()).isZero();
+        started.get();
+        return notifiedIndex;
     }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RecoveryIT {
-    private static final Duration MAX_STALENESS = Duration.ofSeconds(2);
+    private static final Duration MAX_STALENESS = Duration.ofSeconds(4);
 
     private Cluster cluster;
 

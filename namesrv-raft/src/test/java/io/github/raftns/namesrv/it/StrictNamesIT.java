@@ -1,7 +1,6 @@
 package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.RequestCode;
@@ -58,8 +57,8 @@ class StrictNamesIT {
         }
 
         cluster.stabilise();
-        assumeThat(cluster.status(1).getTerm())
-                .as("an election costs an entry and a leader's memory")
+        assertThat(cluster.status(1).getTerm())
+                .as("the term, on which the counts below depend")
                 .isEqualTo(term);
         assertThat(cluster.applied(1)).isEqualTo(before);
         for (int node : cluster.numbers()) {

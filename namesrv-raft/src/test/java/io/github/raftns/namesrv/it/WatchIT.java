@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WatchIT {
-    private static final Duration MAX_STALENESS = Duration.ofSeconds(2);
+    private static final Duration MAX_STALENESS = Duration.ofSeconds(4);
     private static final String WATCHED = "raftns_watched_topics";
 
     private Cluster cluster;

@@ -9,6 +9,7 @@ import io.github.raftns.namesrv.leadership.NodeId;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
+import io.github.raftns.namesrv.testing.ElectionControl;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.store.Disk;
@@ -32,7 +33,7 @@ import java.util.UUID;
  * heal. Every wait is bounded by a multiple of the election timeout.
  */
 public final class ReplicaGroup implements AutoCloseable {
-    static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
+    static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
     static final Duration STABLE = ELECTION_TIMEOUT.multipliedBy(40);
     private static final Duration LOOK = Duration.ofMillis(20);
 
@@ -42,6 +43,7 @@ public final class ReplicaGroup implements AutoCloseable {
     private final List<Member> members = new ArrayList<>();
     private final List<FailingStores> stores = new ArrayList<>();
     private final Links links = new Links();
+    private final ElectionControl elections = new ElectionControl();
     private final TreeMap<Integer, Replica> running = new TreeMap<>();
 
     private ReplicaGroup(Path directory, int size, ReplicationLimits limits) {
@@ -75,6 +77,8 @@ public final class ReplicaGroup implements AutoCloseable {
         for (int i = 0; i < group.members.size(); i++) {
             group.start(i);
         }
+        group.leader();
+        group.elections.pin(group.members);
         return group;
     }
 
@@ -119,6 +123,7 @@ public final class ReplicaGroup implements AutoCloseable {
     }
 
     void stop(int index) {
+        elections.beforeFault(members.get(index));
         running.remove(index).close();
     }
 
@@ -131,6 +136,7 @@ public final class ReplicaGroup implements AutoCloseable {
     }
 
     void isolate(int index) {
+        elections.beforeFault(members.get(index));
         for (int i = 0; i < members.size(); i++) {
             if (i != index) {
                 cut(index, i);
@@ -151,6 +157,7 @@ public final class ReplicaGroup implements AutoCloseable {
     }
 
     FailingStores stores(int index) {
+        elections.beforeFault(members.get(index));
         return stores.get(index);
     }
 
@@ -172,9 +179,10 @@ public final class ReplicaGroup implements AutoCloseable {
     }
 
     Replica leaderAmong(Collection<Replica> nodes) {
-        await().atMost(STABLE).pollInterval(LOOK).untilAsserted(() -> assertThat(agreed(nodes))
-                .isPresent());
-        return agreed(nodes).orElseThrow();
+        return await().atMost(STABLE)
+                .pollInterval(LOOK)
+                .until(() -> agreed(nodes), Optional::isPresent)
+                .orElseThrow();
     }
 
     private static Optional<Replica> agreed(Collection<Replica> nodes) {

@@ -71,6 +71,10 @@ final class Coverage {
         return faults.values().stream().mapToLong(Long::longValue).sum();
     }
 
+    synchronized long faults(FaultKind kind) {
+        return faults.get(kind);
+    }
+
     synchronized long pairs(FaultKind fault, Transition transition) {
         return pairs.get(fault).get(transition);
     }

@@ -3,8 +3,10 @@ package io.github.raftns.namesrv.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.metrics.Transition;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -14,40 +16,52 @@ class SimulationIT {
     private static final int RUNS = 3_000;
     private static final long PAIRS = 50;
     private static final int NATIVE_RUNS = 1_000;
-    private static final int RETOLD = 50;
+    private static final long NATIVE_FAULTS = 30_000;
+    private static final long NATIVE_PAIRS = 5;
+    private static final int REPEATED_SEEDS = 50;
 
     @Test
-    void noPromiseIsBrokenUnderAHundredThousandFaults() {
+    void noInvariantIsViolatedUnderAHundredThousandFaults() {
         Coverage coverage = Runs.range(1, RUNS, OptionalInt.empty(), false);
 
         System.out.println(coverage.report());
-        assertThat(coverage.faults()).isGreaterThanOrEqualTo(FAULTS);
+        assertCovered(coverage, FAULTS, EnumSet.allOf(Transition.class), PAIRS);
+    }
+
+    @Test
+    void noInvariantIsViolatedWhenBrokersUseTheNativeClient() {
+        Coverage coverage = Runs.range(1, NATIVE_RUNS, OptionalInt.empty(), Runs.NATIVE_BROKERS, false);
+        System.out.println(coverage.report());
+        assertCovered(coverage, NATIVE_FAULTS, EnumSet.complementOf(EnumSet.of(Transition.HUNG_UP)), NATIVE_PAIRS);
         for (FaultKind fault : FaultKind.values()) {
-            for (Transition transition : Transition.values()) {
+            assertThat(coverage.pairs(fault, Transition.HUNG_UP))
+                    .as("native brokers removed for closed connections under %s", fault)
+                    .isZero();
+        }
+    }
+
+    /** Requires that many faults in all, and that every kind of fault met each of the transitions that often. */
+    private static void assertCovered(Coverage coverage, long faults, Set<Transition> transitions, long pairs) {
+        assertThat(coverage.faults()).isGreaterThanOrEqualTo(faults);
+        for (FaultKind fault : FaultKind.values()) {
+            for (Transition transition : transitions) {
                 assertThat(coverage.pairs(fault, transition))
                         .as(fault + " and " + transition)
-                        .isGreaterThanOrEqualTo(PAIRS);
+                        .isGreaterThanOrEqualTo(pairs);
             }
         }
     }
 
+    /** Uses many seeds, because a set that iterates in the order of memory addresses changes only one trace in ten. */
     @Test
-    void norAreTheyWhenBrokersSpeakWithOneNodeOnly() {
-        Coverage coverage = Runs.range(1, NATIVE_RUNS, OptionalInt.empty(), Runs.NATIVE_BROKERS, false);
+    void aSeedGivesTheSameTraceEveryTime() {
+        List<String> first = traces();
 
-        System.out.println(coverage.report());
+        assertThat(first).doesNotContain("").isEqualTo(traces());
     }
 
-    /** Many of them: sets whose order is that of addresses in memory tell another one in every tenth. */
-    @Test
-    void aSeedTellsTheSameStoryEveryTime() {
-        List<String> first = stories();
-
-        assertThat(first).doesNotContain("").isEqualTo(stories());
-    }
-
-    private static List<String> stories() {
-        return LongStream.rangeClosed(1, RETOLD)
+    private static List<String> traces() {
+        return LongStream.rangeClosed(1, REPEATED_SEEDS)
                 .mapToObj(seed ->
                         Simulation.run(seed, Runs.size(seed), Runs.SECONDS, Fittings.NONE, new Coverage(), false))
                 .toList();

@@ -49,7 +49,8 @@ final class SimulationMain {
         }
         boolean possible = nodes.isEmpty() || List.of(1, 3, 5).contains(nodes.getAsInt());
         if (from < 0 || to < from || !possible) {
-            System.err.println("sim: which seeds, from 0 on, of how many nodes?\n" + USAGE);
+            System.err.println(
+                    "sim: give a seed or an ascending range of seeds from 0 on, and 1, 3 or 5 nodes\n" + USAGE);
             return 2;
         }
         try {

@@ -1,8 +1,15 @@
 package io.github.raftns.namesrv.testing;
 
-import java.io.BufferedReader;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.epoll.EpollDomainDatagramChannel;
+import io.netty.channel.epoll.EpollEventLoopGroup;
+import io.netty.channel.unix.DomainDatagramPacket;
+import io.netty.channel.unix.DomainSocketAddress;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -12,34 +19,31 @@ import java.util.concurrent.TimeUnit;
 
 /** Receives Unix datagrams as a service manager does: a process of another language, so that no code is on both sides. */
 public final class DatagramReceiver implements AutoCloseable {
-    private static final String SCRIPT =
-            """
-            import socket, sys
-            name = sys.argv[1]
-            receiver = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
-            receiver.bind('\\0' + name[1:] if name.startswith('@') else name)
-            print('bound', flush=True)
-            while True:
-                print(receiver.recv(4096).decode().replace('\\n', '|'), flush=True)
-            """;
-
-    private final Process process;
+    private final EventLoopGroup loop = new EpollEventLoopGroup(1);
     private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
 
-    private DatagramReceiver(Process process) {
-        this.process = process;
-        Thread reader = new Thread(this::read, "datagram-receiver");
-        reader.setDaemon(true);
-        reader.start();
-    }
+    private DatagramReceiver() {}
 
     /** @param name path of the socket, or {@code @name} for the abstract namespace */
     public static DatagramReceiver bind(String name) throws IOException {
-        Process process = new ProcessBuilder(List.of("python3", "-c", SCRIPT, name))
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        DatagramReceiver receiver = new DatagramReceiver(process);
-        receiver.await("bound", Duration.ofSeconds(30));
+        DatagramReceiver receiver = new DatagramReceiver();
+        ChannelFuture bound = new Bootstrap()
+                .group(receiver.loop)
+                .channel(EpollDomainDatagramChannel.class)
+                .handler(new SimpleChannelInboundHandler<DomainDatagramPacket>() {
+                    @Override
+                    protected void channelRead0(ChannelHandlerContext context, DomainDatagramPacket packet) {
+                        receiver.received.add(packet.content()
+                                .toString(StandardCharsets.UTF_8)
+                                .replace('\n', '|'));
+                    }
+                })
+                .bind(new DomainSocketAddress(name.startsWith("@") ? '\0' + name.substring(1) : name))
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            receiver.close();
+            throw new IOException("cannot bind " + name, bound.cause());
+        }
         return receiver;
     }
 
@@ -69,19 +73,8 @@ public final class DatagramReceiver implements AutoCloseable {
         return List.copyOf(received);
     }
 
-    private void read() {
-        try (BufferedReader lines =
-                new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                received.add(line);
-            }
-        } catch (IOException ended) {
-            received.add("ended: " + ended.getMessage());
-        }
-    }
-
     @Override
     public void close() {
-        process.destroyForcibly();
+        loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

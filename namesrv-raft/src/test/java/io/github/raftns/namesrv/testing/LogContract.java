@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
  * the real one alike. A promise that only one of them holds makes the simulation prove nothing.
  */
 public abstract class LogContract {
-    private static final Duration READ = Duration.ofSeconds(4);
+    private static final Duration READ = Duration.ofSeconds(15);
+
+    /** How long a read that must fail is given to succeed. */
+    private static final Duration HOPELESS_READ = Duration.ofSeconds(4);
 
     /** A group of three nodes, numbered from 0. Waits are bounded, and end in an assertion error. */
     public interface Group extends AutoCloseable {
@@ -131,7 +134,7 @@ public abstract class LogContract {
         }
     }
 
-    /** As after a crash of a leader that committed through two followers before its own log was flushed (design D4). */
+    /** As after a crash of a leader that committed through two followers before its own log was flushed. */
     @Test
     void aNodeWhoseStateIsAheadOfItsLogGoesOnFromItsState() {
         try (Group group = group()) {
@@ -162,7 +165,7 @@ public abstract class LogContract {
             group.isolate(former);
             CompletionStage<Outcome> lost = group.propose(former, register("lost"));
             assertThat(group.believesItLeads(former)).isTrue();
-            assertThat(group.reads(former, READ)).isFalse();
+            assertThat(group.reads(former, HOPELESS_READ)).isFalse();
             // whether it is proposed or not is open, that it is applied is not
             assertThat(group.word(lost)).isNotInstanceOf(Outcome.Applied.class);
 
@@ -200,7 +203,7 @@ public abstract class LogContract {
 
     private static Command register(String name) {
         BrokerIdentity broker = new BrokerIdentity(
-                new ClusterName("cluster"), new BrokerName(name), BrokerId.MASTER, new BrokerAddress("10.0.0.1:10911"));
+                new ClusterName("cluster"), new BrokerName(name), BrokerId.MASTER, new BrokerAddress("127.0.0.1:1"));
         Registration registration = new Registration(broker, null, 0, ActingMaster.UNSAID, null, TopicTable.EMPTY);
         return new RegisterBroker(registration, null, true, 0);
     }

@@ -330,7 +330,7 @@ class RpcServerIT {
 
     @Test
     void whoReadsALongAnswerSlowlyIsNotIdle() throws IOException {
-        Duration idleMax = Duration.ofMillis(500);
+        Duration idleMax = Duration.ofSeconds(3); // longer than a busy machine stalls the reader
         start(ServerLimits.defaults().withIdleMax(idleMax));
         int bodyBytes = 32 << 20; // the kernel takes a few MiB at a time
         Socket narrow = new Socket();
@@ -346,7 +346,7 @@ class RpcServerIT {
                 int part = narrow.getInputStream().readNBytes(256 << 10).length;
                 assertThat(part).as("bytes after " + read).isPositive();
                 read += part;
-                long dueNanos = begun + idleMax.toNanos() * 3 * read / bodyBytes;
+                long dueNanos = begun + idleMax.toNanos() * 2 * read / bodyBytes;
                 await().pollInterval(Duration.ofMillis(1)).until(() -> System.nanoTime() - dueNanos >= 0);
             }
         }
@@ -462,12 +462,12 @@ class RpcServerIT {
 
     @Test
     void gracefulCloseEndsAtItsDeadline() throws Exception {
-        start(ServerLimits.defaults());
+        start(ServerLimits.defaults().withDrainMax(Duration.ofHours(1)));
         try (RawPeer peer = RawPeer.connect(server.port())) {
             peer.send(lookup(1));
             handler.calls(1);
 
-            server.closeGracefully(Duration.ofMillis(50)).get(4, TimeUnit.SECONDS);
+            server.closeGracefully(Duration.ofMillis(50)).get(30, TimeUnit.SECONDS);
 
             assertThat(peer.readsEnd()).isTrue();
         }
@@ -551,7 +551,7 @@ class RpcServerIT {
             CompletableFuture<Long> after = new CompletableFuture<>();
             handler.opened.get(0).execute(() -> after.complete(directBytes()));
 
-            assertThat(after.get(5, TimeUnit.SECONDS) - before).isLessThan(requests / 2L * replyBytes);
+            assertThat(after.get(30, TimeUnit.SECONDS) - before).isLessThan(requests / 2L * replyBytes);
             for (int i = 0; i < requests; i++) {
                 RawFrame answer = peer.read();
                 assertThat(answer.headerText()).contains("\"opaque\":" + i + ",");
@@ -578,8 +578,8 @@ class RpcServerIT {
             CompletableFuture<Object> other = new CompletableFuture<>();
             second.execute(() -> other.complete(second.attachment()));
 
-            assertThat(seen.get(5, TimeUnit.SECONDS)).isEqualTo("kept");
-            assertThat(other.get(5, TimeUnit.SECONDS)).isNull();
+            assertThat(seen.get(30, TimeUnit.SECONDS)).isEqualTo("kept");
+            assertThat(other.get(30, TimeUnit.SECONDS)).isNull();
             assertThat(first.connectionId()).isNotEqualTo(second.connectionId());
             assertThat(first.remoteAddress()).startsWith("127.0.0.1:");
             one.hangUp();

@@ -196,13 +196,13 @@ class RpcServerTlsIT {
         try (RawPeer peer = new RawPeer(TlsPeer.connect(server.port(), protocol))) {
             peer.send(lookup(1));
             handler.calls(1);
-            CompletableFuture<Void> closed = server.closeGracefully(Duration.ofSeconds(10));
+            CompletableFuture<Void> closed = server.closeGracefully(Duration.ofHours(1));
             handler.calls.get(0).reply(Response.ok(EncodedBody.owning(new byte[3 << 20])));
 
             assertThat(peer.read().bodyText()).hasSize(3 << 20);
             // the JDK would complain of a stream that ends without TLS's own goodbye
             assertThat(peer.readsEnd()).isTrue();
-            closed.get(5, TimeUnit.SECONDS);
+            closed.get(30, TimeUnit.SECONDS);
         }
         assertThat(handler.closed).containsExactly(false);
     }

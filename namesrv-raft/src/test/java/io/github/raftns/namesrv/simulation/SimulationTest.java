@@ -1,0 +1,21 @@
+package io.github.raftns.namesrv.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+/** Runs the first hundred seeds of the simulation with the unit tests. {@link SimulationIT} runs thousands. */
+class SimulationTest {
+    private static final int SEEDS = 100;
+
+    @Test
+    void noInvariantIsViolatedInAHundredSeedsThatInjectEveryKindOfFault() {
+        Coverage coverage = Runs.range(1, SEEDS, OptionalInt.empty(), false);
+        System.out.println(coverage.report());
+
+        for (FaultKind kind : FaultKind.values()) {
+            assertThat(coverage.faults(kind)).as("faults of kind %s", kind).isPositive();
+        }
+    }
+}

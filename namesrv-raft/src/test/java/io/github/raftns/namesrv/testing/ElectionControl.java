@@ -1,0 +1,76 @@
+package io.github.raftns.namesrv.testing;
+
+import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.core.NodeImpl;
+import io.github.raftns.namesrv.leadership.Member;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides when the Raft nodes of a test may hold an election, by reaching into JRaft in this JVM.
+ *
+ * <p>Tests need a short election timeout to replace a lost leader quickly. On a busy machine the same timeout also
+ * deposes a healthy leader in the middle of a test. So a healthy group is {@linkplain #pin pinned}, and the configured
+ * timeout returns just before the test injects a fault. Thread-safe.
+ */
+public final class ElectionControl {
+    /** Longer than a busy machine stalls, and short enough for a test to outlast a leader that steps down by itself. */
+    private static final int PINNED_MILLIS = 10_000;
+
+    /** The configured election timeouts of the members that are pinned. */
+    private final Map<Member, Integer> configuredMillis = new HashMap<>();
+
+    private boolean faultSincePin;
+
+    /** Makes these running members put up with ten seconds of silence. The heartbeat interval does not change. */
+    public synchronized void pin(List<Member> members) {
+        faultSincePin = false;
+        for (Member member : members) {
+            find(member).map(NodeImpl::getOptions).ifPresent(options -> {
+                configuredMillis.putIfAbsent(member, options.getElectionTimeoutMs());
+                options.setElectionTimeoutMs(Math.max(PINNED_MILLIS, options.getElectionTimeoutMs()));
+            });
+        }
+    }
+
+    /**
+     * Restores the configured timeout of a member that is about to fail. The others stay pinned only if it is a follower
+     * and the first to fail, because their leader then keeps its quorum.
+     */
+    public synchronized void beforeFault(Member member) {
+        boolean leaderIsSafe =
+                !faultSincePin && find(member).filter(NodeImpl::isLeader).isEmpty();
+        faultSincePin = true;
+        for (Member affected : leaderIsSafe ? List.of(member) : List.copyOf(configuredMillis.keySet())) {
+            Integer millis = configuredMillis.remove(affected);
+            if (millis != null) {
+                find(affected).ifPresent(node -> node.getOptions().setElectionTimeoutMs(millis));
+            }
+        }
+    }
+
+    /** Changes a running member's election timeout. From its next leadership on, it sends heartbeats every tenth of it. */
+    public synchronized void setElectionTimeout(Member member, Duration timeout) {
+        configuredMillis.remove(member);
+        find(member).orElseThrow().resetElectionTimeoutMs(Math.toIntExact(timeout.toMillis()));
+    }
+
+    /** Starts a transfer of the leadership, and returns whether the first member could start it. */
+    public boolean transferLeadership(Member from, Member to) {
+        return find(from)
+                .orElseThrow()
+                .transferLeadershipTo(find(to).orElseThrow().getServerId())
+                .isOk();
+    }
+
+    private static Optional<NodeImpl> find(Member member) {
+        return NodeManager.getInstance().getAllNodes().stream()
+                .filter(node ->
+                        node.getNodeId().getPeerId().getPort() == member.raft().port())
+                .map(NodeImpl.class::cast)
+                .findFirst();
+    }
+}
