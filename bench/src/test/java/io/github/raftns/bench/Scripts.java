@@ -37,6 +37,11 @@ public final class Scripts {
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile());
         String classPath = System.getProperty("java.class.path");
+        // A copy, because the scripts split their options at spaces, which the path of a checkout may contain.
+        Path hosts = scratch.resolve("test-hosts");
+        if (Files.notExists(hosts)) {
+            Files.copy(Path.of(System.getProperty("raftns.basedir"), "etc", "test-hosts"), hosts);
+        }
         builder.environment()
                 .putAll(Map.of(
                         "RAFTNS_NS_CLASSPATH",
@@ -46,7 +51,7 @@ public final class Scripts {
                         "RAFTNS_HEAP",
                         "128m",
                         "RAFTNS_JAVA_OPTS",
-                        AS_SHIPPED + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
+                        AS_SHIPPED + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djdk.net.hosts.file=" + hosts,
                         "JAVA_HOME",
                         System.getProperty("java.home")));
         Process process = builder.start();

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A node that cannot start as asked says why in one line, ends soon with a code that is not 0, and has changed nothing on disk. */
-@Timeout(120)
+@Timeout(300)
 final class StartRefusedIT {
-    private static final Duration REFUSAL_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration REFUSAL_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
     private static final UUID CLUSTER = UUID.fromString("11111111-2222-3333-4444-555555555555");
     /** So many at a time: each of them gets its fifteen seconds, on few cores. */

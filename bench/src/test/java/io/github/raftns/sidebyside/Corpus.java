@@ -20,6 +20,16 @@ final class Corpus {
         return new Corpus().all();
     }
 
+    /** The sections as a 5.5.0 client sends them in JSON and a 4.9.7 client in binary, except those that damage stock. */
+    static List<Section> sample() {
+        List<String> clients = List.of(
+                Script.client(ClientVersion.V5_5_0, HeaderForm.JSON),
+                Script.client(ClientVersion.V4_9_7, HeaderForm.BINARY));
+        return sections().stream()
+                .filter(section -> !section.damages() && clients.stream().anyMatch(section.name()::endsWith))
+                .toList();
+    }
+
     @FunctionalInterface
     private interface Writer {
         Section write(Script script);

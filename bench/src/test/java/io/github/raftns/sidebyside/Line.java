@@ -22,6 +22,9 @@ final class Line implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     /** How long a request waits for its answer before another is sent behind it. */
     private static final Duration HOPE = Duration.ofMillis(500);
+    /** How long a reply that is expected may come after the reply to a later request, as from a cold and busy server. */
+    private static final Duration LATE = Duration.ofSeconds(5);
+
     /** After the reply to a later request has come, how long an earlier one may still be on its way. */
     private static final Duration OVERTAKEN = Duration.ofMillis(30);
 
@@ -71,7 +74,7 @@ final class Line implements AutoCloseable {
             int last = send(behind);
             answer = await(mine, last, PATIENCE);
             if (answer.isEmpty()) {
-                answer = await(mine, -1, hopeful ? HOPE : OVERTAKEN);
+                answer = await(mine, -1, hopeful ? LATE : OVERTAKEN);
             } else {
                 await(last, -1, PATIENCE);
             }

@@ -106,6 +106,11 @@ final class Script {
     Section end(boolean damages) {
         List<Ask> all = new ArrayList<>(goodbyes);
         all.addAll(after);
-        return new Section(section + " as " + version + " in " + form, asks, all, damages);
+        return new Section(section + client(version, form), asks, all, damages);
+    }
+
+    /** The end of a section's name, which says who sends it. */
+    static String client(ClientVersion version, HeaderForm form) {
+        return " as " + version + " in " + form;
     }
 }

@@ -20,7 +20,7 @@ import java.util.function.IntSupplier;
  * One stock NameServer of each release, each a process, beside three nodes of ours; and the ways to ask them. Used by
  * the test thread, which has each server asked on a thread of its own.
  */
-final class SideBySide implements AutoCloseable {
+public final class SideBySide implements AutoCloseable {
     static final int FIRST_NODE = 1;
     /**
      * Of our nodes. No fences: a scripted broker answers probes only while it asks something itself, so on a slow machine it
@@ -29,6 +29,7 @@ final class SideBySide implements AutoCloseable {
     static final Map<String, String> SETTINGS = Map.of("raft.electionTimeout", "5s", "raft.fenceAfter", "0s");
 
     private static final int SYSTEM_BUSY = 2;
+    private static final int DIFFERENCES_SHOWN = 50;
 
     private final Lab lab;
     private final Cluster cluster;
@@ -46,7 +47,8 @@ final class SideBySide implements AutoCloseable {
                 .forEach(node -> nodes.put(node, new Target(cluster.member(node).remoting())));
     }
 
-    static SideBySide start(String name) throws InterruptedException {
+    /** Starts all servers and waits until they answer. */
+    public static SideBySide start(String name) throws InterruptedException {
         Lab lab = Lab.open(name);
         SideBySide all = new SideBySide(lab, Cluster.start(lab.directory("cluster"), SETTINGS));
         all.freshStocks();
@@ -73,6 +75,29 @@ final class SideBySide implements AutoCloseable {
                     new StockTarget(server.getKey(), server.getValue().address()));
         }
         tell(List.of(ORDER, ORDER.to(Codes.DELETE_KV)));
+    }
+
+    /** Sends the whole corpus, and returns the first differences that are not tolerated. */
+    List<String> playCorpus() throws InterruptedException {
+        return playSections(Corpus.sections());
+    }
+
+    /** Does the same with {@link Corpus#sample()}. */
+    public List<String> playCorpusSample() throws InterruptedException {
+        return playSections(Corpus.sample());
+    }
+
+    private List<String> playSections(List<Section> sections) throws InterruptedException {
+        List<String> differences = new ArrayList<>();
+        for (Section section : sections) {
+            play(section.asks(), DIFFERENCES_SHOWN).forEach(difference -> differences.add(section + ", " + difference));
+            tell(section.after());
+            hangUp();
+            if (section.damages()) {
+                freshStocks();
+            }
+        }
+        return differences.stream().limit(DIFFERENCES_SHOWN).toList();
     }
 
     /**

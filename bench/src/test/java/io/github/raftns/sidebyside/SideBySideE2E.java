@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(7_200)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class SideBySideE2E {
-    private static final int SHOWN = 50;
+
     private static final int LENGTH = 500;
     private static final int SEEDS = Integer.getInteger("raftns.sidebyside.seeds", 6);
     /** Sequences that are also sent to a node drawn for each request: a few in a build, all when a number is given. */
@@ -57,16 +57,7 @@ final class SideBySideE2E {
     @Test
     @Order(1)
     void theCorpusGetsTheSameReplies() throws InterruptedException {
-        List<String> differences = new ArrayList<>();
-        for (Section section : Corpus.sections()) {
-            all.play(section.asks(), SHOWN).forEach(difference -> differences.add(section + ", " + difference));
-            all.tell(section.after());
-            all.hangUp();
-            if (section.damages()) {
-                all.freshStocks();
-            }
-        }
-        assertThat(differences.stream().limit(SHOWN)).isEmpty();
+        assertThat(all.playCorpus()).isEmpty();
     }
 
     @Test

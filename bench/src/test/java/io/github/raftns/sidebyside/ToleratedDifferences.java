@@ -63,8 +63,8 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "reply-in-the-form-of-the-request",
                 BOTH,
-                "stock 5.x replies in its own form and 4.9 does so with errors; every client reads both, and a reply in the form of its"
-                        + " request is the safest",
+                "A reply uses the header format of its request, which is safest. Stock 5.x uses its own "
+                        + "format, and 4.9 does so for errors. Clients read both.",
                 (exchange, replies) -> replies.stock().kind() == Answer.Kind.REPLY
                                 && replies.ours().kind() == Answer.Kind.REPLY
                                 && replies.stock().form() != replies.ours().form()
@@ -74,14 +74,15 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "codes-of-5-are-answered",
                 OLD,
-                "4.9 does not know 217, 901 and 904 and stays silent; a cluster that serves 5.x brokers must answer",
+                "REGISTER_TOPIC_IN_NAMESRV, GET_BROKER_MEMBER_GROUP and BROKER_HEARTBEAT are served, as "
+                        + "5.x brokers need them. Stock 4.9 stays silent.",
                 settling((exchange, replies) -> replies.stock().kind() == Answer.Kind.SILENCE
                         && Codes.STOCK.contains(exchange.ask().code())
                         && replies.ours().kind() == Answer.Kind.REPLY)));
         all.add(new ToleratedDifference(
                 "unknown-codes-are-answered",
                 OLD,
-                "4.9 stays silent on a code that it does not know, and its client waits out its timeout; code 3 is what 5.x says",
+                "An unknown request gets code 3, as in 5.x. Stock 4.9 stays silent until the client times" + " out.",
                 settling((exchange, replies) -> replies.stock().kind() == Answer.Kind.SILENCE
                         && !Codes.STOCK.contains(exchange.ask().code())
                         && replies.ours().code() == 3)));
@@ -91,7 +92,7 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "address-of-the-questions",
                 OLD,
-                "the remark of code 17 ends with the address of the page of frequent questions, which has moved since 4.9",
+                "The remark of TOPIC_NOT_EXIST links to the FAQ page of 5.x, because the page of 4.9 has " + "moved.",
                 (exchange, replies) ->
                         replies.stock().code() == 17 && replies.ours().code() == 17
                                 ? new Pair(
@@ -106,25 +107,26 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "required-fields",
                 BOTH,
-                "stock goes on with nulls when a required field is missing, often says success and leaves a hole in its tables; code 1"
-                        + " names the field",
+                "A missing required field gets code 1 with its name. Stock goes on with null, often "
+                        + "reports success and corrupts its tables.",
                 settling((exchange, replies) -> refused(replies, "is missing"))));
         all.add(new ToleratedDifference(
                 "readable-numbers",
                 BOTH,
-                "stock logs a number that it cannot read and takes it as absent; code 1 names the field and what was expected",
+                "An unreadable number gets code 1 with the field's name. Stock logs it and treats it as " + "absent.",
                 settling((exchange, replies) -> refused(replies, "expected a decimal number")
                         && replies.ours().remark().contains(" is '"))));
         all.add(new ToleratedDifference(
                 "bounded-names",
                 BOTH,
-                "names of more than 512 characters and blank ones are refused: the table must be bounded, and nobody has such names",
+                "Blank names and names over 512 characters are refused, to keep the table bounded.",
                 settling((exchange, replies) -> refused(replies, "characters, at most 512 are accepted")
                         || refused(replies, "is missing or blank"))));
         all.add(new ToleratedDifference(
                 "topics-that-cannot-be",
                 BOTH,
-                "105 with a topic that is missing, blank or too long: code 17 as in stock, but the remark says what is wrong with it",
+                "A lookup of a missing, blank or overlong topic gets TOPIC_NOT_EXIST as in stock, but the"
+                        + " remark says what is wrong.",
                 (exchange, replies) -> exchange.ask().code() == Codes.ROUTE
                                 && replies.stock().code() == 17
                                 && replies.ours().code() == 17
@@ -134,7 +136,8 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "text-of-failures",
                 BOTH,
-                "stock's remark of a failure is an exception of its own with a stack frame; ours says what could not be read, and where",
+                "The remark of a failure says what could not be read. Stock sends an exception with a "
+                        + "stack frame.",
                 (exchange, replies) -> replies.stock().code() == 1
                                 && replies.ours().code() == 1
                                 && replies.stock().remark() != null
@@ -144,7 +147,7 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "members-without-a-remark",
                 NEW,
-                "stock's 901 succeeds with the remark 'not set any response code', left over from its template; nobody reads it",
+                "GET_BROKER_MEMBER_GROUP succeeds without stock's leftover remark 'not set any response " + "code'.",
                 (exchange, replies) -> exchange.ask().code() == Codes.MEMBER_GROUP
                                 && "not set any response code"
                                         .equals(replies.stock().remark())
@@ -153,7 +156,8 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "query-without-a-version",
                 OLD,
-                "4.9 fails on a 322 without a body; 5.x and we say that the version changed, so that the broker registers",
+                "QUERY_DATA_VERSION without a body is answered 'changed', as in 5.x, so that the broker "
+                        + "registers. Stock 4.9 fails.",
                 settling((exchange, replies) -> exchange.ask().code() == Codes.QUERY_VERSION
                         && exchange.ask().body().isEmpty()
                         && replies.stock().code() == 1
@@ -161,16 +165,15 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "locked-configuration",
                 BOTH,
-                "318 changes only the switches on a list; stock refuses only paths, in 4.9.7 with another text, and ignores what it does"
-                        + " not know or cannot read",
+                "UPDATE_NAMESRV_CONFIG changes only cluster settings. Stock refuses only paths, in 4.9 "
+                        + "with another text, and ignores unknown keys and bad values.",
                 settling((exchange, replies) -> exchange.ask().code() == Codes.UPDATE_CONFIG
                         && !onlySwitches(exchange.ask())
                         && (replies.ours().code() == 16 || replies.ours().code() == 1))));
         all.add(new ToleratedDifference(
                 "shown-configuration",
                 BOTH,
-                "319 shows the configuration of this server: keys of its own, none that it does not have, its own paths and addresses, and"
-                        + " one event loop for each processor where stock has three",
+                "GET_NAMESRV_CONFIG shows this server's own keys, paths, addresses and number of event " + "loops.",
                 (exchange, replies) -> exchange.ask().code() == Codes.READ_CONFIG
                                 && replies.stock().isSuccess()
                                 && replies.ours().isSuccess()
@@ -179,7 +182,8 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "topic-of-an-unknown-broker",
                 NEW,
-                "stock's 217 says success and does nothing when it does not know the broker; an error names it",
+                "REGISTER_TOPIC_IN_NAMESRV for an unknown broker name gets an error. Stock reports "
+                        + "success and does nothing.",
                 settling((exchange, replies) ->
                         exchange.ask().code() == Codes.REGISTER_TOPIC && refused(replies, "no broker named "))));
     }
@@ -188,12 +192,14 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "members-of-5",
                 OLD,
-                "4.9 has no enableActingMaster, zoneName and stateVersion; its clients skip members that they do not know",
+                "Replies include enableActingMaster, zoneName and stateVersion. Clients of 4.9 skip "
+                        + "unknown fields.",
                 (exchange, replies) -> new Pair(membersOf4(replies.stock()), membersOf4(replies.ours()))));
         all.add(new ToleratedDifference(
                 "zones-in-the-dialect-asked-for",
                 NEW,
-                "stock writes a route that is filtered by zone with bare integer keys even for clients that asked for standard JSON",
+                "A route filtered by zone uses standard JSON if the client asked for it. Stock always "
+                        + "writes bare integer keys there.",
                 (exchange, replies) -> exchange.ask().code() == Codes.ROUTE
                                 && Order.standard(exchange.ask())
                                 && Boolean.parseBoolean(exchange.ask().field("__ZONE_MODE"))
@@ -202,7 +208,8 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "any-address-of-304",
                 BOTH,
-                "stock's 304 names the address of whichever broker its hash table gives first; here it is the first in order",
+                "GET_SYSTEM_TOPIC_LIST_FROM_NS names the first broker in sorted order. Stock names an "
+                        + "arbitrary one.",
                 (exchange, replies) -> exchange.ask().code() == Codes.SYSTEM_TOPICS
                                 && replies.stock().body().contains("\"brokerAddr\"")
                                 && replies.ours().body().contains("\"brokerAddr\"")
@@ -213,7 +220,8 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "requests-that-only-5-understands",
                 OLD,
-                "217, acting masters, zones and static mappings change the tables of 5.x and not those of 4.9; we do as 5.x does",
+                "REGISTER_TOPIC_IN_NAMESRV, acting masters, zones and static mappings take effect as in "
+                        + "5.x. Stock 4.9 ignores them.",
                 settling((exchange, replies) ->
                         (exchange.history().saysMoreThan4() || exchange.ask().field("__ZONE_MODE") != null)
                                 && exchange.otherAgrees()
@@ -223,16 +231,16 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "switches-of-5",
                 OLD,
-                "4.9 has no switches for topic lists, for order configuration to brokers and for deletion by registration; we do as 5.x"
-                        + " does",
+                "The settings for topic lists, order configuration and deletion by registration work as "
+                        + "in 5.x. Stock 4.9 lacks them.",
                 settling((exchange, replies) -> exchange.history().setsSwitchOf5()
                         && exchange.otherAgrees()
                         && (reads(exchange.ask()) || exchange.ask().code() == Codes.REGISTER_BROKER))));
         all.add(new ToleratedDifference(
                 "escapes",
                 NEW,
-                "since 5.4.0 stock writes non-ASCII characters, slashes and line separators as they are, before and here as \\uXXXX and \\/;"
-                        + " they mean the same, and ASCII passes everywhere",
+                "Non-ASCII characters, slashes and line separators are escaped in JSON, as in stock "
+                        + "before 5.4.0. The meaning is the same, and ASCII is safe everywhere.",
                 (exchange, replies) -> new Pair(unescaped(replies.stock()), unescaped(replies.ours()))));
     }
 
@@ -240,14 +248,14 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "deleted-stays-deleted",
                 BOTH,
-                "a deleted topic stays deleted until a broker reports it in a newer data version; at stock any registration still on its"
-                        + " way brings it back, in 4.9 the first of a broker",
+                "A deleted topic returns only under a newer data version. In stock a registration in "
+                        + "flight brings it back, in 4.9 a broker's first one.",
                 ToleratedDifferences::withoutDeleted));
         all.add(new ToleratedDifference(
                 "mappings-follow-their-topic",
                 NEW,
-                "the static mapping of a deleted topic goes with it; stock keeps it and shows it again when a topic of that name comes"
-                        + " back without one",
+                "A static mapping is deleted with its topic. Stock keeps it and shows the stale mapping "
+                        + "for a new topic of that name.",
                 (exchange, replies) -> exchange.ask().code() == Codes.ROUTE
                                 && exchange.history().mapped(exchange.ask().field("topic"))
                         ? new Pair(withoutForgotten(replies), replies.ours())
@@ -255,8 +263,8 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "one-topic-at-first",
                 NEW,
-                "stock refuses the first registration of an id when it reports just one topic, and keeps an empty group; nothing is"
-                        + " concluded from absence here, so it is a registration like any other",
+                "A first registration with exactly one topic is accepted, since nothing is inferred from "
+                        + "absent topics. Stock refuses it and keeps an empty group.",
                 settling((exchange, replies) -> exchange.history().oneTopicAtFirst()
                         && exchange.otherAgrees()
                         && (reads(exchange.ask())
@@ -265,8 +273,8 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "changes-under-an-equal-version",
                 BOTH,
-                "stock drops a table that differs under the data version it already has; a data version alone has lied in the field, so"
-                        + " the table counts",
+                "A changed table is applied even under the same data version, which has proved "
+                        + "unreliable. Stock drops it.",
                 (exchange, replies) -> {
                     UnaryOperator<Json.Table> queues = table -> table.get("perm") != null
                                     && exchange.history().changedUnderOneVersion(table.text("brokerName"))
@@ -277,22 +285,23 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "lost-claims-are-errors",
                 BOTH,
-                "stock answers success to a registration that lost its id to a newer master, and 4.9 lets it win; code 1 says who holds"
-                        + " the id",
+                "A registration that lost its id to a newer master gets code 1 with the holder. Stock "
+                        + "reports success, and 4.9 lets it win.",
                 settling((exchange, replies) -> exchange.ask().code() == Codes.REGISTER_BROKER
                         && refused(replies, "held by an address with a newer state version"))));
         all.add(new ToleratedDifference(
                 "goodbyes-name-an-address",
                 OLD,
-                "a goodbye from an address that lost its id takes the new holder away in 4.9; 5.1 and later, and we, compare addresses",
+                "UNREGISTER_BROKER must match the registered address, as in 5.1 and later. In 4.9 a "
+                        + "former holder of the id removes the new one.",
                 settling((exchange, replies) -> exchange.history().fromTwoAddresses()
                         && exchange.otherAgrees()
                         && (reads(exchange.ask()) || exchange.ask().code() == Codes.REGISTER_BROKER))));
         all.add(new ToleratedDifference(
                 "lost-ids-have-no-version",
                 BOTH,
-                "322 of an address that lost its id is answered that the version changed, as in stock, but without the version that stock"
-                        + " still keeps for the address",
+                "QUERY_DATA_VERSION from an address that lost its id is answered 'changed' as in stock, "
+                        + "but without the old version.",
                 (exchange, replies) -> exchange.ask().code() == Codes.QUERY_VERSION
                                 && exchange.history().fromTwoAddresses()
                                 && replies.ours().body().isEmpty()
@@ -304,13 +313,15 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "written-with-their-master",
                 NEW,
-                "a group with an acting master can be written while its master is there and not without it; stock edits the permission"
-                        + " when a registration or a goodbye comes, and keeps it for topics of slaves alone and those of 217",
+                "A group with an acting master is writable exactly while its master is present. Stock "
+                        + "edits permissions as brokers come and go, and misses topics of slaves alone and of "
+                        + "REGISTER_TOPIC_IN_NAMESRV.",
                 ToleratedDifferences::withoutWriting));
         all.add(new ToleratedDifference(
                 "groups-speak-with-one-voice",
                 NEW,
-                "zone and acting-master flag of a group are those of its lowest id; in stock those of whoever registered last",
+                "A group's zone and acting-master flag are those of its lowest id. Stock uses those of "
+                        + "the last registration.",
                 (exchange, replies) -> {
                     UnaryOperator<Json.Table> flags = table -> table.get("brokerAddrs") != null
                                     && exchange.history().dividedGroup(table.text("brokerName"))
@@ -321,23 +332,24 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "names-in-two-clusters",
                 BOTH,
-                "stock keeps the second cluster of a name that two clusters claimed after all its brokers have gone, and 4.9 names a"
-                        + " master in another cluster; here a cluster is there as long as it has a member, and the first cluster of a name as long as the name has one",
+                "A cluster is listed while it has a member, and a name's first cluster while the name has"
+                        + " one. Stock keeps the second cluster after its brokers have gone, and 4.9 names a master"
+                        + " in another cluster.",
                 (exchange, replies) ->
                         exchange.history().inTwoClusters() ? withoutDisputedClusters(exchange, replies) : replies));
         all.add(new ToleratedDifference(
                 "increments-delete-nothing",
                 NEW,
-                "with deleteTopicWithBrokerRegistration stock drops whatever one registration does not name; here only the repeat of a"
-                        + " whole table says what is gone",
+                "With deleteTopicWithBrokerRegistration, only a repeated complete table deletes topics. "
+                        + "Stock deletes whatever one registration omits.",
                 settling((exchange, replies) -> exchange.history().setting("deleteTopicWithBrokerRegistration=true")
                         && replies.stock().code() == 17
                         && replies.ours().isSuccess())));
         all.add(new ToleratedDifference(
                 "permission-masks",
                 BOTH,
-                "wiping is a mask that outlives heartbeats and restarts, and adding gives back exactly what the broker reports, where stock"
-                        + " edits the permission, sets it to 6 and forgets it at the next change",
+                "A wipe outlives heartbeats and restarts, and adding restores what the broker reports. "
+                        + "Stock edits the permission, sets it to 6 and forgets it at the next change.",
                 (exchange, replies) -> {
                     UnaryOperator<Json.Table> permission = table -> table.get("perm") != null
                                     && table.get("brokerName") != null

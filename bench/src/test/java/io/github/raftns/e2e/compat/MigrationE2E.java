@@ -36,7 +36,8 @@ import org.junit.jupiter.api.Timeout;
 @Tag(Group.COMPAT)
 @Timeout(570)
 final class MigrationE2E {
-    private static final Path DOCUMENT = Path.of(System.getProperty("raftns.basedir"), "docs", "migration.md");
+    private static final Path DOCUMENT =
+            Path.of(System.getProperty("raftns.basedir"), "docs", "operations", "migration.md");
     private static final String STEP = "## Step ";
 
     private static final String TOPIC = "Orders";

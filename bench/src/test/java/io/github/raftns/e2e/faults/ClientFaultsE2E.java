@@ -1,7 +1,6 @@
 package io.github.raftns.e2e.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.raftns.bench.lab.node.NsProxy;
 import io.github.raftns.bench.lab.node.RaftnsNode;
@@ -115,7 +114,7 @@ final class ClientFaultsE2E {
     @MethodSource("accidents")
     @Order(1)
     void theNativeClientMissesNothingWhileTheNodeItUsesIsHurt(NodeFault accident, int round) throws Exception {
-        assumeTrue(lab.canSuffer(accident), "no right to give nodes hosts of their own");
+
         History history = new History(System::nanoTime);
         KvRegisters registers =
                 new KvRegisters(1, client, Freshness.linearizable(), accident.name() + "-" + round, history);
@@ -190,7 +189,7 @@ final class ClientFaultsE2E {
     @MethodSource("accidentsOfStockClients")
     @Order(2)
     void whatStockClientsMissIsPrinted(NodeFault accident, int round) throws Exception {
-        assumeTrue(lab.canSuffer(accident), "no right to give nodes hosts of their own");
+
         RaftnsNode victim = lab.cluster().nodes().get(round % 3);
         lab.cast(accident, round, victim);
         List<HostPort> nodes = new ArrayList<>(

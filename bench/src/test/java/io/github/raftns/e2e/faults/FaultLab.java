@@ -19,7 +19,6 @@ import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +46,7 @@ final class FaultLab implements AutoCloseable {
     private static final Duration STANDS = Duration.ofSeconds(2);
 
     private final Lab lab;
-    private final Optional<LabNetwork> network;
+    private final LabNetwork network;
     private final List<LabNetwork.Host> hosts;
     private final RaftnsCluster cluster;
     private final int brokerPort;
@@ -59,7 +58,7 @@ final class FaultLab implements AutoCloseable {
      */
     record Span(long fromNanos, long untilNanos) {}
 
-    private FaultLab(Lab lab, Optional<LabNetwork> network, List<LabNetwork.Host> hosts, RaftnsCluster cluster) {
+    private FaultLab(Lab lab, LabNetwork network, List<LabNetwork.Host> hosts, RaftnsCluster cluster) {
         this.lab = lab;
         this.network = network;
         this.hosts = hosts;
@@ -70,21 +69,13 @@ final class FaultLab implements AutoCloseable {
     /** All is up when it returns. */
     static FaultLab open(String name) throws Exception {
         Lab lab = Lab.open(name, LIFETIME_MAX);
-        Optional<LabNetwork> network = RootAccess.permitted("hosts of their own", () -> LabNetwork.open(lab));
+        LabNetwork network = RootAccess.require("network namespaces", () -> LabNetwork.open(lab));
         List<LabNetwork.Host> hosts = new ArrayList<>();
-        if (network.isPresent()) {
-            for (int number = 1; number <= NODES; number++) {
-                hosts.add(network.get().host());
-            }
+        for (int number = 1; number <= NODES; number++) {
+            hosts.add(network.host());
         }
         RaftnsCluster cluster = RaftnsCluster.start(
-                lab,
-                hosts.isEmpty()
-                        ? Collections.nCopies(NODES, NodePlace.LOOPBACK)
-                        : hosts.stream().map(NodePlace::on).toList(),
-                new ReadyzLeaderLookup(),
-                Map.of(),
-                List.of());
+                lab, hosts.stream().map(NodePlace::on).toList(), new ReadyzLeaderLookup(), Map.of(), List.of());
         FaultLab opened = new FaultLab(lab, network, hosts, cluster);
         boolean up = false;
         try {
@@ -100,13 +91,15 @@ final class FaultLab implements AutoCloseable {
     }
 
     private void startBrokers() throws InterruptedException {
-        List<String> arguments =
-                new ArrayList<>(List.of(cluster.nameServers(), "" + BROKERS, "" + brokerPort, CLUSTER));
-        if (network.isPresent()) {
-            // where the nodes can dial them
-            network.get().addOwnAddresses(FIRST_BROKER_HOST, BROKERS);
-            arguments.addAll(List.of(network.get().prefix(), "" + FIRST_BROKER_HOST));
-        }
+        // Addresses at which the nodes can dial them from their namespaces.
+        network.addOwnAddresses(FIRST_BROKER_HOST, BROKERS);
+        List<String> arguments = List.of(
+                cluster.nameServers(),
+                "" + BROKERS,
+                "" + brokerPort,
+                CLUSTER,
+                network.prefix(),
+                "" + FIRST_BROKER_HOST);
         JavaProgram program =
                 new JavaProgram(TestJvm.classPath(), List.of("-Xmx128m"), SimulatedBrokers.class.getName(), arguments);
         lab.start("herd", lab.directory("herd"), program, Map.of())
@@ -128,7 +121,7 @@ final class FaultLab implements AutoCloseable {
 
     /** Where nodes that dial it get an answer as from a broker, and none of the simulated ones is. */
     HostPort spareBrokerAddress() {
-        return new HostPort(network.map(LabNetwork::ownAddress).orElse("127.0.0.1"), brokerPort);
+        return new HostPort(network.ownAddress(), brokerPort);
     }
 
     /** Each of another broker. */
@@ -136,10 +129,6 @@ final class FaultLab implements AutoCloseable {
         return IntStream.range(0, BROKERS)
                 .mapToObj(number -> "of-" + CLUSTER + "-" + number)
                 .toList();
-    }
-
-    boolean canSuffer(NodeFault accident) {
-        return !accident.wantsHosts() || !hosts.isEmpty();
     }
 
     /**
@@ -245,8 +234,6 @@ final class FaultLab implements AutoCloseable {
     @Override
     public void close() throws IOException {
         lab.close();
-        if (network.isPresent()) {
-            network.get().close();
-        }
+        network.close();
     }
 }

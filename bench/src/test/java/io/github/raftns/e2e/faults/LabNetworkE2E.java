@@ -2,7 +2,6 @@ package io.github.raftns.e2e.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.raftns.bench.lab.network.LabNetwork;
 import io.github.raftns.bench.lab.network.RootAccess;
@@ -14,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,9 +34,7 @@ final class LabNetworkE2E {
     @BeforeEach
     void open() throws InterruptedException {
         lab = Lab.open("network");
-        network = RootAccess.permitted("hosts of its own", () -> LabNetwork.open(lab))
-                .orElse(null);
-        assumeTrue(network != null, "no right to make a network");
+        network = RootAccess.require("network namespaces", () -> LabNetwork.open(lab));
     }
 
     @AfterEach
@@ -63,12 +61,20 @@ final class LabNetworkE2E {
         LabNetwork.Host other = network.host();
         host.slow(DELAY);
         assertThat(answerTime(host)).isGreaterThanOrEqualTo(DELAY.multipliedBy(2));
-        assertThat(answerTime(other)).isLessThan(DELAY);
+        assertThat(fastestAnswerTime(other)).isLessThan(DELAY);
         host.quicken();
-        assertThat(answerTime(host)).isLessThan(DELAY);
+        assertThat(fastestAnswerTime(host)).isLessThan(DELAY);
         // and once more, since everything it was made of is gone
         host.slow(DELAY);
         assertThat(answerTime(host)).isGreaterThanOrEqualTo(DELAY.multipliedBy(2));
+    }
+
+    /** A stall of the machine can slow one attempt down. A delayed link slows them all. */
+    private static Duration fastestAnswerTime(LabNetwork.Host host) {
+        return Stream.generate(() -> answerTime(host))
+                .limit(10)
+                .min(Duration::compareTo)
+                .orElseThrow();
     }
 
     private static Duration answerTime(LabNetwork.Host host) {

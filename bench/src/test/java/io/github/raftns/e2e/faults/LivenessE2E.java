@@ -1,8 +1,8 @@
 package io.github.raftns.e2e.faults;
 
+import static io.github.raftns.it.BrokerScenario.createTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.raftns.bench.lab.node.LeadershipTransfer;
 import io.github.raftns.bench.lab.node.LogEvents;
@@ -13,12 +13,10 @@ import io.github.raftns.bench.lab.process.ResourceHolder;
 import io.github.raftns.bench.lab.process.TestJvm;
 import io.github.raftns.bench.lab.rocketmq.StockBroker;
 import io.github.raftns.bench.lab.traffic.RawClient;
-import io.github.raftns.bench.lab.traffic.RawResponse;
 import io.github.raftns.e2e.Group;
 import io.github.raftns.e2e.faults.LivenessLab.Role;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -58,7 +56,7 @@ final class LivenessE2E {
     private static final String ROUNDS = "io.github.raftns.e2e.Rounds#numbers";
     private static final String ROUND = "round {0}";
 
-    /** What the issue promises for a broker that hangs or was cut off, and two seconds for one whose process is gone. */
+    /** The promised time in which a broker that hangs or is cut off leaves all routes. */
     private static final Duration FENCED_WITHIN = Duration.ofSeconds(12);
 
     private static final Duration BACK_WITHIN = Duration.ofSeconds(1);
@@ -86,7 +84,6 @@ final class LivenessE2E {
     private static final int HERD = 1_000;
     private static final String HERD_CLUSTER = "HerdCluster";
     private static final String PAIRS_TOPIC = "OfThePair";
-    private static final int CREATE_TOPIC = 17;
     private static final Pattern PROBED =
             Pattern.compile("^(?!.*RequestCode Distribution).*\\b20001\\b|channelActive|channelRegistered");
     /** What 5.5.0 was asked in a second, by code; a line that a busy broker writes anyway. */
@@ -191,11 +188,6 @@ final class LivenessE2E {
             herd = lab.startHerd(HERD, HERD_CLUSTER);
             herd.awaitLine(HERD + " registered brokers", "READY"::equals, Duration.ofMinutes(2));
         }
-    }
-
-    /** What a time must not exceed: what is promised, in a build twice that. */
-    private static Duration bound(Duration promised) {
-        return TestJvm.isFullForm() ? promised : promised.multipliedBy(2);
     }
 
     /** Waits until nothing has been logged for so long. */
@@ -304,9 +296,7 @@ final class LivenessE2E {
         bothServe(PATIENCE);
         lab.allAreIn();
         await("no guard of a round before").atMost(PATIENCE).until(() -> guardIsOff(opened));
-        if (lab.hasHosts()) {
-            lab.awaitHeard(List.of(Role.FAR_4, Role.FAR_5, Role.GUARDED_A, Role.GUARDED_B), HEARD);
-        }
+        lab.awaitHeard(List.of(Role.FAR_4, Role.FAR_5, Role.GUARDED_A, Role.GUARDED_B), HEARD);
         long begun = System.nanoTime();
         long toldBefore = lab.broker(Role.SLAVE).linesLogged(told(1));
         long changesBefore = changes();
@@ -318,14 +308,12 @@ final class LivenessE2E {
         try (GarbageCollections pauses =
                 GarbageCollections.of(lab.broker(Role.COLLECTING_4), lab.broker(Role.COLLECTING_5))) {
             try {
-                if (lab.hasHosts()) {
-                    since.put(Role.FAR_4, System.nanoTime());
-                    since.put(Role.FAR_5, System.nanoTime());
-                    lab.far().cut();
-                    lab.guarded().cut();
-                    fenced.addAll(Set.of(Role.FAR_4, Role.FAR_5));
-                    silent.addAll(fenced);
-                }
+                since.put(Role.FAR_4, System.nanoTime());
+                since.put(Role.FAR_5, System.nanoTime());
+                lab.far().cut();
+                lab.guarded().cut();
+                fenced.addAll(Set.of(Role.FAR_4, Role.FAR_5));
+                silent.addAll(fenced);
                 for (Role role : stopped) {
                     since.put(role, System.nanoTime());
                     lab.broker(role).process().pause();
@@ -333,18 +321,14 @@ final class LivenessE2E {
                 lab.routes().awaitOut(lab.addresses(silent), PATIENCE);
                 theSlaveActs();
                 lab.broker(Role.SLAVE).awaitLogged(told(1), toldBefore + 1, PATIENCE);
-                if (lab.hasHosts()) {
-                    await("the guard").atMost(PATIENCE).until(() -> !guardIsOff(begun));
-                }
+                await("the guard").atMost(PATIENCE).until(() -> !guardIsOff(begun));
                 // what was cut off gets no answer for as long as brokers are given before they are fenced, and more
                 lab.goOn(FENCED_WITHIN.minus(since(begun)).plusSeconds(1));
             } finally {
-                if (lab.hasHosts()) {
-                    until.put(Role.FAR_4, System.nanoTime());
-                    until.put(Role.FAR_5, System.nanoTime());
-                    lab.far().heal();
-                    lab.guarded().heal();
-                }
+                until.put(Role.FAR_4, System.nanoTime());
+                until.put(Role.FAR_5, System.nanoTime());
+                lab.far().heal();
+                lab.guarded().heal();
                 for (Role role : stopped) {
                     if (since.containsKey(role)) {
                         until.put(role, System.nanoTime());
@@ -378,10 +362,10 @@ final class LivenessE2E {
                 String address = lab.address(role);
                 assertThat(lab.routes().latest(address, false, since.get(role)))
                         .as("%s out of all routes", role)
-                        .isLessThanOrEqualTo(bound(FENCED_WITHIN));
+                        .isLessThanOrEqualTo(FENCED_WITHIN);
                 assertThat(lab.routes().latest(address, true, until.get(role)))
                         .as("%s back in all routes", role)
-                        .isLessThanOrEqualTo(bound(BACK_WITHIN));
+                        .isLessThanOrEqualTo(BACK_WITHIN);
                 assertThat(lab.events(begun).stream()
                                 .filter(event -> event.isAbout(address))
                                 .map(LogEvents.Event::name)
@@ -391,16 +375,14 @@ final class LivenessE2E {
             }
             assertThat(lab.routes().latest(lab.address(Role.MASTER), false, since.get(Role.MASTER)))
                     .as("its own timeout, and two seconds")
-                    .isLessThanOrEqualTo(bound(LivenessLab.ANNOUNCED.plusSeconds(2)));
+                    .isLessThanOrEqualTo(LivenessLab.ANNOUNCED.plusSeconds(2));
         }
-        if (lab.hasHosts()) {
-            await("the guard's own end").atMost(PATIENCE).until(() -> guardIsOff(begun));
-            assertThat(lab.events(begun).stream()
-                            .filter(event -> event.name().equals("guard"))
-                            .map(event -> event.line().replaceAll(".*state=(\\w+).*", "$1"))
-                            .toList())
-                    .containsExactly("on", "off");
-        }
+        await("the guard's own end").atMost(PATIENCE).until(() -> guardIsOff(begun));
+        assertThat(lab.events(begun).stream()
+                        .filter(event -> event.name().equals("guard"))
+                        .map(event -> event.line().replaceAll(".*state=(\\w+).*", "$1"))
+                        .toList())
+                .containsExactly("on", "off");
         assertThat(changes() - changesBefore)
                 .as(
                         "registrations that changed something: the master alone was removed, for it had announced a short timeout")
@@ -472,7 +454,7 @@ final class LivenessE2E {
         for (Role role : killed) {
             assertThat(lab.routes().latest(lab.address(role), false, since.get(role)))
                     .as("%s", role)
-                    .isLessThanOrEqualTo(bound(GONE_WITHIN));
+                    .isLessThanOrEqualTo(GONE_WITHIN);
         }
         lab.nobodyElseWent(killed);
         lab.allAreIn();
@@ -514,7 +496,7 @@ final class LivenessE2E {
     @MethodSource(ROUNDS)
     @Order(6)
     void nobodyIsRemovedForConnectionsThatAreCut(int round) throws Exception {
-        assumeTrue(lab.hasHosts(), "no right to cut connections");
+
         lab.ready();
         awaitRegisteredAgain();
         RaftnsNode node =
@@ -559,7 +541,7 @@ final class LivenessE2E {
     @MethodSource(ROUNDS)
     @Order(7)
     void nobodyIsRemovedOrFencedForALeaderWhoseWritesAreStuck(int round) throws Exception {
-        assumeTrue(lab.hasDisks(), "no right to mount a disk that can hang");
+
         lab.ready();
         RaftnsNode leader = lab.leader();
         StockBroker impatient = lab.broker(Role.IMPATIENT);
@@ -628,9 +610,7 @@ final class LivenessE2E {
         lab.cluster().killAll();
         lab.broker(killed).process().kill();
         for (RaftnsNode node : lab.cluster().nodes()) {
-            if (lab.hasDisks()) {
-                lab.diskOf(node).awaitReleased();
-            }
+            lab.diskOf(node).awaitReleased();
         }
         long restarted = System.nanoTime();
         lab.cluster().restartAll();
@@ -662,7 +642,7 @@ final class LivenessE2E {
                         round,
                         "ready after " + ready.toMillis() + " ms; " + killed + " gone " + gone.toMillis()
                                 + " ms after the leadership began");
-        assertThat(gone).isLessThanOrEqualTo(bound(REFUSED_WITHIN));
+        assertThat(gone).isLessThanOrEqualTo(REFUSED_WITHIN);
         lab.allAreIn();
         lab.nobodyElseWent(Set.of(killed));
     }
@@ -675,29 +655,6 @@ final class LivenessE2E {
                 .filter(line -> line.contains(owner))
                 .map(line -> line.strip().split("\\s+", -1)[LOCAL_ADDRESS])
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static void createTopic(StockBroker broker, String topic) throws IOException {
-        Map<String, String> fields = Map.of(
-                "topic",
-                topic,
-                "defaultTopic",
-                "TBW102",
-                "readQueueNums",
-                "4",
-                "writeQueueNums",
-                "4",
-                "perm",
-                "6",
-                "topicFilterType",
-                "SINGLE_TAG",
-                "topicSysFlag",
-                "0",
-                "order",
-                "false");
-        List<RawResponse> answers = new ArrayList<>();
-        answers.add(RawClient.ask(broker.address(), CREATE_TOPIC, fields, Duration.ofSeconds(30)));
-        assertThat(answers).allMatch(answer -> answer.code() == 0);
     }
 
     private static Duration since(long nanos) {

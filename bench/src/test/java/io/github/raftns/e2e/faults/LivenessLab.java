@@ -31,7 +31,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,36 +81,33 @@ final class LivenessLab implements AutoCloseable {
     }
 
     private final Lab lab;
-    private final Optional<LabNetwork> network;
+    private final LabNetwork network;
     private final List<LoopDisk> disks;
     private final RaftnsCluster cluster;
     private final Map<Role, StockBroker> brokers = new LinkedHashMap<>();
     private final Deque<StockBroker> starting = new ArrayDeque<>();
     private final Figures figures = new Figures("liveness");
-    private Optional<LabNetwork.Host> far = Optional.empty();
-    private Optional<LabNetwork.Host> guarded = Optional.empty();
+    private LabNetwork.Host far;
+    private LabNetwork.Host guarded;
     private RoutePoller near;
     private RoutePoller distant;
     private long checkedUntil;
 
-    private LivenessLab(Lab lab, Optional<LabNetwork> network, List<LoopDisk> disks, RaftnsCluster cluster) {
+    private LivenessLab(Lab lab, LabNetwork network, List<LoopDisk> disks, RaftnsCluster cluster) {
         this.lab = lab;
         this.network = network;
         this.disks = disks;
         this.cluster = cluster;
     }
 
-    /** All that can be had here is up when it returns; what cannot is said with its reason. */
+    /** Returns when all nodes and brokers are up. Needs root. */
     static LivenessLab open() throws Exception {
         Lab lab = Lab.open("liveness", LIFETIME_MAX);
-        Optional<LabNetwork> network = RootAccess.permitted("a host of its own", () -> LabNetwork.open(lab));
-        List<LoopDisk> disks =
-                RootAccess.permitted("a disk of its own", () -> disks(lab)).orElse(List.of());
+        List<LoopDisk> disks = RootAccess.require("loop devices and mounts", () -> disks(lab));
+        LabNetwork network = RootAccess.require("network namespaces", () -> LabNetwork.open(lab));
         RaftnsCluster cluster = RaftnsCluster.start(
                 lab,
-                disks.isEmpty()
-                        ? Collections.nCopies(NODES, NodePlace.LOOPBACK)
-                        : disks.stream().map(NodePlace::with).toList(),
+                disks.stream().map(NodePlace::with).toList(),
                 new ReadyzLeaderLookup(),
                 Map.of("bindAddress", "0.0.0.0", "supportActingMaster", "true", "notifyMinBrokerIdChanged", "true"),
                 List.of());
@@ -168,24 +164,21 @@ final class LivenessLab implements AutoCloseable {
                 .with("enableSlaveActingMaster", "true")
                 .with("brokerNotActiveTimeoutMillis", Long.toString(ANNOUNCED.toMillis()));
         brokers.put(Role.MASTER, start(pair));
-        if (network.isPresent()) {
-            far = Optional.of(network.get().host());
-            guarded = Optional.of(network.get().host());
-            brokers.put(Role.FAR_4, startOn(far, kind(RocketmqVersion.V4_9_7, false, Registration.UNFORCED)));
-            brokers.put(Role.FAR_5, startOn(far, kind(RocketmqVersion.V5_5_0, false, Registration.SINGLE_TOPIC)));
-            brokers.put(
-                    Role.GUARDED_A,
-                    startOn(
-                            guarded,
-                            kind(RocketmqVersion.V4_9_7, true, Registration.COMPRESSED)
-                                    .inCluster(FAR_CLUSTER)));
-            brokers.put(
-                    Role.GUARDED_B,
-                    startOn(
-                            guarded,
-                            kind(RocketmqVersion.V4_9_7, false, Registration.WHOLE)
-                                    .inCluster(FAR_CLUSTER)));
-        }
+        far = network.host();
+        guarded = network.host();
+        brokers.put(Role.FAR_4, startOn(far, kind(RocketmqVersion.V4_9_7, false, Registration.UNFORCED)));
+        brokers.put(Role.FAR_5, startOn(far, kind(RocketmqVersion.V5_5_0, false, Registration.SINGLE_TOPIC)));
+        brokers.put(
+                Role.GUARDED_A,
+                startOn(
+                        guarded,
+                        kind(RocketmqVersion.V4_9_7, true, Registration.COMPRESSED)
+                                .inCluster(FAR_CLUSTER)));
+        brokers.put(
+                Role.GUARDED_B,
+                startOn(
+                        guarded,
+                        kind(RocketmqVersion.V4_9_7, false, Registration.WHOLE).inCluster(FAR_CLUSTER)));
         brokers.get(Role.MASTER).awaitReady();
         brokers.put(Role.SLAVE, start(pair.asSlave(1)));
         near = RoutePoller.begin(cluster, CLUSTER);
@@ -223,9 +216,9 @@ final class LivenessLab implements AutoCloseable {
         return started;
     }
 
-    private StockBroker startOn(Optional<LabNetwork.Host> host, BrokerSpec spec) throws InterruptedException {
-        String nameServers = cluster.nameServersAt(network.orElseThrow().ownAddress());
-        return soonReady(StockBroker.startOn(lab, host.orElseThrow(), spec.with("namesrvAddr", nameServers)));
+    private StockBroker startOn(LabNetwork.Host host, BrokerSpec spec) throws InterruptedException {
+        String nameServers = cluster.nameServersAt(network.ownAddress());
+        return soonReady(StockBroker.startOn(lab, host, spec.with("namesrvAddr", nameServers)));
     }
 
     /** Simulated brokers in a process of their own. */
@@ -251,26 +244,18 @@ final class LivenessLab implements AutoCloseable {
         return figures;
     }
 
-    boolean hasHosts() {
-        return network.isPresent();
-    }
-
-    boolean hasDisks() {
-        return !disks.isEmpty();
-    }
-
     LoopDisk diskOf(RaftnsNode node) {
         return disks.get(node.id() - 1);
     }
 
     /** Where {@link Role#FAR_4} and {@link Role#FAR_5} live. */
     LabNetwork.Host far() {
-        return far.orElseThrow();
+        return far;
     }
 
     /** Where all of {@link #FAR_CLUSTER} live. */
     LabNetwork.Host guarded() {
-        return guarded.orElseThrow();
+        return guarded;
     }
 
     StockBroker broker(Role role) {
@@ -298,9 +283,7 @@ final class LivenessLab implements AutoCloseable {
                 .map(broker -> broker.address().toString())
                 .toList();
         near.awaitIn(here, REGISTRATION_TIMEOUT);
-        if (hasHosts()) {
-            distant.awaitIn(addresses(List.of(Role.GUARDED_A, Role.GUARDED_B)), REGISTRATION_TIMEOUT);
-        }
+        distant.awaitIn(addresses(List.of(Role.GUARDED_A, Role.GUARDED_B)), REGISTRATION_TIMEOUT);
     }
 
     /** Waits until each of them was heard within that time: what is cut off again and again in their time is never heard. */
@@ -373,8 +356,6 @@ final class LivenessLab implements AutoCloseable {
             distant.close();
         }
         lab.close();
-        if (network.isPresent()) {
-            network.get().close();
-        }
+        network.close();
     }
 }

@@ -1,14 +1,21 @@
 package io.github.raftns.e2e.faults;
 
+import static io.github.raftns.it.BrokerScenario.NODES;
+import static io.github.raftns.it.BrokerScenario.TOPIC;
+import static io.github.raftns.it.BrokerScenario.allNodesHoldTheSame;
+import static io.github.raftns.it.BrokerScenario.awaitRegistered;
+import static io.github.raftns.it.BrokerScenario.awaitTopic;
+import static io.github.raftns.it.BrokerScenario.everyNodeHasTheRoute;
+import static io.github.raftns.it.BrokerScenario.killLeader;
+import static io.github.raftns.it.BrokerScenario.printsAndSucceeds;
+import static io.github.raftns.it.BrokerScenario.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.bench.lab.node.Ns;
 import io.github.raftns.bench.lab.node.RaftnsCluster;
 import io.github.raftns.bench.lab.node.RaftnsNode;
 import io.github.raftns.bench.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.bench.lab.node.ScrapedMetrics;
-import io.github.raftns.bench.lab.process.ChildExit;
 import io.github.raftns.bench.lab.process.ChildProcess;
 import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.lab.rocketmq.BrokerSpec;
@@ -19,10 +26,7 @@ import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.bench.lab.rocketmq.RouteAnswer;
 import io.github.raftns.bench.lab.rocketmq.RouteProbe;
 import io.github.raftns.bench.lab.rocketmq.StockBroker;
-import io.github.raftns.bench.lab.traffic.RawClient;
-import io.github.raftns.bench.lab.traffic.RawResponse;
 import io.github.raftns.e2e.Group;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,16 +41,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Group.FAULTS)
 @Timeout(300)
 final class NodeKillE2E {
-    private static final int NODES = 3;
-    private static final String TOPIC = "LabTopic";
+
     private static final int MESSAGES = 2_000;
     private static final String GROUP = "lab-group";
     private static final int PER_SECOND = 200;
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
-    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
+
     private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(45);
-    private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
+
     private static final Duration POLL = Duration.ofMillis(200);
 
     @ParameterizedTest(name = "{0}, round {1}")
@@ -56,21 +59,18 @@ final class NodeKillE2E {
         try (Lab lab = Lab.open("leader-killed-" + version.number() + "-" + round)) {
             RaftnsCluster cluster = RaftnsCluster.start(lab, NODES, new ReadyzLeaderLookup());
             cluster.awaitReady(READY_TIMEOUT);
-            StockBroker broker = startBroker(lab, spec(version, cluster), cluster);
+            StockBroker broker = awaitRegistered(StockBroker.start(lab, spec(version, cluster)), cluster);
             createTopic(lab, broker, cluster);
             // before the heartbeats are watched, since the broker makes a topic for its group
             PushConsumer receiver = PushConsumer.start(lab, version, cluster.nameServers(), TOPIC, GROUP);
             receiver.awaitReady();
-            awaitTopic(cluster, "%RETRY%" + GROUP);
+            awaitTopic(cluster.nodes(), "%RETRY%" + GROUP);
             steadyHeartbeatsWriteNothing(cluster);
 
             Producer producer = Producer.start(lab, version, cluster.nameServers(), TOPIC, MESSAGES, PER_SECOND);
             producer.awaitReady();
             producer.awaitSent(MESSAGES / 4, TRAFFIC_TIMEOUT);
-            RaftnsNode killed = cluster.awaitLeader(LEADER_TIMEOUT);
-            killed.process().kill();
-            RaftnsNode successor = cluster.awaitLeader(LEADER_TIMEOUT);
-            assertThat(successor.id()).isNotEqualTo(killed.id());
+            RaftnsNode killed = killLeader(cluster);
             producer.awaitSent(MESSAGES / 2, TRAFFIC_TIMEOUT);
             killed.process().restart();
             cluster.awaitReady(READY_TIMEOUT);
@@ -95,7 +95,8 @@ final class NodeKillE2E {
             // one of the brokers here speaks in binary headers, which must make no difference
             boolean binary = version == RocketmqVersion.V5_5_0;
             BrokerSpec spec = spec(version, cluster);
-            StockBroker broker = startBroker(lab, binary ? spec.withBinaryHeaders() : spec, cluster);
+            StockBroker broker =
+                    awaitRegistered(StockBroker.start(lab, binary ? spec.withBinaryHeaders() : spec), cluster);
             assertThat(broker.awaitReady()).contains("serializeType=" + (binary ? "ROCKETMQ" : "JSON"));
             createTopic(lab, broker, cluster);
             everyNodeHasTheRoute(cluster, broker);
@@ -113,47 +114,10 @@ final class NodeKillE2E {
         }
     }
 
-    /** As often as a broker allows, so that it registers during an outage too. */
-    private static BrokerSpec spec(RocketmqVersion version, RaftnsCluster cluster) {
-        return BrokerSpec.master(version, "broker-a", cluster.nameServers())
-                .with("registerNameServerPeriod", "10000")
-                .withFlag("-Dtls.server.mode=permissive"); // as it is shipped
-    }
-
-    /** A broker that every node knows. */
-    private static StockBroker startBroker(Lab lab, BrokerSpec spec, RaftnsCluster cluster)
-            throws InterruptedException {
-        StockBroker broker = StockBroker.start(lab, spec);
-        broker.awaitReady();
-        for (RaftnsNode node : cluster.nodes()) {
-            broker.awaitKnownTo(node.address());
-        }
-        return broker;
-    }
-
     /** A topic that every node knows. */
     private static void createTopic(Lab lab, StockBroker broker, RaftnsCluster cluster) throws InterruptedException {
         new MqAdmin(lab, broker.spec().version()).createTopic(cluster.nameServers(), broker, TOPIC);
-        awaitTopic(cluster, TOPIC);
-    }
-
-    private static void awaitTopic(RaftnsCluster cluster, String topic) {
-        for (RaftnsNode node : cluster.nodes()) {
-            await("node " + node.id() + " to know " + topic)
-                    .atMost(REGISTRATION_TIMEOUT)
-                    .pollInterval(POLL)
-                    .ignoreExceptionsInstanceOf(IOException.class)
-                    .until(() ->
-                            RawClient.route(node.address(), topic, ASK_TIMEOUT).code() == 0);
-        }
-    }
-
-    private static void everyNodeHasTheRoute(RaftnsCluster cluster, StockBroker broker) throws IOException {
-        for (RaftnsNode node : cluster.nodes()) {
-            RawResponse route = RawClient.route(node.address(), TOPIC, ASK_TIMEOUT);
-            assertThat(route.code()).as("route by node %s", node.id()).isZero();
-            assertThat(route.body()).contains(broker.address().toString());
-        }
+        awaitTopic(cluster.nodes(), TOPIC);
     }
 
     /** Every node hears of every heartbeat, and no entry comes of it. */
@@ -180,10 +144,6 @@ final class NodeKillE2E {
         }
     }
 
-    private static void allNodesHoldTheSame(Lab lab, RaftnsCluster cluster) throws InterruptedException {
-        printsAndSucceeds(Ns.verifyDeep(lab, cluster), "equal on " + NODES + " nodes");
-    }
-
     /** All side by side: a command idles for five seconds between its last line and its end. */
     private static void adminSeesTheSameOnEveryNode(MqAdmin admin, RaftnsCluster cluster, StockBroker broker)
             throws InterruptedException {
@@ -206,10 +166,5 @@ final class NodeKillE2E {
         for (ChildProcess topicRoute : topicRoutes) {
             printsAndSucceeds(admin.finish(topicRoute), address);
         }
-    }
-
-    private static void printsAndSucceeds(ChildExit command, String... wanted) {
-        assertThat(command.output()).contains(wanted);
-        assertThat(command.code()).as(command.output()).isZero();
     }
 }

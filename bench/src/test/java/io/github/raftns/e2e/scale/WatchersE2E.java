@@ -38,8 +38,9 @@ final class WatchersE2E {
     private static final Logger LOG = LoggerFactory.getLogger(WatchersE2E.class);
 
     private static final int WATCHERS = 10_000;
-    private static final Changes FIRST = new Changes("the first 20 changes of a new process", 20);
-    private static final Changes FOLLOWING = new Changes("the next 30", 30);
+    private static final Changes FIRST =
+            new Changes("the first 20 changes of a new process", 20, Duration.ofSeconds(4));
+    private static final Changes FOLLOWING = new Changes("the next 30", 30, Duration.ofSeconds(2));
     private static final String TOPIC = "Watched";
     /** The node is measured as it is shipped, not as the lab has its many small ones. */
     private static final List<String> SHIPPED = List.of("-XX:TieredStopAtLevel=4", "-XX:-UseSerialGC", "-Xmx1g");
@@ -50,7 +51,8 @@ final class WatchersE2E {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(10);
 
-    private record Changes(String name, int count) {}
+    /** @param medianMax about ten times what two cores need, so that only a change for the worse fails */
+    private record Changes(String name, int count, Duration medianMax) {}
 
     @Test
     void tenThousandWatchersOfOneNodeHearOfEveryChange() throws Exception {
@@ -91,6 +93,9 @@ final class WatchersE2E {
                         part(slowest, 0.5),
                         some.name(),
                         part(slowest, 1));
+                assertThat(Duration.ofMillis(part(slowest, 0.5)))
+                        .as("time until 99 of 100 watchers are notified, median of %s", some.name())
+                        .isLessThan(some.medianMax());
             }
             assertThat(watchers.begunAnew()).as("watches that began anew").isZero();
         }

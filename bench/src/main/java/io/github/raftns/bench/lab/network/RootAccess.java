@@ -1,26 +1,38 @@
 package io.github.raftns.bench.lab.network;
 
 import io.github.raftns.bench.lab.process.Command;
-import java.util.Optional;
+import java.io.UncheckedIOException;
 
-/** What of the operating system the lab may use here: namespaces and mounts want root, and containers often have neither. */
+/**
+ * Checks that this host lets the lab create network namespaces and mounts. A test that needs them fails with the reason
+ * and the remedy. It is never skipped, so a green build has run it.
+ */
 public final class RootAccess {
     private RootAccess() {}
 
-    /** Makes something that wants rights. */
+    /** Creates something that needs root. */
     public interface Attempt<T> {
-        /** @throws IllegalStateException where it is not permitted, with the reason */
+        /** @throws IllegalStateException if the host refuses, with the reason */
         T make() throws InterruptedException;
     }
 
-    /** What was made; empty where that is not permitted, which is printed with its reason. */
-    public static <T> Optional<T> permitted(String what, Attempt<T> attempt) throws InterruptedException {
+    /**
+     * Runs the attempt and returns what it created.
+     *
+     * @param what the test needs, for the message
+     * @throws IllegalStateException if a permission or a tool is missing
+     */
+    public static <T> T require(String what, Attempt<T> attempt) throws InterruptedException {
         try {
             Command.run("unshare", "-n", "-m", "true");
-            return Optional.of(attempt.make());
-        } catch (IllegalStateException notPermitted) {
-            System.out.println("skipped for want of " + what + ": " + notPermitted.getMessage());
-            return Optional.empty();
+            return attempt.make();
+        } catch (IllegalStateException | UncheckedIOException refused) {
+            throw new IllegalStateException(
+                    "This test needs " + what + ", and the host refused: "
+                            + refused.getMessage().strip()
+                            + "\nRun it as root on Linux (in a container: --privileged) with util-linux, iproute2 and"
+                            + " e2fsprogs installed, or leave the group out with -Dgroups=compat,scale.",
+                    refused);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.github.raftns.bench.lab.process.ChildProcess;
 import io.github.raftns.bench.lab.process.JavaProgram;
 import io.github.raftns.bench.lab.process.Lab;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -25,11 +26,9 @@ public final class Driver {
     static ChildProcess startGrpc(Lab lab, String name, List<String> arguments, Consumer<String> listener)
             throws InterruptedException {
         Path home = lab.directory("client-grpc");
-        JavaProgram program = new JavaProgram(
-                Drivers.grpcClassPath(),
-                List.of("-Xmx128m", "-Duser.home=" + home),
-                Drivers.mainClass(name),
-                arguments);
+        List<String> flags = new ArrayList<>(List.of("-Xmx128m", "-Duser.home=" + home));
+        flags.addAll(StockHome.loopbackFlags(home));
+        JavaProgram program = new JavaProgram(Drivers.grpcClassPath(), flags, Drivers.mainClass(name), arguments);
         return lab.start(name, home, program, Map.of(), listener);
     }
 }

@@ -25,7 +25,27 @@ public final class StockHome {
         flags.add("-Xmx" + heapMax);
         flags.add("-XX:MaxDirectMemorySize=512m");
         flags.add("-Duser.home=" + home);
+        flags.addAll(loopbackFlags(home));
         return flags;
+    }
+
+    /**
+     * Keeps a stock process from dialling other machines. It resolves no name but this host's, and if it has no NameServer
+     * address it asks a closed port on loopback instead of RocketMQ's public address server. Later flags override these.
+     */
+    static List<String> loopbackFlags(Path home) {
+        Path hosts = home.resolve("hosts");
+        try {
+            if (Files.notExists(hosts)) {
+                // Stock looks up the name of its own host when it starts.
+                String hostName =
+                        Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+                Files.writeString(hosts, "127.0.0.1 localhost " + hostName + "\n");
+            }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        return List.of("-Djdk.net.hosts.file=" + hosts, "-Drocketmq.namesrv.domain=127.0.0.1:1");
     }
 
     /**

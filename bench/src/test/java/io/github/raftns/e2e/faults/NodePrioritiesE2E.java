@@ -1,8 +1,7 @@
-package io.github.raftns.e2e.compat;
+package io.github.raftns.e2e.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.raftns.bench.lab.node.RaftnsCluster;
 import io.github.raftns.bench.lab.node.ReadyzLeaderLookup;
@@ -20,15 +19,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Whom the kernel runs first, of the threads of a node that was started as the scripts do it (decision 56). */
-@Tag(Group.COMPAT)
+@Tag(Group.FAULTS)
 @Timeout(180)
 final class NodePrioritiesE2E {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Path COLLECTOR = Path.of(System.getProperty("raftns.basedir"), "bin", "lib", "collector.jvm");
 
     @Test
-    void whoWorksWhileAllWaitComesBeforeEventLoopsAndWhoMarksBesideThemDoesNot() throws Exception {
-        assumeTrue(Command.run("nice", "-n", "-20", "nice").strip().equals("-20"), "no right to raise priorities");
+    void stopTheWorldThreadsOutrankEventLoopsAndConcurrentMarkingDoesNot() throws Exception {
+        assertThat(Command.run("nice", "-n", "-20", "nice").strip())
+                .as("This test needs the right to raise thread priorities. Run it as root or with CAP_SYS_NICE,"
+                        + " or leave the group out with -Dgroups=compat,scale.")
+                .isEqualTo("-20");
         List<String> flags = List.of(
                 "-XX:-UseSerialGC",
                 "-XX:+UseG1GC",
