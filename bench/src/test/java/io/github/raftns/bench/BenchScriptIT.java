@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code bin/bench} says before it builds or starts anything. */
+/** Checks the usage errors and help that {@code bin/bench} prints before it builds or starts anything. */
 @Timeout(60)
 final class BenchScriptIT {
     private static final String CHOICES = "Usage: bench versus ";

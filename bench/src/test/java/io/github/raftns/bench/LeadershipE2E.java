@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** That losses of leaders, and their want of cores, can still be brought about. How long a moment takes says nothing. */
+/**
+ * Runs the benchmarks of an undisturbed leader and of lost leaders briefly, to check that they still work. It ignores
+ * their figures.
+ */
 @Tag(Group.SCALE)
 @Timeout(300)
 final class LeadershipE2E {

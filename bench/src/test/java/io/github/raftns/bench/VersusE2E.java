@@ -32,7 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** That every scenario still runs and is written down. What is measured in such a moment says nothing. */
+/**
+ * Runs every benchmark scenario briefly, to check that it still works and writes its result. It ignores the figures.
+ */
 @Tag(Group.SCALE)
 @Timeout(300)
 final class VersusE2E {

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 
-/** How often what a test does to a cluster is done, and with which versions: seldom in a build, often in a proof. */
+/** Supplies the rounds and RocketMQ versions of parameterized tests: few by default, many under {@code bin/prove}. */
 public final class Rounds {
     private Rounds() {}
 

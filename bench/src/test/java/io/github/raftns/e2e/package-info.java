@@ -1,13 +1,11 @@
 /**
- * Robustness: our nodes beside unmodified RocketMQ brokers, clients, {@code mqadmin} and NameServers, every one a
- * process of its own that can be killed, stopped and started again.
+ * Holds the long end-to-end tests, which run raftns nodes and stock RocketMQ brokers, clients, tools and NameServers as
+ * separate processes. {@code mvn verify -Pe2e -Dgroups=NAME} runs one {@link io.github.raftns.e2e.Group}.
  *
- * <p>Owns the lab ({@link io.github.raftns.bench.lab.process.Lab}: directory, ports, children) and what runs in it;
- * keeps class paths and compiled drivers in {@code target/rocketmq} and the log files of every run in {@code
- * target/lab}.
+ * <p>Each test opens a {@link io.github.raftns.bench.lab.process.Lab}, which owns its directory, ports and child
+ * processes. Class paths and compiled drivers are cached in {@code target/rocketmq}, and the logs of every run stay in
+ * {@code target/lab}. Stock code never shares a class path with raftns.
  *
- * <p>Threads: the test thread owns everything; each child has a reader thread, which owns its log file.
- *
- * <p>May know: our nodes by their command line and ports alone. Stock code never shares a class path with ours.
+ * <p>The test thread owns everything, except that each child has a reader thread that owns its log file.
  */
 package io.github.raftns.e2e;

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Everything below a directory, itself included: equal listings mean that nothing was made, removed or written in
+ * Lists a directory and everything below it. Two equal listings mean that nothing was created, removed or written in
  * between.
  *
  * @param entries kind, size and time of the last change, by path

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A node that cannot start as asked says why in one line, ends soon with a code that is not 0, and has changed nothing on disk. */
+/**
+ * Checks that a node that cannot start prints the reason in one line, exits with a code other than 0, and changes
+ * nothing on disk.
+ */
 @Timeout(300)
 final class StartRefusedIT {
     private static final Duration REFUSAL_TIMEOUT = Duration.ofSeconds(60);

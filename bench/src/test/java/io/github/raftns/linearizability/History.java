@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /**
- * All that was done with some registers, each of which had no value at first. Linearizability is a property of each
- * register by itself (Herlihy and Wing), so each has a history of its own. Any thread.
+ * Records all operations on a set of registers that start out empty. Linearizability is a property of each register
+ * alone (Herlihy and Wing), so each is checked separately. Thread-safe.
  */
 public final class History {
     private final LongSupplier nanos;

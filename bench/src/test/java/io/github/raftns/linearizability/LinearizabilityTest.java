@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+/** Checks that the linearizability checker accepts correct histories and rejects faulty ones. */
 @Timeout(120)
 final class LinearizabilityTest {
     private static final Optional<String> NOTHING = Optional.empty();

@@ -4,8 +4,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What one client did with one register and saw of it. A read that failed says nothing and is left out; so is a write
- * that is known to have had no effect.
+ * Describes one read or write of a register by one client. Failed reads, and writes known to have had no effect, are
+ * not recorded.
  *
  * @param client who, for messages alone
  * @param kind what

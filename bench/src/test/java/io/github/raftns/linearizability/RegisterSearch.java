@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The search for an order of one register's operations, after Wing and Gong, with the just-in-time linearization and the
- * memory of Lowe ("Testing for linearizability", 2017): it walks through begins and ends in the order of their time and
- * keeps every state the register can be in. An operation takes effect only when one that ends demands it.
+ * Searches for a valid order of one register's operations. It follows Wing and Gong, with Lowe's just-in-time
+ * linearization and memoization ("Testing for linearizability", 2017): it walks through starts and ends in time order
+ * and keeps every state that the register can be in. An operation takes effect only when one that ends requires it.
  *
  * <p>Three observations keep the states few. A read takes effect as soon as the register holds its value: that changes
  * nothing for others. A write without an outcome matters only as long as its value is read, so it is forgotten after

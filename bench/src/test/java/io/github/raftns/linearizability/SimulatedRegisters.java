@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * Histories of clients that use registers in simulated time: each operation takes effect at one moment of its own. The
- * registers can be made to misbehave once. The same seed gives the same history.
+ * Generates histories of clients that use registers in simulated time, where each operation takes effect at one
+ * instant. The registers can be made to misbehave once. A seed always gives the same history.
  */
 final class SimulatedRegisters {
     /** What a register does wrong, once. */

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A read that fits no order of what happened before it ended.
+ * Describes a read that fits no order of the operations that began before it ended.
  *
  * @param register whose
  * @param read the first such; the fault may lie in a write before it

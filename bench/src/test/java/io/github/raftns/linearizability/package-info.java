@@ -1,12 +1,9 @@
 /**
- * Linearizability: whether what several clients saw of registers could have been seen of registers that do one thing at
- * a time, each operation at one moment between its begin and its end.
+ * Checks whether a history of concurrent reads and writes of registers is linearizable, that is, whether each operation
+ * can have taken effect at one instant between its start and its end.
  *
- * <p>Owns the history of a run ({@link io.github.raftns.linearizability.History}) and the search for an order
- * that explains it.
- *
- * <p>Threads: a history is written by many at once; the search has one.
- *
- * <p>May know: the JDK alone. What a register is made of, and who asks it, is no matter here.
+ * <p>Clients on any thread record operations in a {@link io.github.raftns.linearizability.History}.
+ * {@code RegisterSearch} then looks for a valid order on one thread, and reports a {@code Violation} if there is none.
+ * The package depends only on the JDK.
  */
 package io.github.raftns.linearizability;

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What one server did with a request.
+ * Describes how one server reacted to a request: with a reply, with silence, or by closing the connection.
  *
  * @param kind of what follows only a reply has the rest
  * @param code -1 when there is no reply

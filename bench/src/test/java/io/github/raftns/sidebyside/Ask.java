@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One request, the same for every server.
+ * Describes one request, which is sent unchanged to every server.
  *
  * @param speaker who asks; each speaker has one connection to each server, since a registration is bound to its
  *     connection

@@ -1,6 +1,6 @@
 package io.github.raftns.sidebyside;
 
-/** The releases whose clients and brokers ask; what differs between them is what they put into the header and into their bodies. */
+/** Lists the RocketMQ releases whose clients and brokers are imitated. They differ in their headers and bodies. */
 enum ClientVersion {
     V4_5_0(313),
     V4_9_3(399),

@@ -2,7 +2,10 @@ package io.github.raftns.sidebyside;
 
 import java.util.Set;
 
-/** The request codes of a stock NameServer, from RocketMQ's public {@code RequestCode}; not ours, which are under test. */
+/**
+ * Lists the request codes of a stock NameServer. They come from RocketMQ's {@code RequestCode}, not from the code under
+ * test.
+ */
 final class Codes {
     static final int PUT_KV = 100;
     static final int GET_KV = 101;

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/compatibility.md} holds the tolerated differences with their reasons, those and no others. */
+/** Checks that {@code docs/compatibility.md} lists exactly the tolerated differences, with the same reasons. */
 final class CompatibilityDocumentTest {
     private static final String HEADING = "## Tolerated differences";
 

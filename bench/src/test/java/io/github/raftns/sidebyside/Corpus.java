@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The fixed requests: every code, with good, missing, wrong and hostile fields. Each section is written once and sent
- * as every release in both forms.
+ * Builds the fixed requests: every request code with valid, missing, wrong and hostile fields. Each section is written
+ * once and sent as every release in both header formats.
  */
 final class Corpus {
     private int next;
@@ -88,7 +88,7 @@ final class Corpus {
                         script.ask(Codes.REGISTER_TOPIC)
                                 .with("topic", script.name("T"))
                                 .body(queues(nobody.name(), 4)),
-                        nobody.goodbye(),
+                        nobody.unregister(),
                         nobody.queryVersion(Table.of(1)),
                         nobody.group(),
                         nobody.heartbeat())
@@ -132,11 +132,13 @@ final class Corpus {
                 script.route("T1"),
                 master.register(Table.of(6, first, second)),
                 script.route("T1"));
-        script.add(master.goodbye()).reads("C", "T1", "T2", "T3").add(slave.queryVersion(Table.of(1)), master.group());
+        script.add(master.unregister())
+                .reads("C", "T1", "T2", "T3")
+                .add(slave.queryVersion(Table.of(1)), master.group());
         script.add(slave.register(Table.of(3, first, second)), script.route("T1"));
         script.add(master.register(Table.of(7, first, second)), script.route("T2"));
-        script.add(master.goodbye(), slave.goodbye()).reads("C", "T1", "T2", "T3");
-        return script.add(other.goodbye()).reads("C", "T1").end();
+        script.add(master.unregister(), slave.unregister()).reads("C", "T1", "T2", "T3");
+        return script.add(other.unregister()).reads("C", "T1").end();
     }
 
     private static Section keyValues(Script script) {
@@ -261,13 +263,13 @@ final class Corpus {
                             .with("heartbeatTimeoutMillis", "100000"));
                 }
                 script.reads("C", "T1", "T2").add(master.group());
-                script.add(master.goodbye()).reads("C", "T1", "T2").add(master.group());
+                script.add(master.unregister()).reads("C", "T1", "T2").add(master.group());
                 script.add(slave.register(table).with("enableActingMaster", acting))
                         .reads("C", "T1", "T2");
-                script.add(slave.goodbye()).reads("C", "T1", "T2").add(master.group());
+                script.add(slave.unregister()).reads("C", "T1", "T2").add(master.group());
                 script.add(master.register(table).with("enableActingMaster", acting))
                         .reads("C", "T1", "T2");
-                script.add(master.goodbye(), second.goodbye()).reads("C", "T1");
+                script.add(master.unregister(), second.unregister()).reads("C", "T1");
             }
         }
         return script.setting("supportActingMaster", false).end();
@@ -343,7 +345,7 @@ final class Corpus {
                         master.registerCompressed(table).with("compressed", "TRUE"),
                         master.registerCompressed(table).body(EncodedBody.owning(Arrays.copyOf(zlib, zlib.length / 2))),
                         master.registerCompressed(Table.of(2, table.topics())).with("bodyCrc32", "0"),
-                        master.goodbye(),
+                        master.unregister(),
                         good.body(EncodedBody.EMPTY),
                         script.ask(Codes.CLUSTER_INFO),
                         master.identified(Codes.QUERY_VERSION).body(table.dataVersion(script.version())),
@@ -389,14 +391,15 @@ final class Corpus {
             String name = script.name(hostile.get(at));
             Member member = new Member(name, name, 0, "127.9.0.1:" + (1300 + at), script.version(), script.form());
             script.add(namedSo(script, name));
-            script.add(member.group(), member.heartbeat(), member.queryVersion(Table.of(1)), member.goodbye());
+            script.add(member.group(), member.heartbeat(), member.queryVersion(Table.of(1)), member.unregister());
             script.add(member.register(Table.of(1, ReportedTopic.of(name), ReportedTopic.of(script.name("T")))));
             script.add(namedSo(script, name));
             script.add(member.group(), member.queryVersion(Table.of(1)));
-            if (!name.endsWith("xxx")) { // stock takes the long one, so its tables are other ones until the goodbye
+            if (!name.endsWith(
+                    "xxx")) { // stock takes the long one, so its tables are other ones until the unregistration
                 script.reads("C", "T");
             }
-            script.add(member.goodbye());
+            script.add(member.unregister());
         }
         return script.reads("C", "T").end();
     }
@@ -426,11 +429,11 @@ final class Corpus {
         // another address for the same id
         script.add(first.register(table), first.at("127.9.0.1:1202").register(table))
                 .reads("C", "T1");
-        script.add(first.goodbye()).reads("C", "T1"); // of the address that lost the id
-        script.add(first.at("127.9.0.1:1202").goodbye()).reads("C", "T1");
+        script.add(first.unregister()).reads("C", "T1"); // of the address that lost the id
+        script.add(first.at("127.9.0.1:1202").unregister()).reads("C", "T1");
         // another id for the same address
         script.add(first.register(table), first.id(3).register(table)).reads("C", "T1");
-        script.add(first.id(3).goodbye()).reads("C", "T1");
+        script.add(first.id(3).unregister()).reads("C", "T1");
         // a newer master
         script.add(
                         first.register(table.state(2)),
@@ -439,19 +442,19 @@ final class Corpus {
                         first.at("127.9.0.1:1202").register(table.state(3)),
                         script.route("T1"))
                 .reads("C", "T1");
-        script.add(first.at("127.9.0.1:1202").goodbye(), first.goodbye()).reads("C", "T1");
+        script.add(first.at("127.9.0.1:1202").unregister(), first.unregister()).reads("C", "T1");
         // a single topic at first
         Member lonely = script.member("C", "b2", 0, 1203);
         script.add(lonely.register(Table.of(1, ReportedTopic.of(script.name("T1")))))
                 .reads("C", "T1");
-        script.add(lonely.goodbye()).reads("C", "T1");
+        script.add(lonely.unregister()).reads("C", "T1");
         // one name in two clusters
         Member elsewhere = script.member("D", "b", 1, 1204);
         script.add(first.register(table), elsewhere.register(table))
                 .reads("C", "T1")
                 .reads("D", "T1");
         script.add(elsewhere.queryVersion(table), elsewhere.group(), elsewhere.heartbeat());
-        script.add(elsewhere.goodbye(), first.goodbye()).reads("C", "T1").reads("D", "T1");
+        script.add(elsewhere.unregister(), first.unregister()).reads("C", "T1").reads("D", "T1");
         return script.end(true);
     }
 
@@ -524,7 +527,7 @@ final class Corpus {
                         master.identified(Codes.QUERY_VERSION)
                                 .with("brokerId", "x")
                                 .body(table.dataVersion(script.version())),
-                        master.goodbye().with("brokerId", "x"))
+                        master.unregister().with("brokerId", "x"))
                 .reads("C", "T1")
                 .end();
     }
@@ -553,7 +556,8 @@ final class Corpus {
         }
         for (String field : List.of("brokerName", "brokerAddr", "brokerId", "clusterName")) {
             script.add(
-                    master.goodbye().without(field), master.queryVersion(table).without(field));
+                    master.unregister().without(field),
+                    master.queryVersion(table).without(field));
         }
         Ask put = script.ask(Codes.PUT_KV)
                 .with("namespace", script.name("ns"))

@@ -3,7 +3,7 @@ package io.github.raftns.sidebyside;
 import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
 
 /**
- * A difference that no entry of the list explains.
+ * Describes a difference between two replies that {@link ToleratedDifferences} does not explain.
  *
  * @param step in the sequence, from 0
  * @param replies as they came

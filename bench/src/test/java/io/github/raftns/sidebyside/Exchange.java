@@ -3,7 +3,7 @@ package io.github.raftns.sidebyside;
 import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
 
 /**
- * What a tolerated difference may depend on besides the replies.
+ * Holds what a tolerated difference may depend on besides the two replies.
  *
  * @param stock the server that is compared with
  * @param history what was asked before in the same sequence, this request included

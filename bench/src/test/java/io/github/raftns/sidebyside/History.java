@@ -11,7 +11,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** What was asked in one sequence so far. Used by one thread. */
+/** Records the requests sent so far in one sequence. Used by one thread. */
 final class History {
     private static final Pattern NEWER_MASTER = Pattern.compile("\"stateVersion\":[1-9]");
     private static final Pattern SWITCHES_OF_5 =

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * JSON that keeps each token as it was written, so that quoting and escapes can be compared; it also takes the integer
- * keys without quotes of the legacy dialect.
+ * Parses JSON and keeps each token as written, so that quoting and escapes can be compared. It also accepts the
+ * unquoted integer keys of stock's legacy dialect.
  */
 sealed interface Json {
     /** As written, members and elements in the order they stand in. */

@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * One speaker's connection to one server. One question at a time. While it awaits an answer it tells a server that asks something itself that it does not know that, as
- * brokers do: a server that wants to know whether a broker is there would else wait in vain.
+ * Connects one sender to one server, with one request in flight. While it waits it answers the server's probes with
+ * "not supported", as brokers do.
  */
 final class Line implements AutoCloseable {
     /** Longer than any server takes to answer, or to give a request up. */

@@ -5,7 +5,7 @@ import io.github.raftns.rpc.model.EncodedBody;
 import java.util.zip.CRC32;
 
 /**
- * A broker that asks: the requests that name it, by the connection that is its own.
+ * Builds the requests of one broker, which all go over that broker's own connection.
  *
  * @param address loopback, for a server may try to reach it
  */
@@ -28,7 +28,7 @@ record Member(String cluster, String name, long id, String address, ClientVersio
                 .body(body);
     }
 
-    Ask goodbye() {
+    Ask unregister() {
         return identified(Codes.UNREGISTER_BROKER);
     }
 

@@ -1,6 +1,6 @@
 package io.github.raftns.sidebyside;
 
-/** The two replies to one request. */
+/** Holds the reply of a stock server and the reply of raftns to one request. */
 record Pair(Answer stock, Answer ours) {
     /** Nothing is left of the difference. */
     Pair settled() {

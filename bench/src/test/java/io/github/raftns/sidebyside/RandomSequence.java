@@ -8,12 +8,13 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Requests drawn by a seed over a small world: 3 clusters, 6 broker names with ids 0 to 2, 12 topics. Every sequence of
- * one seed is the same but for the prefix of its names, which is as long as any other.
+ * Generates requests from a seed over 3 clusters, 6 broker names with ids 0 to 2, and 12 topics. Sequences of one seed
+ * differ only in the prefix of their names, which has a fixed length.
  *
- * <p>Sequences of odd seeds say only what a 4.9 server understands too, so that both releases are compared to the end.
- * In those of even seeds there are also acting masters, zones, static mappings, ids claimed from two addresses, 217,
- * 318 and 904; from the first of these on, reads are compared with 5.5.0 alone.
+ * <p>Odd seeds use only what a 4.9 server understands, so both releases are compared to the end. Even seeds add acting
+ * masters, zones, static mappings, ids claimed from two addresses, {@code REGISTER_TOPIC_IN_NAMESRV},
+ * {@code UPDATE_NAMESRV_CONFIG} and {@code BROKER_HEARTBEAT}. From the first of these on, reads are compared with 5.5.0
+ * alone.
  */
 final class RandomSequence {
     private static final int CLUSTERS = 3;
@@ -128,7 +129,7 @@ final class RandomSequence {
         if (draw < 37) {
             Member member = member();
             reported.remove(member);
-            return member.goodbye();
+            return member.unregister();
         }
         if (draw < 60) {
             Ask route = plain(Codes.ROUTE).with("topic", topic());

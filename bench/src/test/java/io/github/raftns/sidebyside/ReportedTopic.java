@@ -1,6 +1,6 @@
 package io.github.raftns.sidebyside;
 
-/** A topic as a broker reports it. */
+/** Describes a topic as a broker reports it. */
 record ReportedTopic(String name, int readQueues, int writeQueues, int permission, int flags) {
     static ReportedTopic of(String name) {
         return new ReportedTopic(name, 4, 4, 6, 0);

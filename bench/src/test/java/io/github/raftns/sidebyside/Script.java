@@ -14,7 +14,7 @@ final class Script {
     private final ClientVersion version;
     private final HeaderForm form;
     private final List<Ask> asks = new ArrayList<>();
-    private final Set<Ask> goodbyes = new LinkedHashSet<>();
+    private final Set<Ask> unregistrations = new LinkedHashSet<>();
     private final List<Ask> after = new ArrayList<>();
 
     /** @param prefix of all names, so that no section meets what another one left */
@@ -56,7 +56,7 @@ final class Script {
     /** What the request leaves is taken away at the end. */
     private void clearAfter(Ask ask) {
         if (ask.code() == Codes.REGISTER_BROKER && ask.fields().containsKey("brokerAddr")) {
-            Ask goodbye = new Ask(
+            Ask unregister = new Ask(
                     ask.speaker(),
                     Codes.UNREGISTER_BROKER,
                     ask.version(),
@@ -64,7 +64,7 @@ final class Script {
                     false,
                     ask.fields(),
                     EncodedBody.EMPTY);
-            goodbyes.add(goodbye);
+            unregistrations.add(unregister);
         } else if (ask.code() == Codes.PUT_KV && ask.fields().containsKey("key")) {
             after.add(new Ask(
                     ask.speaker(),
@@ -104,7 +104,7 @@ final class Script {
     }
 
     Section end(boolean damages) {
-        List<Ask> all = new ArrayList<>(goodbyes);
+        List<Ask> all = new ArrayList<>(unregistrations);
         all.addAll(after);
         return new Section(section + client(version, form), asks, all, damages);
     }

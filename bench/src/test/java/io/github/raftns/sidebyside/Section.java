@@ -3,7 +3,7 @@ package io.github.raftns.sidebyside;
 import java.util.List;
 
 /**
- * A part of the corpus that begins with empty tables.
+ * Holds a part of the corpus that starts from empty tables.
  *
  * @param asks compared one by one
  * @param after clears the tables again; not compared

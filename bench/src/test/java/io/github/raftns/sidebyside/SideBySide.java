@@ -17,8 +17,8 @@ import java.util.concurrent.Executors;
 import java.util.function.IntSupplier;
 
 /**
- * One stock NameServer of each release, each a process, beside three nodes of ours; and the ways to ask them. Used by
- * the test thread, which has each server asked on a thread of its own.
+ * Runs one stock NameServer process of each release beside three raftns nodes in this JVM, and sends them the same
+ * requests. Used by the test thread, which calls each server on a separate thread.
  */
 public final class SideBySide implements AutoCloseable {
     static final int FIRST_NODE = 1;
@@ -151,7 +151,7 @@ public final class SideBySide implements AutoCloseable {
 
     /**
      * To our nodes alone, each request to the node that is named for it; returns the answers. Who registers with another
-     * node than before leaves the former one, and whoever said goodbye leaves altogether: a goodbye speaks for the
+     * node than before leaves the former one, and whoever unregistered leaves altogether: an unregistration speaks for the
      * registration that was last acknowledged on its connection, and real brokers say it on all of theirs. For anything
      * else no connection ends: a broker without the one that it registered by counts as dead after two seconds, as
      * nobody listens at its address.

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The same requests to stock NameServers and to a cluster of ours get the same replies, but for the differences on the
- * list.
+ * Checks that stock NameServers and raftns give the same replies to the whole corpus and to random sequences, except
+ * for {@link ToleratedDifferences}.
  *
  * <p>{@code -Draftns.sidebyside.seeds=N} plays N random sequences, 6 without it. {@code -Draftns.sidebyside.seed=S}
  * begins with another seed.
@@ -98,7 +98,7 @@ final class SideBySideE2E {
     /** A stall of the machine explains one or two; more is a fault of ours. */
     @Test
     @Order(4)
-    void hardlyAnyRequestEndsWithoutAWord() {
+    void hardlyAnyRequestHasAnUnknownOutcome() {
         assertThat(all.askedAgain()).hasSizeLessThan(3);
     }
 

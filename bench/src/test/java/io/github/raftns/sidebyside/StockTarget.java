@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.util.Set;
 import org.awaitility.Awaitility;
 
-/** A stock NameServer, with what one must know to ask it in step with others. */
+/** Sends requests to a stock NameServer, allowing for requests that it ignores or applies asynchronously. */
 final class StockTarget extends Target {
     /** Codes of 5.x; 4.9.7 does not answer what it does not know. */
     private static final Set<Integer> SINCE_5 = Set.of(Codes.REGISTER_TOPIC, Codes.MEMBER_GROUP, Codes.HEARTBEAT);
 
-    private static final Duration GOODBYE_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration UNREGISTER_TIMEOUT = Duration.ofSeconds(20);
     private static final Ask SENTINEL = Ask.of(Codes.REGISTER_BROKER)
             .by("sentinel")
             .with("clusterName", "sentinel")
@@ -38,26 +38,26 @@ final class StockTarget extends Target {
     Answer ask(Ask ask) {
         Answer answer = super.ask(ask);
         if (ask.code() == Codes.UNREGISTER_BROKER && version != RocketmqVersion.V4_9_7) {
-            awaitGoodbyes();
+            awaitUnregistrations();
         }
         return answer;
     }
 
     /**
-     * 5.x queues goodbyes and one thread takes them out in their order: when one that is said now has had its effect,
-     * so have those before it. A batch that fails at a malformed goodbye may take ours with it, so it is said until it
+     * 5.x queues unregistrations and one thread takes them out in their order: when one that is said now has had its effect,
+     * so have those before it. A batch that fails at a malformed unregistration may take ours with it, so it is said until it
      * is heard.
      */
-    private void awaitGoodbyes() {
+    private void awaitUnregistrations() {
         super.ask(SENTINEL);
-        Ask goodbye = SENTINEL.to(Codes.UNREGISTER_BROKER);
+        Ask unregister = SENTINEL.to(Codes.UNREGISTER_BROKER);
         Ask members = Ask.of(Codes.MEMBER_GROUP).with("clusterName", "sentinel").with("brokerName", "sentinel");
         Awaitility.await()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(1))
-                .atMost(GOODBYE_TIMEOUT)
+                .atMost(UNREGISTER_TIMEOUT)
                 .until(() -> {
-                    super.ask(goodbye);
+                    super.ask(unregister);
                     return super.ask(members).body().contains("\"brokerAddrs\":{}");
                 });
     }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.zip.DeflaterOutputStream;
 
 /**
- * The body of a registration.
+ * Builds the body of a registration.
  *
  * @param counter and {@code stateVersion}: of the data version
  * @param mapped of the topics, those with a static mapping of two queues; only 5.x can say it

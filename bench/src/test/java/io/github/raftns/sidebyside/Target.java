@@ -4,7 +4,7 @@ import io.github.raftns.rpc.model.HostPort;
 import java.util.HashMap;
 import java.util.Map;
 
-/** One server that is asked, over one connection for each speaker. Used by one thread at a time. */
+/** Sends requests to one server, over one connection for each sender. Used by one thread at a time. */
 sealed class Target implements AutoCloseable permits StockTarget {
     /** Harmless, known to every server, answered at once. */
     static final Ask BEHIND = Ask.of(Codes.GET_KV).with("namespace", "none").with("key", "none");

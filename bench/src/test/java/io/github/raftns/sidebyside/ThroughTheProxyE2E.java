@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What clients of every release ask in both forms gets the same reply from a node and through the proxy. */
+/** Checks that a node and {@code ns proxy} give the same reply to clients of every release, in both header formats. */
 @Tag(Group.COMPAT)
 @Timeout(600)
 class ThroughTheProxyE2E {

@@ -4,7 +4,7 @@ import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
 import java.util.Set;
 
 /**
- * One way in which our reply may differ from a stock one.
+ * Describes one way in which a reply of raftns may differ from stock's.
  *
  * @param id as in {@code docs/compatibility.md}
  * @param stock the releases from which we differ so

@@ -14,7 +14,10 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** All of them; {@code docs/compatibility.md} repeats each with its reason. */
+/**
+ * Lists every way in which raftns may reply differently from stock. {@code docs/compatibility.md} repeats each with its
+ * reason.
+ */
 final class ToleratedDifferences {
     private static final Set<RocketmqVersion> OLD = Set.of(RocketmqVersion.V4_9_7);
     private static final Set<RocketmqVersion> NEW = Set.of(RocketmqVersion.V5_5_0);

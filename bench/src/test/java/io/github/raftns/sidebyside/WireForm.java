@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Frames as the public remoting protocol defines them; written anew here so that no error of our codecs can hide in both ends. */
+/**
+ * Writes and reads frames of the remoting protocol. It shares no code with the server, so that a codec bug cannot
+ * cancel itself out.
+ */
 final class WireForm {
     private static final int FRAME_BYTES_MAX = 16 * 1024 * 1024;
     private static final int REPLY = 1;

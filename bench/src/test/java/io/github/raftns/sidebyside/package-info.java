@@ -1,6 +1,8 @@
 /**
- * The same requests to stock NameServers and to a cluster of ours: every difference between the replies is either on
- * the list of {@link io.github.raftns.sidebyside.ToleratedDifferences} or a fault. Requests are written and
- * replies read by hand, by no code under test.
+ * Sends the same requests to stock NameServers and to raftns, and compares the replies.
+ *
+ * <p>{@code Corpus} and {@code RandomSequence} produce the requests, {@link io.github.raftns.sidebyside.SideBySide}
+ * sends them, and {@code Comparison} fails on any difference that {@code ToleratedDifferences} does not list.
+ * {@code WireForm} writes and reads the frames without the code under test. The test thread owns all state.
  */
 package io.github.raftns.sidebyside;

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+/** Checks the benchmarks' load generator against a scripted server on a real socket. */
 @Timeout(60)
 final class LoadIT {
     private static final Duration MOMENT = Duration.ofMillis(20);

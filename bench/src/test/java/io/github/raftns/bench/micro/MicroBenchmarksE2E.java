@@ -15,7 +15,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** That every benchmark still runs; its figures say nothing here. */
+/** Runs every JMH benchmark briefly, to check that it still works. It ignores the figures. */
 @Tag(Group.SCALE)
 @Timeout(120)
 final class MicroBenchmarksE2E {

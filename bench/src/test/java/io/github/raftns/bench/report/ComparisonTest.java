@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What is said of figures: every verdict here is a hair's breadth from the other one. */
+/** Checks how benchmark figures are rated, with values just on either side of each threshold. */
 final class ComparisonTest {
     private static final Named SMALL =
             new Named("small", List.of(Bound.share(Figure.CPU, 0.2), Bound.absolute(Figure.LOG_ENTRIES, 0)));

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+/** Checks the failover benchmark against a scripted server and a pretended loss of the leader. */
 @Timeout(60)
 final class FailoverIT {
     private static final int REFUSED = 5;

@@ -32,9 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A stock master and its slave, which acts in its place: the master is killed and comes back. A slave of 5.x keeps in
- * touch either by what 4.9 NameServers understand (105 and 322), which is the default, or by codes of 5.x alone (901
- * and 904).
+ * Kills and restarts a stock master, and checks that its slave acts as master meanwhile. A 5.x slave by default uses
+ * the requests that 4.9 NameServers understand ({@code GET_ROUTEINFO_BY_TOPIC} and {@code QUERY_DATA_VERSION}), or else
+ * those of 5.x alone ({@code GET_BROKER_MEMBER_GROUP} and {@code BROKER_HEARTBEAT}). Both ways are tested.
  */
 @Tag(Group.COMPAT)
 @Timeout(480)
@@ -47,7 +47,7 @@ final class ActingMasterE2E {
 
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(60);
-    /** Its own time without a sign of life is ten seconds. */
+    /** Its own time without a contact is ten seconds. */
     private static final Duration EXPIRY_TIMEOUT = Duration.ofSeconds(60);
     /** A broker that comes back first agrees with the other members of its group. */
     private static final Duration RETURN_TIMEOUT = Duration.ofMinutes(2);

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Stock clients that are told no address, only who serves the list of them; and nodes that hang. */
+/**
+ * Checks that stock clients find the nodes through the address list served over HTTP, and that a paused node leaves
+ * that list.
+ */
 @Tag(Group.COMPAT)
 @Timeout(300)
 final class AddressServerE2E {

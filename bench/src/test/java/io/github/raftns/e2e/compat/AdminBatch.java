@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Many commands of the unmodified {@code mqadmin}, one after another in one process: each in a process of its own would
- * take seconds. See {@code LabAdmin} for the words "until" and "unless" before a command. Owned by the test thread.
+ * Runs many stock {@code mqadmin} commands in one process, because a process for each would take seconds.
+ * {@code LabAdmin} explains the prefixes "until" and "unless". Owned by the test thread.
  */
 final class AdminBatch {
     private static final Duration COMMAND_MAX = Duration.ofSeconds(20);

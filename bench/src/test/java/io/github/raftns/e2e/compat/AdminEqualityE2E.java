@@ -29,9 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * {@code mqadmin} of both versions: every command that talks to a NameServer, against a stock one and against a cluster
- * of ours, each with a broker of its own. Both print the same and end alike; addresses, times and what is said once for
- * each NameServer aside.
+ * Runs every {@code mqadmin} command that talks to a NameServer against stock and against raftns, each with its own
+ * broker, in both versions. Output and outcome must be equal, apart from addresses, times and lines printed once for
+ * each NameServer.
  */
 @Tag(Group.COMPAT)
 @Timeout(600)

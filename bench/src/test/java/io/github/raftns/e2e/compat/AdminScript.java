@@ -17,7 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The commands of {@code mqadmin} that are compared, and one run of them against some NameServers. */
+/** Holds the {@code mqadmin} commands that are compared, and runs them against a list of NameServers. */
 final class AdminScript {
     private static final Duration SCRIPT_MAX = Duration.ofMinutes(8);
 

@@ -34,8 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Unmodified brokers of both versions, with every way they have to frame and to register, on one cluster of ours. A
- * build runs a choice in which each version, header and form occurs; a proof ({@code -Draftns.full}) runs all.
+ * Registers stock brokers of both versions with one cluster, in every header format and form of registration. By
+ * default it runs a selection in which each version, format and form occurs. {@code -Draftns.full} runs all
+ * combinations.
  */
 @Tag(Group.COMPAT)
 @Timeout(600)

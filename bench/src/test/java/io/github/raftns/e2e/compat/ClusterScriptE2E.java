@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scripts with real nodes. What they refuse and how they fail is tested with small programs in the client's module. */
+/**
+ * Runs {@code bin/cluster} and {@code bin/ns} with real nodes. The client module tests their refusals and failures with
+ * fake nodes.
+ */
 @Tag(Group.COMPAT)
 @Timeout(240)
 final class ClusterScriptE2E {

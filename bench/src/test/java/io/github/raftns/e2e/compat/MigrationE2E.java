@@ -29,9 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Follows {@code docs/migration.md} from a stock NameServer to a cluster of ours, heading by heading, with a broker of
- * each version and a producer that must never fail to send. On the way it goes back once: a stopped stock NameServer is
- * started again.
+ * Follows {@code docs/operations/migration.md} step by step from a stock NameServer to raftns, with a broker of each
+ * version and a producer whose sends must never fail. It also undoes one step, by restarting the stopped stock
+ * NameServer.
  */
 @Tag(Group.COMPAT)
 @Timeout(570)

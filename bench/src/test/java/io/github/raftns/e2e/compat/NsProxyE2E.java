@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Unmodified clients that know {@code ns proxy} alone, and a leader that hangs behind it. */
+/** Checks that stock clients that know only the address of {@code ns proxy} keep working while the leader is paused. */
 @Tag(Group.COMPAT)
 @Timeout(420)
 final class NsProxyE2E {

@@ -27,10 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * The lab works against the stock NameServer: what the robustness tests say about ours is measured by the same means,
- * and these means are right.
- */
+/** Runs the lab against a stock NameServer, as a control for the tools with which the other tests observe raftns. */
 @Tag(Group.COMPAT)
 @Timeout(240)
 final class StockLabE2E {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Stock clients with {@code tls.enable=true}, and a node with the properties that operators of the stock server have. */
+/** Connects stock clients with {@code tls.enable=true} to a node that is configured with stock's TLS properties. */
 @Tag(Group.COMPAT)
 @Timeout(240)
 final class StockTlsE2E {

@@ -42,9 +42,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What clients notice when the node they use is hurt in every way. The native one looks 500 topics up a second and misses
- * none, and loses no change; what stock ones miss is printed beside it. Two rounds in a build, {@code -Draftns.rounds} in a
- * proof, which alone holds the promised times: builds share their machine with others.
+ * Injects every {@link NodeFault} into the node that a client uses. The native client makes 500 lookups a second, and
+ * must miss none and lose no write. What stock clients miss is printed for comparison.
+ *
+ * <p>{@code -Draftns.rounds} sets the number of rounds. The bound on the 99.9th percentile of lookups applies only with
+ * {@code -Draftns.full}. Needs root.
  */
 @Tag(Group.FAULTS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -75,7 +77,7 @@ final class ClientFaultsE2E {
 
     @BeforeAll
     void start() throws Exception {
-        lab = FaultLab.open("client-accidents");
+        lab = FaultLab.open("client-faults");
         client = NameServerClient.start(
                 ClientOptions.of(lab.cluster().nameServers()).withCallbacks(Runnable::run));
         broker = SteadyBroker.register(client, "steady", lab.spareBrokerAddress());
@@ -92,32 +94,32 @@ final class ClientFaultsE2E {
         }
     }
 
-    static Stream<Arguments> accidents() {
-        return Rounds.numbers().boxed().flatMap(ClientFaultsE2E::accidentsOf);
+    static Stream<Arguments> faults() {
+        return Rounds.numbers().boxed().flatMap(ClientFaultsE2E::faultsOf);
     }
 
-    /** They are here for comparison: one accident in a build, which shows that they are measured at all. */
-    static Stream<Arguments> accidentsOfStockClients() {
+    /** They are here for comparison: one fault in a build, which shows that they are measured at all. */
+    static Stream<Arguments> faultsOfStockClients() {
         if (!TestJvm.isFullForm()) {
             return Stream.of(Arguments.of(NodeFault.LEADER_STOPPED, 1));
         }
         return IntStream.rangeClosed(1, Math.min(TestJvm.rounds(), STOCK_ROUNDS_MAX))
                 .boxed()
-                .flatMap(ClientFaultsE2E::accidentsOf);
+                .flatMap(ClientFaultsE2E::faultsOf);
     }
 
-    private static Stream<Arguments> accidentsOf(int round) {
-        return Stream.of(NodeFault.values()).map(accident -> Arguments.of(accident, round));
+    private static Stream<Arguments> faultsOf(int round) {
+        return Stream.of(NodeFault.values()).map(fault -> Arguments.of(fault, round));
     }
 
     @ParameterizedTest(name = "{0}, round {1}")
-    @MethodSource("accidents")
+    @MethodSource("faults")
     @Order(1)
-    void theNativeClientMissesNothingWhileTheNodeItUsesIsHurt(NodeFault accident, int round) throws Exception {
+    void theNativeClientMissesNothingWhileTheNodeItUsesIsHurt(NodeFault fault, int round) throws Exception {
 
         History history = new History(System::nanoTime);
         KvRegisters registers =
-                new KvRegisters(1, client, Freshness.linearizable(), accident.name() + "-" + round, history);
+                new KvRegisters(1, client, Freshness.linearizable(), fault.name() + "-" + round, history);
         List<String> topics = lab.topics();
         try (OpenLoopRequests lookups = OpenLoopRequests.begin(
                         LOOKUPS_PER_SECOND, number -> lookUp(topics.get(number % topics.size())));
@@ -128,19 +130,19 @@ final class ClientFaultsE2E {
                 OpenLoopRequests watching = OpenLoopRequests.begin(CHANGES_PER_SECOND, number -> broker.look())) {
             lookups.answers().awaitFirst(LOOKUPS_PER_SECOND, ANSWER_TIMEOUT);
             RaftnsNode victim = lab.node(home);
-            lab.cast(accident, round, victim);
-            Span span = lab.suffer(accident, victim);
+            lab.cast(fault, round, victim);
+            Span span = lab.suffer(fault, victim);
             Summary looked = during(lookups, span);
             Summary changed = during(changes, span);
             Summary registered = during(registrations, span);
             Duration firstChange = changes.answers().firstSuccess(span.fromNanos());
             Duration firstRegistration = registrations.answers().firstSuccess(span.fromNanos());
-            table.add("native client", accident, looked);
-            figures.time(accident.toString(), "lookups, p99.9", looked.p999());
-            figures.time(accident.toString(), "first change", firstChange);
-            figures.time(accident.toString(), "first registration", firstRegistration);
+            table.add("native client", fault, looked);
+            figures.time(fault.toString(), "lookups, p99.9", looked.p999());
+            figures.time(fault.toString(), "first change", firstChange);
+            figures.time(fault.toString(), "first registration", firstRegistration);
             figures.round(
-                    accident.toString(),
+                    fault.toString(),
                     round,
                     "lookups: " + looked + "; changes: " + changed + "; registrations: " + registered);
 
@@ -148,7 +150,7 @@ final class ClientFaultsE2E {
             assertThat(during(watching, span).failures())
                     .as("registrations seen")
                     .isEmpty();
-            if (accident == NodeFault.TWO_OVERLOADED) {
+            if (fault == NodeFault.TWO_OVERLOADED) {
                 assertThat(changed.failures()).as("calls while one has room").isEmpty();
             }
             if (TestJvm.isFullForm()) {
@@ -186,12 +188,12 @@ final class ClientFaultsE2E {
     }
 
     @ParameterizedTest(name = "{0}, round {1}")
-    @MethodSource("accidentsOfStockClients")
+    @MethodSource("faultsOfStockClients")
     @Order(2)
-    void whatStockClientsMissIsPrinted(NodeFault accident, int round) throws Exception {
+    void whatStockClientsMissIsPrinted(NodeFault fault, int round) throws Exception {
 
         RaftnsNode victim = lab.cluster().nodes().get(round % 3);
-        lab.cast(accident, round, victim);
+        lab.cast(fault, round, victim);
         List<HostPort> nodes = new ArrayList<>(
                 lab.cluster().nodes().stream().map(RaftnsNode::address).toList());
         nodes.remove(victim.address());
@@ -206,12 +208,12 @@ final class ClientFaultsE2E {
         for (StockLookups each : clients.values()) {
             each.awaitReady();
         }
-        Span span = lab.suffer(accident, victim);
+        Span span = lab.suffer(fault, victim);
         for (Map.Entry<String, StockLookups> each : clients.entrySet()) {
             Summary looked = each.getValue().during(span);
             each.getValue().end();
-            table.add(each.getKey(), accident, looked);
-            figures.round(accident + ", " + each.getKey(), round, looked.toString());
+            table.add(each.getKey(), fault, looked);
+            figures.round(fault + ", " + each.getKey(), round, looked.toString());
             assertThat(looked.asked()).isPositive();
         }
         proxy.process().kill();

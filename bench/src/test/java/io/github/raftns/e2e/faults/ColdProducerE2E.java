@@ -26,9 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A stock producer without a route takes any error code for "no such topic" and has the topic created on whatever
- * broker creates topics by itself. One broker here owns the topics, the other one only waits for that to happen.
- * Whatever befalls our nodes, a producer must reach the owner or be shown a closed connection (promise R5).
+ * Checks that no fault of the nodes makes a stock producer create a topic on the wrong broker. A producer without a
+ * route takes any error code for "no such topic" and sends to any broker that creates topics automatically. Here one
+ * broker owns the topics and another would create them, so the producer must either reach the owner or see a closed
+ * connection.
  */
 @Tag(Group.FAULTS)
 @Timeout(420)

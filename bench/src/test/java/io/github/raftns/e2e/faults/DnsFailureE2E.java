@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * DNS fails and hangs for a minute (ten in a proof), and nodes that are known by name alone end meanwhile: the broker goes
- * on beating and never leaves a route.
+ * Checks that a broker keeps sending heartbeats and stays in its routes while DNS fails or hangs and nodes that it
+ * knows only by name go down. The outage lasts one minute, or ten with {@code -Draftns.full}.
  */
 @Tag(Group.FAULTS)
 @Timeout(1_200)

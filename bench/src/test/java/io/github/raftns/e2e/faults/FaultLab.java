@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Three nodes, on hosts of their own where that is permitted, that are hurt in every way their clients must bear, and
- * simulated brokers that are well. Owned by the test thread.
+ * Runs three nodes in network namespaces with healthy simulated brokers, and injects a {@link NodeFault} on request.
+ * Needs root. Owned by the test thread.
  */
 final class FaultLab implements AutoCloseable {
     private static final int NODES = 3;
@@ -52,7 +52,7 @@ final class FaultLab implements AutoCloseable {
     private final int brokerPort;
 
     /**
-     * When an accident happened, by {@link System#nanoTime()}.
+     * When a fault happened, by {@link System#nanoTime()}.
      *
      * @param untilNanos when all nodes were well again, and a second more
      */
@@ -132,14 +132,14 @@ final class FaultLab implements AutoCloseable {
     }
 
     /**
-     * Gives the node the part it has in the accident: to lead, or not to. Where that is open it leads in odd rounds.
+     * Gives the node the part it has in the fault: to lead, or not to. Where that is open it leads in odd rounds.
      *
      * @param victim whom it will happen to
      */
-    void cast(NodeFault accident, int round, RaftnsNode victim) throws InterruptedException {
+    void cast(NodeFault fault, int round, RaftnsNode victim) throws InterruptedException {
         ready();
         boolean leads =
-                switch (accident) {
+                switch (fault) {
                     case LEADER_KILLED, LEADER_STOPPED -> true;
                     case FOLLOWER_STOPPED -> false;
                     case NONE, CUT_OFF, SLOW, TWO_OVERLOADED, ROLLING_RESTART -> round % 2 == 1;
@@ -169,9 +169,9 @@ final class FaultLab implements AutoCloseable {
     }
 
     /** Lets it happen, and returns when all nodes are well again. */
-    Span suffer(NodeFault accident, RaftnsNode victim) throws IOException, InterruptedException {
+    Span suffer(NodeFault fault, RaftnsNode victim) throws IOException, InterruptedException {
         long begun = System.nanoTime();
-        switch (accident) {
+        switch (fault) {
             case NONE -> DueTime.after(HURT);
             case LEADER_KILLED -> {
                 victim.process().kill();

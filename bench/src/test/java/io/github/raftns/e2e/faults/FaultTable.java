@@ -18,17 +18,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What clients missed, one column for each of them and one row for each accident: as the README shows it. Printed at the
- * end, and written beside the figures. Owned by the test thread.
+ * Collects the lookups that clients missed, with a column for each client and a row for each fault. The table is
+ * printed at the end and written beside the {@link Figures}. Owned by the test thread.
  */
 final class FaultTable {
     private static final Logger LOG = LoggerFactory.getLogger(FaultTable.class);
 
     private final Map<String, Map<NodeFault, List<Summary>>> byClient = new LinkedHashMap<>();
 
-    void add(String client, NodeFault accident, Summary lookups) {
+    void add(String client, NodeFault fault, Summary lookups) {
         byClient.computeIfAbsent(client, any -> new EnumMap<>(NodeFault.class))
-                .computeIfAbsent(accident, any -> new ArrayList<>())
+                .computeIfAbsent(fault, any -> new ArrayList<>())
                 .add(lookups);
     }
 
@@ -38,11 +38,11 @@ final class FaultTable {
         lines.add("");
         lines.add("| to the node in use | " + String.join(" | ", byClient.keySet()) + " |");
         lines.add("|---|" + "---|".repeat(byClient.size()));
-        for (NodeFault accident : NodeFault.values()) {
+        for (NodeFault fault : NodeFault.values()) {
             List<String> cells = byClient.values().stream()
-                    .map(all -> cell(all.getOrDefault(accident, List.of())))
+                    .map(all -> cell(all.getOrDefault(fault, List.of())))
                     .toList();
-            lines.add("| " + accident + " | " + String.join(" | ", cells) + " |");
+            lines.add("| " + fault + " | " + String.join(" | ", cells) + " |");
         }
         LOG.info("\n{}", String.join("\n", lines));
         Path file = TestJvm.buildDirectory().resolve("figures").resolve("client-table.md");

@@ -15,9 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the rounds of a proof measured: one line a round as it happens, and for each figure the median and the largest
- * at the end. Both are printed and written to a file that {@code bin/prove} takes into its result. Owned by the test
- * thread.
+ * Records what a test measured: one line for each round, and at the end the median and maximum of each figure. Both are
+ * printed and written to a file that {@code bin/prove} includes in its report. Owned by the test thread.
  */
 final class Figures {
     private static final Logger LOG = LoggerFactory.getLogger(Figures.class);

@@ -9,8 +9,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Stops two brokers in turns, each for one to five seconds at a time, as full collections of a heap too small would:
- * nothing answers meanwhile, and then everything goes on. A thread of its own is the only one that stops them.
+ * Imitates long garbage collections by pausing two brokers alternately for one to five seconds. Only its own thread
+ * pauses them.
  */
 final class GarbageCollections implements AutoCloseable {
     private static final int SEED = 4;

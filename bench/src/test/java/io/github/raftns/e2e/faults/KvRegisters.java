@@ -15,8 +15,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Items of the key-value configuration as one client uses them, and what it sees of them, which goes into a history. No
- * value is written twice. Any thread; returns at once.
+ * Reads and writes key-value items for one client, and records each operation in a history. No value is written twice.
+ * Any thread may call it, and no call blocks.
  */
 final class KvRegisters {
     private final int number;

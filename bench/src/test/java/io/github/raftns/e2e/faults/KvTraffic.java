@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Clients that read, set and delete items. Each has several lanes, each of which does one operation after the other: much
- * is under way at once, on few items, so that they meet. One thread begins the operations.
+ * Runs clients that read, set and delete a few key-value items. Each client has several sequences of operations in
+ * flight, so that operations overlap on the same item. One thread starts them all.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // each outcome is written down
 final class KvTraffic implements AutoCloseable {

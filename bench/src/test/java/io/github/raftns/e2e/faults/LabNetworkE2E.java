@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A host can be cut off without a word, and can be made slow. Nobody listens there: its refusal is the answer. */
+/**
+ * Checks that the lab's network can drop or delay a host's packets. Nothing listens on the host, so a refused
+ * connection counts as its reply. Needs root.
+ */
 @Tag(Group.FAULTS)
 @Timeout(120)
 final class LabNetworkE2E {

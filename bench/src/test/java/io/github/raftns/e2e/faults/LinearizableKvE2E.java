@@ -31,9 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Eight clients write and read the key-value configuration while nodes are killed and stopped at random: what they see
- * could have been seen of one machine that does one thing at a time. 200,000 operations in a build, as many in each round
- * of a proof.
+ * Checks that the key-value operations of eight clients are linearizable while nodes are killed and paused at random.
+ * Each round has 200,000 operations.
  */
 @Tag(Group.FAULTS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -96,13 +95,13 @@ final class LinearizableKvE2E {
     void writesAndReadsAreLinearizableWhileNodesAreKilledAndStopped(int round) throws Exception {
         History history = new History(System::nanoTime);
         SplittableRandom random = new SplittableRandom(round);
-        int accidents = 0;
+        int faults = 0;
         long begun = System.nanoTime();
         String said;
         try (KvTraffic traffic = traffic(Freshness.linearizable(), "round-" + round, history, round)) {
             while (history.size() < OPERATIONS) {
                 hurt(random);
-                accidents++;
+                faults++;
             }
             said = traffic.toString();
         }
@@ -111,7 +110,7 @@ final class LinearizableKvE2E {
         figures.round(
                 "linearizability",
                 round,
-                history.size() + " operations in " + millis(ended - begun) + " ms, " + accidents + " accidents; " + said
+                history.size() + " operations in " + millis(ended - begun) + " ms, " + faults + " accidents; " + said
                         + "; checked in " + millis(System.nanoTime() - ended) + " ms: " + violations.size()
                         + " violations");
         assertThat(violations).isEmpty();

@@ -43,10 +43,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The dead leave in time, the living never do: nodes and unmodified brokers as processes that are stopped, killed and
- * cut off. All scenarios share one cluster, since most of the time goes into starting brokers; {@link LivenessLab}
- * watches all routes from the first to the last round. One round of each in a build, {@code -Draftns.rounds} in a
- * proof, which alone holds the promised times: builds share their machine with others.
+ * Checks that dead brokers leave the routes within the promised times and that live ones never do, while node and stock
+ * broker processes are paused, killed and cut off.
+ *
+ * <p>All scenarios share one cluster, because starting brokers takes most of the time. {@link LivenessLab} polls all
+ * routes throughout. {@code -Draftns.rounds} sets the number of rounds. Needs root, and a machine that runs nothing
+ * else.
  */
 @Tag(Group.FAULTS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -106,8 +108,8 @@ final class LivenessE2E {
 
     /** A round that failed early is not to be held against the next. */
     @AfterEach
-    void turnThePage() {
-        lab.turnThePage();
+    void forgetPastEvents() {
+        lab.forgetPastEvents();
     }
 
     @AfterAll

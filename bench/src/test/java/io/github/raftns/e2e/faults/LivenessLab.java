@@ -40,9 +40,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Three nodes, each on a disk of its own, and stock brokers of both versions with every form of registration, some on
- * hosts of their own; simulated brokers stand for the many that are well. Routes are watched from the first to the last
- * moment: whoever leaves them without being allowed to fails the round. Owned by the test thread.
+ * Runs three nodes, each on its own disk, and stock brokers of both versions with every form of registration, some in
+ * network namespaces. Simulated brokers provide a healthy majority. It polls the routes throughout, and fails a round
+ * in which a broker leaves them unexpectedly. Needs root. Owned by the test thread.
  */
 final class LivenessLab implements AutoCloseable {
     static final String CLUSTER = "LabCluster";
@@ -289,7 +289,7 @@ final class LivenessLab implements AutoCloseable {
     /** Waits until each of them was heard within that time: what is cut off again and again in their time is never heard. */
     void awaitHeard(Collection<Role> roles, Duration within) {
         List<String> awaited = addresses(roles);
-        await("signs of life of " + roles)
+        await("heartbeats of " + roles)
                 .atMost(REGISTRATION_TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> RawClient.brokers(leader().address(), ASK_TIMEOUT).getBrokersList().stream()
@@ -343,7 +343,7 @@ final class LivenessLab implements AutoCloseable {
     }
 
     /** What happened before now is no matter of the rounds to come. */
-    void turnThePage() {
+    void forgetPastEvents() {
         checkedUntil = System.nanoTime();
     }
 

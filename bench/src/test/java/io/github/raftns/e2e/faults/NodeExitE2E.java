@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** How a node's process ends: on a signal, and when it must not go on. */
+/** Checks how a node's process exits on a signal and after a fatal error. */
 @Tag(Group.FAULTS)
 @Timeout(120)
 final class NodeExitE2E {

@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.faults;
 
-/** What happens to nodes while clients ask them. */
+/** Lists the faults that {@link FaultLab} injects into nodes while clients use them. */
 enum NodeFault {
     /** Nothing, for comparison. */
     NONE("no fault"),

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Unmodified brokers and clients on a cluster of ours, while its nodes die. */
+/** Runs stock brokers and clients of every version while the leader, or every node, is killed and restarted. */
 @Tag(Group.FAULTS)
 @Timeout(300)
 final class NodeKillE2E {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Whom the kernel runs first, of the threads of a node that was started as the scripts do it (decision 56). */
+/** Checks the nice values of the threads of a node that has the JVM flags of the start scripts. Needs root. */
 @Tag(Group.FAULTS)
 @Timeout(180)
 final class NodePrioritiesE2E {

@@ -30,8 +30,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A native broker whose one topic gets another queue with every change that it tells, and a client that looks whether any
- * of them is ever lost, or comes back after its successor. Any thread.
+ * Registers a native broker whose one topic gains a queue with every update, and checks through a client that no update
+ * is lost or reappears after its successor. Thread-safe.
  */
 final class SteadyBroker implements AutoCloseable {
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);

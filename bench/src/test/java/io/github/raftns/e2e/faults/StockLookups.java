@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * A stock client in a process of its own that looks topics up at a steady pace. Written by the child's reader thread,
+ * Runs a stock client that looks up topics at a fixed rate, in its own process. Written by the child's reader thread,
  * read by the test thread.
  */
 final class StockLookups {

@@ -33,9 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A stock broker with more topics than go into a frame of the usual limit, while a client looks up the route of another
- * broker. A build sends the table whole and watches one repeat; a proof ({@code -Draftns.full}) sends it split as well
- * and watches two.
+ * Registers a stock broker whose topics exceed the usual frame limit, while a client looks up another broker's route.
+ * By default the table is sent whole and one repeat is observed. With {@code -Draftns.full} it is also sent split, and
+ * two repeats are observed.
  */
 @Tag(Group.SCALE)
 @Timeout(540)

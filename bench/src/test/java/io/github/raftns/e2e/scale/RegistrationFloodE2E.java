@@ -33,9 +33,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Whoever reaches the port may register. A node with a small heap is sent tables that unpack to many times their size,
- * by several at once and without end: it must not run out of memory, and nobody else may notice. Without the bound of
- * the table, and that of registrations under way, the node ends with an out-of-memory error.
+ * Floods a node that has a small heap with compressed registrations that inflate to many times their size, as anyone
+ * who reaches the port could. The node must not run out of memory, and other clients must not notice. Without the
+ * storage quota and the limit on registrations in flight it ends with an out-of-memory error.
  */
 @Tag(Group.SCALE)
 @Timeout(420)

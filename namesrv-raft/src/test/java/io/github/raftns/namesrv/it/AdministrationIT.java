@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Administration as {@code mqadmin} does it: the same command to each node in turn; or to any one node. */
+/** Checks admin writes that are sent to each node in turn, as {@code mqadmin} does, or to any one node. */
 @Timeout(180)
 class AdministrationIT {
     /** Ordinal of RocketMQ 5.3.3. */

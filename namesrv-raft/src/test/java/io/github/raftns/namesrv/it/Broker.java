@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A stock broker as the nodes see it: a master, unless said otherwise, with one connection to each node it speaks with.
- * What it is changes between requests only, on the test's thread; requests to different nodes may go out at once.
+ * Imitates a stock broker, by default a master, with one connection to each node. Only the test thread changes it,
+ * between requests. Requests to different nodes may run concurrently.
  */
 final class Broker implements AutoCloseable {
     private static final String CLUSTER = "LabCluster";
@@ -98,7 +98,7 @@ final class Broker implements AutoCloseable {
         return ask(node, RequestCode.REGISTER_BROKER, fields, body.bytes());
     }
 
-    IncomingResponse goodbye(int node) throws IOException {
+    IncomingResponse unregister(int node) throws IOException {
         return ask(node, RequestCode.UNREGISTER_BROKER, identity(), new byte[0]);
     }
 

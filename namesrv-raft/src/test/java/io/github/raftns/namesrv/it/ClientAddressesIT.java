@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The address list that clients poll, on three nodes of which one after the other is ill. */
+/** Checks the address list that clients poll while one node after another fails. */
 @Timeout(180)
 class ClientAddressesIT {
     @Test

@@ -62,8 +62,9 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * Whole nodes in this JVM, numbered from 1, each with a directory and ports of its own, that speak over real sockets;
- * and the words in which a test says what befalls them. Every wait has a bound that follows from the election timeout.
+ * Runs three complete nodes in this JVM, and offers the faults and checks that tests apply to them. Nodes are numbered
+ * from 1, have their own directories and ports, and talk over real sockets. Every wait is bounded by a multiple of the
+ * election timeout.
  *
  * <p>One test thread; nodes may be killed on another ({@link #later}).
  */

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The command {@code ns}, in a process of its own. */
+/** Runs the {@code ns} command in its own process. */
 final class CommandLine {
     private CommandLine() {}
 

@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A change sent to a follower is answered once that follower shows it. Raft itself tells a follower that its last entry
- * is committed with the next entry or heartbeat, which here is half a second away.
+ * Checks that a write through a follower does not wait for a Raft heartbeat. The follower replies once it has applied
+ * the write, and Raft alone would tell it of the commit only with the next entry or heartbeat. Here no heartbeat comes,
+ * so a write that waited for one would fail.
  */
 @Timeout(120)
 class ForwardedWriteIT {

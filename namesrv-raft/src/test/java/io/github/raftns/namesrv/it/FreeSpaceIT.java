@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Checks that a node that is short of disk space gives up the leadership and keeps serving. */
 @Timeout(180)
 class FreeSpaceIT {
     private static final Duration SECOND = Duration.ofSeconds(1);

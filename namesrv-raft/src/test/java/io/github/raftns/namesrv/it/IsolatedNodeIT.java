@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that hears no leader any more: what its clients and brokers see of it. */
+/** Checks what clients and brokers see of a node that has lost contact with the leader. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class IsolatedNodeIT {

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A broker that the native client keeps registered, and what befalls the nodes: it must never leave the table. */
+/** Checks that a broker registered through the native client stays registered while nodes are killed and cut off. */
 @Timeout(300)
 class KeptRegistrationIT {
     /** A lease: the broker that is unheard for so long is gone, and comes back under another epoch. */
@@ -66,7 +66,7 @@ class KeptRegistrationIT {
     }
 
     @Test
-    void itStaysUnderOneEpochWhateverBefallsTheNodes(@TempDir Path directory) {
+    void itKeepsItsEpochWhileNodesFail(@TempDir Path directory) {
         try (Cluster cluster = Cluster.start(directory, Map.of());
                 Calls calls = calls(cluster);
                 BrokerRegistration registration = begin(calls, "First", "Second")) {

@@ -5,7 +5,7 @@ import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The network between the nodes of one cluster: every link is open until it is cut, both ways at once. Any thread. */
+/** Cuts and restores the links between the nodes of one cluster, always in both directions. Thread-safe. */
 final class Links {
     private final Set<Set<String>> cut = ConcurrentHashMap.newKeySet();
 

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** 905, whichever node heard of the change and whichever leads: told once, in stock's very words. */
+/**
+ * Checks that the leader sends {@code NOTIFY_MIN_BROKER_ID_CHANGE} (code 905) once and exactly as stock does, whichever
+ * node received the change.
+ */
 @Timeout(120)
 class MinimumIdNoticeIT {
     private static final String NOTICES = "raftns_notices_total{result=\"sent\"}";
@@ -34,7 +37,7 @@ class MinimumIdNoticeIT {
             assertThat(withoutOpaque(slave.next()))
                     .isEqualTo(request("\"haBrokerAddr\":\"b.example:10912\",\"minBrokerAddr\":\"" + master.address()
                             + "\",\"minBrokerId\":\"0\""));
-            assertThat(first.goodbye(follower).code()).isZero();
+            assertThat(first.unregister(follower).code()).isZero();
             assertThat(withoutOpaque(slave.next()))
                     .isEqualTo(request("\"minBrokerAddr\":\"" + slave.address()
                             + "\",\"minBrokerId\":\"1\",\"offlineBrokerAddr\":\"" + master.address() + '"'));
@@ -45,7 +48,7 @@ class MinimumIdNoticeIT {
             int next = cluster.leaderOtherThan(leader);
             assertThat(first.register(next).code()).isZero();
             assertThat(slave.next()).contains("\"minBrokerId\":\"0\"");
-            assertThat(first.goodbye(next).code()).isZero();
+            assertThat(first.unregister(next).code()).isZero();
             assertThat(slave.next()).contains("\"minBrokerId\":\"1\"");
             assertThat(slave.pending()).isEmpty();
             assertThat(master.pending()).isEmpty();
@@ -66,7 +69,7 @@ class MinimumIdNoticeIT {
             for (int node : cluster.numbers()) {
                 assertThat(second.register(node).code()).isZero();
                 assertThat(first.register(node).code()).isZero();
-                assertThat(first.goodbye(node).code()).isZero();
+                assertThat(first.unregister(node).code()).isZero();
             }
             for (int node : cluster.numbers()) {
                 assertThat(cluster.counter(node, NOTICES)).isZero();

@@ -14,8 +14,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A broker that speaks through a native client: registers with one node, beats through that as often as it is asked to,
- * and through the next one as soon as it gets no good answer. It never registers by itself again, so a removal shows.
+ * Imitates a broker that uses the native protocol. It registers with one node and sends heartbeats there at the
+ * interval it is given, and moves to the next node after any failure. It never registers again by itself, so a removal
+ * is noticed.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // what became of a beat is seen to where it ends
 final class NativeBroker implements AutoCloseable {
@@ -64,7 +65,7 @@ final class NativeBroker implements AutoCloseable {
         return say(through, RequestCode.REGISTER_BROKER, epoch(), table(version, topics));
     }
 
-    IncomingResponse goodbye(int through) {
+    IncomingResponse unregister(int through) {
         return say(through, RequestCode.UNREGISTER_BROKER, epoch(), new byte[0]);
     }
 
@@ -184,7 +185,7 @@ final class NativeBroker implements AutoCloseable {
         return fields;
     }
 
-    /** Silence, without a goodbye. */
+    /** Silence, without an unregistration. */
     @Override
     public synchronized void close() {
         closed = true;

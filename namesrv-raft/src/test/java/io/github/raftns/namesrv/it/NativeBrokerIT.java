@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Brokers that register with one node, not with each, and what befalls that node. */
+/** Checks brokers that register with a single node while that node fails. */
 @Timeout(300)
 class NativeBrokerIT {
     /** Its beats come three times as often. */
@@ -35,7 +35,7 @@ class NativeBrokerIT {
      * its beats and its channel can speak for it.
      */
     @Test
-    void aNativeBrokerStaysRegisteredWhateverBefallsTheNodeItBeatsThrough() throws IOException {
+    void aNativeBrokerStaysRegisteredWhileItsNodeFails() throws IOException {
         try (Cluster cluster = Cluster.start(directory, Map.of());
                 ListeningBroker port = new ListeningBroker();
                 NativeBroker listening = new NativeBroker(cluster, "listening", port.address(), SILENCE);
@@ -94,7 +94,7 @@ class NativeBrokerIT {
             cluster.route("First");
             cluster.route("Second");
 
-            assertThat(broker.goodbye(3).code()).isZero();
+            assertThat(broker.unregister(3).code()).isZero();
             assertThat(broker.update(1, 3, "Third").code()).isEqualTo(ResponseCode.UNKNOWN_EPOCH);
             Cluster.await(Cluster.PATIENCE).until(broker::isGone);
 

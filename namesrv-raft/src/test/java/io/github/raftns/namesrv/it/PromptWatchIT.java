@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Watchers of a follower hear of a change about as soon as those of the leader. Raft itself tells a follower that its
- * last entry is committed with the next entry or heartbeat, which here is half a second away.
+ * Checks that a follower notifies its watchers without waiting for a Raft heartbeat. Raft alone would tell it of a
+ * commit only with the next entry or heartbeat. Here neither comes, so a notification that waited would never arrive.
  */
 @Timeout(120)
 class PromptWatchIT {

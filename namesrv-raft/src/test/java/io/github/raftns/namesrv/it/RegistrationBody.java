@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.zip.DeflaterOutputStream;
 
 /**
- * The body of one registration, in the forms in which brokers send it.
+ * Builds the body of a registration in each form that brokers send.
  *
  * @param counter of the data version
  * @param mappingStamp the time of day that 5.x puts into the mapping version, another at every repeat

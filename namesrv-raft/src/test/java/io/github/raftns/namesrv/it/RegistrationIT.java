@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What brokers do every day, through any node of a healthy cluster. */
+/** Checks registering, repeating and unregistering through every node of a healthy cluster. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RegistrationIT {
@@ -109,7 +109,7 @@ class RegistrationIT {
     }
 
     @Test
-    void aGoodbyeThroughAFollowerHoldsEverywhereAndLateHeartbeatsDoNotUndoIt() throws Exception {
+    void unregisteringThroughAFollowerHoldsEverywhereAndLateHeartbeatsDoNotUndoIt() throws Exception {
         Broker broker = cluster.broker("leaving").holds("Leaving");
         for (int node : cluster.numbers()) {
             assertThat(broker.register(node).code()).isZero();
@@ -118,10 +118,10 @@ class RegistrationIT {
         long before = cluster.applied(1);
 
         int follower = cluster.followers().get(0);
-        assertThat(broker.goodbye(follower).code()).isZero();
+        assertThat(broker.unregister(follower).code()).isZero();
         assertThat(cluster.lookup(follower, "Leaving").code()).isEqualTo(ResponseCode.TOPIC_NOT_EXIST);
         for (int node : cluster.others(follower)) {
-            assertThat(broker.goodbye(node).code()).isZero();
+            assertThat(broker.unregister(node).code()).isZero();
         }
         for (int node : cluster.numbers()) {
             assertThat(broker.heartbeat(node).code()).isZero();
@@ -137,23 +137,23 @@ class RegistrationIT {
     }
 
     @Test
-    void aGoodbyeOfAnOldRegistrationDoesNotRemoveANewerOne() throws Exception {
+    void unregisteringAnOldRegistrationDoesNotRemoveANewerOne() throws Exception {
         Broker broker = cluster.broker("returning").holds("Returning");
         assertThat(broker.register(1).code()).isZero();
         assertThat(broker.register(2).code()).isZero();
-        assertThat(broker.goodbye(2).code()).isZero();
+        assertThat(broker.unregister(2).code()).isZero();
         assertThat(broker.register(2).code()).isZero(); // another epoch than the one acknowledged by node 1
         cluster.stabilise();
         long before = cluster.applied(1);
 
-        assertThat(broker.goodbye(1).code()).isZero();
+        assertThat(broker.unregister(1).code()).isZero();
         cluster.stabilise();
         assertThat(cluster.applied(1)).isEqualTo(before);
         cluster.route("Returning");
 
         // a connection on which nothing was acknowledged speaks for what is there
         broker.disconnect(1);
-        assertThat(broker.goodbye(1).code()).isZero();
+        assertThat(broker.unregister(1).code()).isZero();
         assertThat(cluster.knows(1, "Returning")).isFalse();
         cluster.healAndVerify();
     }

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.it;
 
-/** The two families of brokers in the field, which differ in what they send. */
+/** Lists the two families of brokers in use, which differ in what they send. */
 enum Release {
     /** 4.9.7: no mappings, no state version, no acting master. */
     V4_9(407),

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A native write is applied once, whatever befalls the nodes and however often it is sent. */
+/** Checks that a native write is applied once, however often it is sent and whichever nodes fail. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SessionIT {

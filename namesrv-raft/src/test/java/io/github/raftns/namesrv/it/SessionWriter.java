@@ -13,8 +13,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A native writer with a session: the test says what goes to which node, and what is sent again. Each request has a
- * connection of its own; any thread.
+ * Sends native writes within a session, to the node and with the sequence number that the test chooses. Each request
+ * has its own connection. Thread-safe.
  */
 final class SessionWriter {
     private static final int VERSION = 479;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The switches of the whole cluster: a file says what it begins with, then the log rules. */
+/** Checks that cluster settings start from the configuration file and afterwards follow the log. */
 @Timeout(120)
 class SettingsIT {
     private static final int UPDATE = 318;

@@ -11,7 +11,7 @@ import io.github.raftns.store.rocksdb.RocksStore;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The state of a node that is not running, to be damaged as no disk check would notice. */
+/** Alters the state of a stopped node in a way that no checksum on disk detects. */
 final class StateOnDisk {
     private final Path directory;
 

@@ -21,9 +21,9 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
- * A connection as a stock broker has it. Requests are written by hand: our own client always speaks as one release, and
- * brokers of different releases are what is wanted here. One question at a time. What the node asks is read past: a
- * connection that never answered proves nothing when it is silent, so no broker of it is ever fenced.
+ * Imitates the connection of a stock broker, with one request in flight. It writes requests itself, because tests need
+ * brokers of several releases and the project's client speaks as one. It answers the node's probes only while it waits
+ * for a reply.
  */
 final class StockConnection implements AutoCloseable {
     /** Longer than any node takes to answer or to give a request up. */

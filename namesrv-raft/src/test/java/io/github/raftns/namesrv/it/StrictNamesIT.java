@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two brokers of one name and id, through every node. */
+/** Checks two brokers that claim the same name and id, through every node. */
 @Timeout(120)
 class StrictNamesIT {
     /** Ordinal of RocketMQ 5.3.3. */
@@ -65,7 +65,7 @@ class StrictNamesIT {
             assertThat(conflicts(node)).as("at node %d", node).isEqualTo(cluster.leads(node) ? 1 : 0);
         }
 
-        assertThat(holder.goodbye(1).code()).isZero();
+        assertThat(holder.unregister(1).code()).isZero();
         assertThat(claimant.register(2).code()).as("the name is free").isZero();
         cluster.healAndVerify();
     }

@@ -1,5 +1,8 @@
 /**
- * Whole nodes, three in one JVM, over real sockets: what a cluster promises to those who use it. {@code Cluster} is the
- * language in which the scenarios are written; each ends with {@code healAndVerify}.
+ * Tests clusters of three complete nodes in one JVM, over real sockets and disks.
+ *
+ * <p>{@code Cluster} starts the nodes and injects faults. {@code Broker}, {@code NativeBroker} and
+ * {@code SessionWriter} send requests. A scenario ends with {@code Cluster.healAndVerify}, which compares the state of
+ * all nodes. The tests put no upper bound on elapsed time, other than generous timeouts that end a hung test.
  */
 package io.github.raftns.namesrv.it;

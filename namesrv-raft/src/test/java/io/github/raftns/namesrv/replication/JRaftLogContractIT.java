@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real log holds the promises that the simulation counts on. */
+/** Checks that the real log keeps the contract on which the simulation relies. */
 @Timeout(120)
 class JRaftLogContractIT extends LogContract {
     @TempDir

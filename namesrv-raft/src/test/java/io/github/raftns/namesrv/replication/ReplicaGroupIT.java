@@ -97,7 +97,7 @@ class ReplicaGroupIT {
     }
 
     @Test
-    void aFollowerForwardsAndGetsTheLeadersWord() {
+    void aFollowerForwardsAndGetsTheLeadersOutcome() {
         try (ReplicaGroup group = ReplicaGroup.started(directory)) {
             Replica leader = group.leader();
             Replica follower = group.others(leader).get(0);
@@ -234,7 +234,7 @@ class ReplicaGroupIT {
     }
 
     @Test
-    void anInquiryOfAnotherClusterIsRefused() {
+    void aLivenessQueryOfAnotherClusterIsRefused() {
         try (ReplicaGroup group = ReplicaGroup.started(directory);
                 ReplicaGroup others = ReplicaGroup.single(directory.resolve("others"))) {
             Replica leader = group.leader();
@@ -430,7 +430,7 @@ class ReplicaGroupIT {
     }
 
     @Test
-    void aVerdictOfAnOldTermIsNotProposed() {
+    void aCommandForAnotherTermIsNotProposed() {
         try (ReplicaGroup group = ReplicaGroup.started(directory)) {
             Replica leader = group.leader();
             Term term = leader.watch().current().term();

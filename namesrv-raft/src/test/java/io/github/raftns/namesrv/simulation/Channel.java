@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** One connection of a broker's process to a node's process, seen from both ends, which do not always agree whether it is open. */
+/** Simulates one connection from a broker to a node. Its two ends do not always agree on whether it is open. */
 final class Channel implements Peer {
     private static final int VERSION = 479;
 
@@ -30,8 +30,8 @@ final class Channel implements Peer {
     private final SimulatedBroker broker;
     private final SimulatedNode node;
     private final NodeTime process;
-    private final Links.Stream toNode;
-    private final Links.Stream toBroker;
+    private final SimulatedNetwork.Stream toNode;
+    private final SimulatedNetwork.Stream toBroker;
     private Object attachment;
     private boolean openAtNode = true;
     private boolean openAtBroker = true;
@@ -40,7 +40,7 @@ final class Channel implements Peer {
     private final Map<BrokerIdentity, Long> acknowledged = new HashMap<>();
     private final List<CompletableFuture<PeerAnswer>> questions = new ArrayList<>();
 
-    Channel(long id, Links links, SimulatedBroker broker, SimulatedNode node) {
+    Channel(long id, SimulatedNetwork links, SimulatedBroker broker, SimulatedNode node) {
         this.id = id;
         this.broker = broker;
         this.node = node;

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How often what happened, over any number of runs. Thread-safe. */
+/** Counts faults, state transitions and their combinations over any number of runs. Thread-safe. */
 final class Coverage {
     private final Map<FaultKind, Long> faults = new EnumMap<>(FaultKind.class);
     private final Map<Transition, Long> transitions = new EnumMap<>(Transition.class);

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
-/** What goes wrong. Those of brokers strike one of them; the others strike nodes and the ways between them. */
+/** Lists the faults that are injected. A {@code BROKER_} fault hits one broker. The others hit nodes or the network. */
 enum FaultKind {
     LOSS,
     DELAY,
@@ -16,16 +16,16 @@ enum FaultKind {
     LONG_PAUSE,
     STUCK_WRITES,
     TRANSFER,
-    /** The leader loses the others when it next proposes a verdict. */
-    CUT_WITH_A_VERDICT,
-    /** The leader's next verdict comes into the log when it has lost its office, and has it again. */
-    VERDICT_SLIPS,
+    /** The leader loses the others when it next proposes an eviction. */
+    CUT_AT_EVICTION,
+    /** The leader's next eviction comes into the log when it has lost its leadership, and has it again. */
+    EVICTION_SLIPS,
     /** Proposals lie about before they come into the log. */
     SLIP,
     BROKER_KILLED,
     BROKER_HANGS,
     BROKER_LOSES_POWER,
-    BROKER_SAYS_GOODBYE,
+    BROKER_UNREGISTERS,
     BROKER_COMES_BACK_AT_ONCE,
     BROKER_MOVES,
     /** When its removal is about to be decided, by a registration that lies about before it comes into the log. */

@@ -2,13 +2,13 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.command.Command;
 
-/** A promise, watched through one run. Each hook throws {@link Violation} when it is broken. */
+/** Watches one guarantee throughout a run. Each hook throws {@link Violation} when the guarantee is broken. */
 interface Invariant {
     /** A node proposes this now. */
     default void proposed(SimulatedNode node, Command command) {}
 
     /** An entry was committed. */
-    default void committed(Committed entry) {}
+    default void committed(CommittedEntry entry) {}
 
     /** A node has applied its next entry. */
     default void applied(SimulatedNode node) {}

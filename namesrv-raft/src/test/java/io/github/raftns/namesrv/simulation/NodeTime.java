@@ -8,19 +8,18 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The time of one node's process: a clock that starts anywhere and runs a little too fast or too slow, and its threads,
- * which stand while the process is paused and never run again once it has ended. What fell due meanwhile runs when it
- * goes on.
+ * Simulates the clock and threads of one node's process. The clock starts anywhere and drifts a little. Tasks wait
+ * while the process is paused, run when it resumes, and never run after it has ended.
  */
 final class NodeTime implements MonotonicClock, WallClock, Timers {
-    private final World world;
+    private final EventScheduler world;
     private final long origin;
     private final double rate;
     private final Deque<Runnable> deferred = new ArrayDeque<>();
     private boolean paused;
     private boolean ended;
 
-    NodeTime(World world, double rate) {
+    NodeTime(EventScheduler world, double rate) {
         this.world = world;
         this.rate = rate;
         this.origin = world.between(Long.MIN_VALUE / 2, Long.MAX_VALUE / 2);
@@ -33,7 +32,7 @@ final class NodeTime implements MonotonicClock, WallClock, Timers {
 
     @Override
     public long millis() {
-        return 1_700_000_000_000L + world.now() / World.MILLI;
+        return 1_700_000_000_000L + world.now() / EventScheduler.MILLI;
     }
 
     /** Runs the task on this process: now, or when it goes on, or never. */

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The simulation finds what it is there to find: faults planted into what nodes stand on. */
+/** Checks that the simulation finds every {@link PlantedBug}. */
 class PlantedFaultsIT {
     private static final int SEEDS_MAX = 200;
     private static final int STARTS = 3;
 
-    private record Search(Plant plant, int start) {
+    private record Search(PlantedBug plant, int start) {
         /** How many seeds it takes from there; more than the most allowed when it is not found. */
         int seeds() {
             return IntStream.rangeClosed(1, SEEDS_MAX)
@@ -27,15 +27,15 @@ class PlantedFaultsIT {
         }
     }
 
-    private static final Map<Plant, int[]> NEEDED = new EnumMap<>(Plant.class);
+    private static final Map<PlantedBug, int[]> NEEDED = new EnumMap<>(PlantedBug.class);
 
     /** All at once, so that every core has work to the end. */
     @BeforeAll
     static void search() {
-        List<Search> searches = Stream.of(Plant.values())
+        List<Search> searches = Stream.of(PlantedBug.values())
                 .flatMap(plant -> IntStream.rangeClosed(1, STARTS).mapToObj(start -> new Search(plant, start)))
                 .toList();
-        int[] needed = LoggedFaults.heardDuring(
+        int[] needed = LoggedErrors.heardDuring(
                 () -> searches.parallelStream().mapToInt(Search::seeds).toArray());
         for (int i = 0; i < needed.length; i++) {
             NEEDED.computeIfAbsent(searches.get(i).plant(), any -> new int[STARTS])[i % STARTS] = needed[i];
@@ -43,8 +43,8 @@ class PlantedFaultsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(Plant.class)
-    void aPlantedFaultIsFoundWithinTwoHundredSeeds(Plant plant) {
+    @EnumSource(PlantedBug.class)
+    void aPlantedFaultIsFoundWithinTwoHundredSeeds(PlantedBug plant) {
         int[] needed = NEEDED.get(plant).clone();
         Arrays.sort(needed);
 

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Who listens at brokers' own addresses, and what comes of a dial. */
+/** Simulates who listens at the brokers' addresses, and the result of dialling them. */
 final class SimulatedAddresses {
-    private final Links links;
+    private final SimulatedNetwork links;
     private final Map<BrokerAddress, SimulatedBroker> listeners = new HashMap<>();
 
-    SimulatedAddresses(Links links) {
+    SimulatedAddresses(SimulatedNetwork links) {
         this.links = links;
     }
 

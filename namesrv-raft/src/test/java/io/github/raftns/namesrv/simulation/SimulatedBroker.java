@@ -24,9 +24,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * A broker as stock ones behave: it registers with every node again and again, gives a channel up when an answer does
- * not come in time, says goodbye to every node; and its process hangs, dies, loses power, moves. One process may have
- * several brokers on its channels.
+ * Simulates a stock broker's process. It registers with every node periodically, closes a connection whose reply is
+ * late, and unregisters from every node. The process can hang, die, lose power or move, and several brokers may share
+ * its connections.
  */
 final class SimulatedBroker {
     enum State {
@@ -53,11 +53,11 @@ final class SimulatedBroker {
             long patienceMillis,
             boolean isNative) {}
 
-    private final World world;
-    private final Links links;
+    private final EventScheduler world;
+    private final SimulatedNetwork links;
     private final SimulatedAddresses addresses;
     private final List<SimulatedNode> nodes;
-    private final Ground ground;
+    private final GroundTruth truth;
     private final int number;
     private final Manner manner;
     private final Channel[] channels;
@@ -75,16 +75,16 @@ final class SimulatedBroker {
     private List<Channel> openAtEnd = List.of();
     private long dialableSince;
     private List<Brokers> brokers = List.of();
-    private List<NativeSpeech> speeches = List.of();
+    private List<SimulatedNativeClient> speeches = List.of();
     private final Map<BrokerIdentity, Set<TopicName>> told = new HashMap<>();
     private final List<Consumer<ProbeResult>> atTheDoor = new ArrayList<>();
 
     SimulatedBroker(
-            World world,
-            Links links,
+            EventScheduler world,
+            SimulatedNetwork links,
             SimulatedAddresses addresses,
             List<SimulatedNode> nodes,
-            Ground ground,
+            GroundTruth truth,
             int number,
             Manner manner,
             boolean dialable) {
@@ -92,7 +92,7 @@ final class SimulatedBroker {
         this.links = links;
         this.addresses = addresses;
         this.nodes = nodes;
-        this.ground = ground;
+        this.truth = truth;
         this.number = number;
         this.manner = manner;
         this.dialable = dialable;
@@ -105,7 +105,7 @@ final class SimulatedBroker {
     }
 
     int place() {
-        return Links.BROKERS + number;
+        return SimulatedNetwork.BROKERS + number;
     }
 
     NodeTime time() {
@@ -138,7 +138,7 @@ final class SimulatedBroker {
         return brokers.stream().map(Brokers::identity).toList();
     }
 
-    /** Whether its process, which has not said goodbye, was told that this registration stands. */
+    /** Whether its process, which has not unregistered, was told that this registration stands. */
     boolean wasTold(BrokerIdentity identity) {
         return told.containsKey(identity);
     }
@@ -220,12 +220,12 @@ final class SimulatedBroker {
         brokers.forEach(each -> addresses.belongs(each.identity().address(), this));
         time = new NodeTime(world, 1.0);
         change(State.RUNNING);
-        ground.started(this);
+        truth.started(this);
         if (manner.isNative()) {
             speeches = brokers.stream()
-                    .map(each -> new NativeSpeech(this, nodes, ground, each, number))
+                    .map(each -> new SimulatedNativeClient(this, nodes, truth, each, number))
                     .toList();
-            speeches.forEach(NativeSpeech::begin);
+            speeches.forEach(SimulatedNativeClient::begin);
             return;
         }
         register(time);
@@ -297,7 +297,7 @@ final class SimulatedBroker {
         long sent = world.now();
         long sentVersion = version;
         boolean[] answered = {false};
-        channel.send(RegistrationRequests.request(each), 103, () -> ground.sign(each.identity(), node), response -> {
+        channel.send(RegistrationRequests.request(each), 103, () -> truth.sign(each.identity(), node), response -> {
             answered[0] = true;
             if (response.code() == 0) {
                 isTold(each, sentVersion == version, node, sent);
@@ -315,7 +315,7 @@ final class SimulatedBroker {
         BrokerIdentity identity = registered.identity();
         List<TopicName> topics =
                 present ? registered.topics().stream().map(ReportedTopic::name).toList() : List.of();
-        ground.registrationAnswered(identity, topics, node, sent);
+        truth.registrationAnswered(identity, topics, node, sent);
         if (identities().contains(identity)) {
             told.computeIfAbsent(identity, any -> new TreeSet<>()).addAll(topics);
         }
@@ -330,7 +330,7 @@ final class SimulatedBroker {
                     channel.send(
                             new HeartbeatRequest(identity.cluster(), identity.name(), identity.address()),
                             904,
-                            () -> ground.sign(identity, node),
+                            () -> truth.sign(identity, node),
                             null);
                 }
             }
@@ -355,7 +355,7 @@ final class SimulatedBroker {
         if (!node.isUp() || !links.areOpen(place(), node.number())) {
             return null;
         }
-        channels[node.number()] = new Channel(ground.nextConnection(), links, this, node);
+        channels[node.number()] = new Channel(truth.nextConnection(), links, this, node);
         all.add(channels[node.number()]);
         return channels[node.number()];
     }
@@ -424,24 +424,27 @@ final class SimulatedBroker {
     }
 
     /** Says so to every node, and ends when they have had a second to answer. */
-    void sayGoodbye() {
+    void sendUnregister() {
         if (state != State.RUNNING) {
             return;
         }
-        notBefore = world.now() + ground.restartNanos();
+        notBefore = world.now() + truth.restartNanos();
         NodeTime leaving = time;
         List<BrokerIdentity> going = identities();
         brokers = List.of();
         told.clear();
-        speeches.forEach(NativeSpeech::sayGoodbye);
+        speeches.forEach(SimulatedNativeClient::sendUnregister);
         for (SimulatedNode node : speeches.isEmpty() ? nodes : List.<SimulatedNode>of()) {
             Channel channel = channel(node);
             if (channel != null) {
                 for (BrokerIdentity each : going) {
                     channel.send(
-                            new UnregisterBrokerRequest(each), 104, () -> ground.goodbyeRead(each, node), response -> {
+                            new UnregisterBrokerRequest(each),
+                            104,
+                            () -> truth.unregistrationRead(each, node),
+                            response -> {
                                 if (response.code() == 0) {
-                                    ground.goodbyeAnswered(each);
+                                    truth.unregistrationAnswered(each);
                                 }
                             });
                 }
@@ -450,7 +453,7 @@ final class SimulatedBroker {
         leaving.after(Duration.ofSeconds(1), () -> {
             if (time == leaving && state == State.RUNNING) {
                 kill();
-                ground.left(going);
+                truth.left(going);
             }
         });
     }

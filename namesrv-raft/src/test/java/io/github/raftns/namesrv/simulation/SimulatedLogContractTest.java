@@ -26,12 +26,12 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The log of the simulation holds the promises of the real one, whatever the seed. */
+/** Checks that the simulated log keeps the contract of the real one, whatever the seed. */
 @ParameterizedClass
 @MethodSource("seeds")
 class SimulatedLogContractTest extends LogContract {
-    private static final long STABLE = 30 * World.SECOND;
-    private static final long LOOK = 5 * World.MILLI;
+    private static final long STABLE = 30 * EventScheduler.SECOND;
+    private static final long LOOK = 5 * EventScheduler.MILLI;
 
     @Parameter
     private long seed;
@@ -46,25 +46,25 @@ class SimulatedLogContractTest extends LogContract {
     }
 
     private static final class Simulated implements Group {
-        private final World world;
-        private final Links links;
+        private final EventScheduler world;
+        private final SimulatedNetwork links;
         private final List<SimulatedNode> nodes = new ArrayList<>();
         private final SimulatedRaft raft;
         private final Set<Integer> isolated = new HashSet<>();
 
         Simulated(long seed) {
-            world = new World(seed);
-            links = new Links(world);
+            world = new EventScheduler(seed);
+            links = new SimulatedNetwork(world);
             List<Member> members =
                     IntStream.range(0, 3).mapToObj(SimulatedNode::member).toList();
             for (int i = 0; i < 3; i++) {
-                nodes.add(new SimulatedNode(world, links, i, members, 1, Fittings.NONE));
+                nodes.add(new SimulatedNode(world, links, i, members, 1, NodeOverrides.NONE));
             }
             raft = new SimulatedRaft(world, links, nodes, (node, command) -> {}, entry -> {});
             SimulatedAddresses addresses = new SimulatedAddresses(links);
             for (SimulatedNode node : nodes) {
                 node.connect(
-                        new Overhears() {},
+                        new PeerTrafficListener() {},
                         raft,
                         member -> nodes.get(members.indexOf(member)),
                         addresses,

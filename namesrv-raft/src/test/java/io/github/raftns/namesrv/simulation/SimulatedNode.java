@@ -73,14 +73,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * One node, whole but for its sockets, its disk and its log: the real machine, view, desks, liveness and handlers, run
- * by one thread. What outlives its process is the log, what was kept of its state, and the paths it has proven.
+ * Runs one node's real state machine, view, controller, liveness and handlers on one thread, with simulated sockets,
+ * disk and log. The log, the saved state and the reachable addresses survive a crash.
  */
 final class SimulatedNode {
     private static final LivenessLimits LIMITS = LivenessLimits.DEFAULT;
 
     /** A pause longer than this is seen by the node itself. */
-    private static final long NOTICED = 1_600 * World.MILLI;
+    private static final long NOTICED = 1_600 * EventScheduler.MILLI;
 
     private record Waiting(long index, Consumer<Outcome> next) {}
 
@@ -93,15 +93,15 @@ final class SimulatedNode {
         }
     }
 
-    private final World world;
-    private final Links links;
+    private final EventScheduler world;
+    private final SimulatedNetwork links;
     private final int number;
     private final List<Member> members;
     private final double rate;
-    private final Fittings fittings;
+    private final NodeOverrides overrides;
     private final RememberedPaths paths = new RememberedPaths();
     private SimulatedRaft raft;
-    private Overhears ear;
+    private PeerTrafficListener listener;
     private Function<Member, SimulatedNode> nodes;
     private SimulatedAddresses addresses;
 
@@ -113,7 +113,7 @@ final class SimulatedNode {
     private LivenessService liveness;
     private ControllerApi controller;
     private RequestRouter router;
-    private Transitions transitions;
+    private TransitionCounters transitions;
     private long contactNanos;
     private boolean everHeard;
     private int known;
@@ -127,18 +127,24 @@ final class SimulatedNode {
     private boolean up;
     private long upSince;
     private long pausedUntil;
-    private long officeSince;
+    private long leaderSince;
     private final List<Stand> stands = new ArrayList<>();
     private long resumed;
     private Consumer<SimulatedNode> afterApply = node -> {};
 
-    SimulatedNode(World world, Links links, int number, List<Member> members, double rate, Fittings fittings) {
+    SimulatedNode(
+            EventScheduler world,
+            SimulatedNetwork links,
+            int number,
+            List<Member> members,
+            double rate,
+            NodeOverrides overrides) {
         this.world = world;
         this.links = links;
         this.number = number;
         this.members = members;
         this.rate = rate;
-        this.fittings = fittings;
+        this.overrides = overrides;
     }
 
     static Member member(int number) {
@@ -150,12 +156,12 @@ final class SimulatedNode {
 
     /** @param after runs after each applied batch */
     void connect(
-            Overhears hears,
+            PeerTrafficListener hears,
             SimulatedRaft log,
             Function<Member, SimulatedNode> others,
             SimulatedAddresses asked,
             Consumer<SimulatedNode> after) {
-        ear = hears;
+        listener = hears;
         raft = log;
         nodes = others;
         addresses = asked;
@@ -180,7 +186,7 @@ final class SimulatedNode {
 
     /** What an answer on that connection is taken for. */
     PeerAnswer answer(long connection) {
-        return fittings.answer(connection);
+        return overrides.answer(connection);
     }
 
     Member member() {
@@ -204,7 +210,7 @@ final class SimulatedNode {
         return new ControllerApi() {
             @Override
             public CompletionStage<Outcome> handle(ControllerRequest request) {
-                ear.handedOver(SimulatedNode.this, request);
+                listener.handedOver(SimulatedNode.this, request);
                 return own.handle(request);
             }
 
@@ -271,30 +277,30 @@ final class SimulatedNode {
     private void build() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         NodeMetrics metrics = new NodeMetrics(registry);
-        transitions = new Transitions(registry);
+        transitions = new TransitionCounters(registry);
         Executor here = task -> time.run(task);
-        Proposer proposer = fittings.proposer(raft.proposer(this));
-        ReadBarrier barrier = fittings.barrier(raft.barrier(this));
-        Forwarder forwarder = fittings.forwarder(new Wire(this, nodes, links, ear));
+        Proposer proposer = overrides.proposer(raft.proposer(this));
+        ReadBarrier barrier = overrides.barrier(raft.barrier(this));
+        Forwarder forwarder = overrides.forwarder(new SimulatedForwarder(this, nodes, links, listener));
         EventLoopLagMonitor noLoops = new EventLoopLagMonitor(List.of(), time);
         liveness = new LivenessService(
                 new LivenessService.Ports(
                         member().id(),
                         () -> members,
-                        fittings.roll(new ViewBrokerDirectory(views)),
+                        overrides.roll(new ViewBrokerDirectory(views)),
                         leadership,
                         forwarder,
                         proposer,
                         barrier,
-                        fittings.prober(new FromHere()),
+                        overrides.prober(new FromHere()),
                         noLoops,
                         paths,
-                        fittings.livenessClock(this, time),
+                        overrides.livenessClock(this, time),
                         time,
                         time,
                         metrics),
-                fittings.limits(LIMITS));
-        controller = fittings.desk(
+                overrides.limits(LIMITS));
+        controller = overrides.desk(
                 new Controller(
                         new Controller.Ports(views, leadership, proposer, barrier, liveness, time, time, here, metrics),
                         ControllerLimits.DEFAULT),
@@ -337,7 +343,7 @@ final class SimulatedNode {
                         time,
                         here,
                         metrics),
-                fittings.door(doorLimits()));
+                overrides.door(doorLimits()));
         liveness.start();
         time.every(PauseDetector.BEAT, pauses::beat);
         time.every(IsolationMonitor.INTERVAL, isolation::check);
@@ -383,16 +389,16 @@ final class SimulatedNode {
         });
     }
 
-    /** For how long since then it was in office and ran. */
-    long ranInOffice(long since) {
-        long start = Math.max(since, officeSince);
+    /** For how long since then it was leader and ran. */
+    long ranAsLeader(long since) {
+        long start = Math.max(since, leaderSince);
         return world.now()
                 - start
                 - stands.stream().mapToLong(each -> each.since(start)).sum();
     }
 
-    long officeSince() {
-        return officeSince;
+    long leaderSince() {
+        return leaderSince;
     }
 
     /** When it last went on after a pause. */
@@ -437,7 +443,7 @@ final class SimulatedNode {
             boolean enters = belief.isLeader() && !belief.equals(leadership.current());
             leadership.publish(belief);
             if (enters) {
-                officeSince = world.now();
+                leaderSince = world.now();
                 stands.clear();
             }
             if (belief.isLeader()) {
@@ -456,7 +462,7 @@ final class SimulatedNode {
         if (leadership.current().isLeader() && alone == 0) {
             heardLeader();
         }
-        return everHeard ? (time.nanoTime() - contactNanos) / World.MILLI : -1;
+        return everHeard ? (time.nanoTime() - contactNanos) / EventScheduler.MILLI : -1;
     }
 
     /** When a proposal made now gets to the log, not before those made earlier. */
@@ -494,7 +500,7 @@ final class SimulatedNode {
             Outcome outcome = batch.apply(
                     new LogIndex(applied + 1L),
                     entry.term(),
-                    fittings.read(entry.command(), entry.term(), views.view()));
+                    overrides.read(entry.command(), entry.term(), views.view()));
             AppliedBatch done = batch.commit();
             applied++;
             views.publish(done.applied(), done.changes());
@@ -527,7 +533,7 @@ final class SimulatedNode {
     }
 
     void closed(Peer peer, Ending ending) {
-        router.closed(peer, fittings.ending(ending));
+        router.closed(peer, overrides.ending(ending));
     }
 
     /** How often this happened since it was asked last. */

@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The replicated log as nodes see it: not Raft itself, but what it promises, and what it leaves open, as SOFAJRaft
- * does.
+ * Simulates the replicated log. It does not implement Raft, but keeps the guarantees of SOFAJRaft and uses the freedom
+ * that they leave.
  *
  * <ul>
  *   <li>A proposal with an expected term is refused in any other; one without may slip into a later term of the same
@@ -32,13 +32,13 @@ import java.util.function.Predicate;
  *   <li>A deposed leader believes for a while that it leads, takes proposals, and cannot get a read index.
  *   <li>What was acknowledged is never lost; a node may have applied more than it kept, and applies it again after a
  *   restart.
- *   <li>A new leader is in office once it has applied everything that was committed before it.
+ *   <li>A new leader is active once it has applied everything that was committed before it.
  * </ul>
  */
 final class SimulatedRaft {
-    private static final long TICK = 50 * World.MILLI;
-    private static final long ELECTION = 1_000 * World.MILLI;
-    private static final long PROPOSAL_TIMEOUT = 5 * World.SECOND;
+    private static final long TICK = 50 * EventScheduler.MILLI;
+    private static final long ELECTION = 1_000 * EventScheduler.MILLI;
+    private static final long PROPOSAL_TIMEOUT = 5 * EventScheduler.SECOND;
 
     /** One entry of the log; the index is its place, from 1 on. */
     record Entry(Term term, Command command) {}
@@ -57,8 +57,8 @@ final class SimulatedRaft {
         }
     }
 
-    private final World world;
-    private final Links links;
+    private final EventScheduler world;
+    private final SimulatedNetwork links;
     private final List<SimulatedNode> nodes;
     private final BiConsumer<SimulatedNode, Command> proposed;
     private final Consumer<Entry> committed;
@@ -68,15 +68,15 @@ final class SimulatedRaft {
     private NodeTime leaderProcess;
     private long term;
     private long lastHealthy;
-    private long slipMax = 4 * World.MILLI;
+    private long slipMax = 4 * EventScheduler.MILLI;
 
     /**
      * @param proposed hears of each proposal when a node makes it
      * @param committed hears of each entry once it is committed
      */
     SimulatedRaft(
-            World world,
-            Links links,
+            EventScheduler world,
+            SimulatedNetwork links,
             List<SimulatedNode> nodes,
             BiConsumer<SimulatedNode, Command> proposed,
             Consumer<Entry> committed) {
@@ -106,7 +106,7 @@ final class SimulatedRaft {
 
     /** Whether proposals take long to get into the log. */
     boolean slips() {
-        return slipMax > 100 * World.MILLI;
+        return slipMax > 100 * EventScheduler.MILLI;
     }
 
     /** How long proposals may lie about before they come into the log. */
@@ -119,14 +119,14 @@ final class SimulatedRaft {
         elect(candidate -> candidate.number() != leader, true);
     }
 
-    /** That leader loses its office and has it again, before what it proposes from now on comes into the log. */
+    /** That leader loses its leadership and has it again, before what it proposes from now on comes into the log. */
     void leaveAndReturn(SimulatedNode node) {
         if (leader != node.number()) {
             return;
         }
-        node.nextAppend(world.now() + 800 * World.MILLI);
-        world.after(50 * World.MILLI, this::transfer);
-        world.after(400 * World.MILLI, () -> elect(candidate -> candidate == node, true));
+        node.nextAppend(world.now() + 800 * EventScheduler.MILLI);
+        world.after(50 * EventScheduler.MILLI, this::transfer);
+        world.after(400 * EventScheduler.MILLI, () -> elect(candidate -> candidate == node, true));
     }
 
     /** Whether the leader, which stands, has what it needs to commit. */
@@ -160,7 +160,7 @@ final class SimulatedRaft {
         return from.isRunning() && writing * 2 > nodes.size();
     }
 
-    /** The node whose verdicts count now, null when there is none that could reach one. */
+    /** The node whose evictions count now, null when there is none that could reach one. */
     SimulatedNode judge() {
         if (leader < 0) {
             return null;
@@ -170,7 +170,7 @@ final class SimulatedRaft {
                 && node.belief().isLeader()
                 && canCommit(node)
                 && hasMajority(node)
-                && slipMax < World.SECOND;
+                && slipMax < EventScheduler.SECOND;
         return able ? node : null;
     }
 
@@ -197,7 +197,7 @@ final class SimulatedRaft {
         nodes.forEach(node -> node.time().run(node::applyCommitted));
     }
 
-    /** A leader without a majority gives up by itself, some time later (design W4). */
+    /** A leader without a majority gives up by itself, some time later. */
     private void stopWhoeverLeadsAlone() {
         for (SimulatedNode node : nodes) {
             if (node.isRunning() && node.belief().isLeader() && !hasMajority(node)) {
@@ -234,9 +234,9 @@ final class SimulatedRaft {
         }
     }
 
-    /** A leader that cannot write hands over (design D16). */
+    /** A leader that cannot write hands over. */
     private void handOverWhenStuck() {
-        if (nodes.get(leader).isStuck() && nodes.get(leader).stuckFor(world.now()) > 2 * World.SECOND) {
+        if (nodes.get(leader).isStuck() && nodes.get(leader).stuckFor(world.now()) > 2 * EventScheduler.SECOND) {
             elect(candidate -> !candidate.isStuck() && candidate.number() != leader, true);
         }
     }
@@ -265,12 +265,12 @@ final class SimulatedRaft {
         if (former >= 0 && former != leader) {
             deposed(nodes.get(former), mine);
         }
-        world.after(world.between(5, 150) * World.MILLI, () -> takeOffice(next, mine));
+        world.after(world.between(5, 150) * EventScheduler.MILLI, () -> becomeLeader(next, mine));
     }
 
     /** It learns when it can hear of it, and not at once. */
     private void deposed(SimulatedNode former, long newTerm) {
-        world.after(world.between(0, 400) * World.MILLI, () -> {
+        world.after(world.between(0, 400) * EventScheduler.MILLI, () -> {
             if (term != newTerm || !former.belief().isLeader()) {
                 return;
             }
@@ -282,7 +282,7 @@ final class SimulatedRaft {
         });
     }
 
-    private void takeOffice(SimulatedNode next, long mine) {
+    private void becomeLeader(SimulatedNode next, long mine) {
         if (term != mine || leader != next.number() || !isInPerson()) {
             return;
         }
@@ -292,7 +292,7 @@ final class SimulatedRaft {
             if (term == mine && leader == next.number() && next.applied() == entries.size()) {
                 tell(next, Leadership.Role.LEADER, mine, Optional.of(member(leader)));
             } else {
-                world.after(20 * World.MILLI, () -> takeOffice(next, mine));
+                world.after(20 * EventScheduler.MILLI, () -> becomeLeader(next, mine));
             }
         });
     }
@@ -397,7 +397,7 @@ final class SimulatedRaft {
             word.complete(new Outcome.NotLeader(""));
         } else if (leads) {
             pending.add(new Pending(term, command, word, node));
-            world.after(world.between(1, 5) * World.MILLI, () -> {
+            world.after(world.between(1, 5) * EventScheduler.MILLI, () -> {
                 if (leader == node.number() && isHealthy()) {
                     commit();
                 }

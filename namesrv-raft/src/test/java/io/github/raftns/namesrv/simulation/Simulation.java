@@ -18,63 +18,66 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** One run of one seed: a cluster and its brokers, faults for a while, then quiet, every promise watched. */
+/**
+ * Runs one seed: it starts a cluster and its brokers, injects faults for a while, heals them, and checks every
+ * invariant throughout.
+ */
 final class Simulation {
     /** A fault is over, and its consequences may still come. */
-    private static final long AFTERMATH = 30 * World.SECOND;
+    private static final long AFTERMATH = 30 * EventScheduler.SECOND;
 
     /** In seconds: every broker has registered since. */
     private static final int QUIET = 16;
 
     private static final int SETTLED = 90;
 
-    private final World world;
-    private final Links links;
+    private final EventScheduler world;
+    private final SimulatedNetwork links;
     private final SimulatedAddresses addresses;
-    private final Ground ground;
+    private final GroundTruth truth;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<Invariant> invariants;
     private final SimulatedRaft raft;
     private final Coverage coverage;
     private final Map<FaultKind, Long> felt = new EnumMap<>(FaultKind.class);
-    private final Faults faults;
+    private final FaultInjector faults;
     private final boolean nativeBrokers;
-    private final Scene scene;
+    private final SimulatedCluster scene;
     private final boolean dropsTopics;
 
-    private Simulation(long seed, int size, Fittings fittings, Coverage coverage) {
-        this.world = new World(seed);
+    private Simulation(long seed, int size, NodeOverrides overrides, Coverage coverage) {
+        this.world = new EventScheduler(seed);
         this.coverage = coverage;
-        this.nativeBrokers = fittings.nativeBrokers();
-        links = new Links(world);
+        this.nativeBrokers = overrides.nativeBrokers();
+        links = new SimulatedNetwork(world);
         addresses = new SimulatedAddresses(links);
-        ground = new Ground(world, fittings);
+        truth = new GroundTruth(world, overrides);
         List<Member> members =
                 IntStream.range(0, size).mapToObj(SimulatedNode::member).toList();
         for (int i = 0; i < size; i++) {
             double rate = 1 + (world.random().nextDouble() - 0.5) * 0.002;
-            nodes.add(new SimulatedNode(world, links, i, members, rate, fittings));
+            nodes.add(new SimulatedNode(world, links, i, members, rate, overrides));
         }
         raft = new SimulatedRaft(world, links, nodes, this::proposed, this::committed);
-        scene = new Scene(world, links, raft, nodes, ground);
+        scene = new SimulatedCluster(world, links, raft, nodes, truth);
         invariants = List.of(
-                new RemovalsHaveReasons(scene),
-                new GoodbyesAreMeant(ground),
-                new OnlyWhatWasJudged(),
-                new MembersAreAsked(scene),
-                new FencesHaveReasons(scene),
-                new TheDeadLeave(scene),
-                new TheKilledLeaveSoon(scene),
-                new EpochsGrow(),
-                new EqualIndexMeansEqualDigest(ground),
-                new AnswersHold(scene),
-                new TopicsStay(ground),
-                new QuietWritesNothing(scene));
-        faults = new Faults(scene, this::felt);
+                new JustifiedRemovalInvariant(scene),
+                new UnregisterInvariant(truth),
+                new StaleCommandInvariant(),
+                new PeerQueryInvariant(scene),
+                new JustifiedFenceInvariant(scene),
+                new EvictionDeadlineInvariant(scene),
+                new DisconnectDeadlineInvariant(scene),
+                new EpochOrderInvariant(),
+                new StateDigestInvariant(truth),
+                new AcknowledgementInvariant(scene),
+                new TopicRetentionInvariant(truth),
+                new SteadyStateInvariant(scene));
+        faults = new FaultInjector(scene, this::felt);
         dropsTopics = world.chance(0.25);
         for (SimulatedNode node : nodes) {
             node.connect(
-                    ground,
+                    truth,
                     raft,
                     member -> nodes.get(members.indexOf(member)),
                     addresses,
@@ -89,12 +92,12 @@ final class Simulation {
      * @return the last things that happened
      * @throws AssertionError when a promise is broken, with the seed and the last things that happened
      */
-    static String run(long seed, int size, int seconds, Fittings fittings, Coverage coverage, boolean trace) {
-        Simulation simulation = new Simulation(seed, size, fittings, coverage);
+    static String run(long seed, int size, int seconds, NodeOverrides overrides, Coverage coverage, boolean trace) {
+        Simulation simulation = new Simulation(seed, size, overrides, coverage);
         if (trace) {
             simulation.world.trace();
         }
-        LoggedFaults.breakPromisesOf(simulation.world);
+        LoggedErrors.breakPromisesOf(simulation.world);
         boolean ended = false;
         try {
             simulation.go(seconds);
@@ -130,7 +133,7 @@ final class Simulation {
         passSeconds(QUIET);
         watch(Invariant::quiet);
         passSeconds(0); // tells what broke last
-        coverage.run(raft.entries().size(), (double) world.now() / World.SECOND);
+        coverage.run(raft.entries().size(), (double) world.now() / EventScheduler.SECOND);
     }
 
     private void watch(Consumer<Invariant> hook) {
@@ -154,12 +157,12 @@ final class Simulation {
     }
 
     private void passSeconds(int seconds) {
-        world.runUntil(world.now() + seconds * World.SECOND);
+        world.runUntil(world.now() + seconds * EventScheduler.SECOND);
     }
 
     /** Topics that a whole registration lacks are to go, as soon as somebody leads. */
     private void dropTopics() {
-        world.after(World.SECOND, () -> {
+        world.after(EventScheduler.SECOND, () -> {
             if (raft.leader() < 0 || !nodes.get(raft.leader()).belief().isLeader()) {
                 dropTopics();
                 return;
@@ -175,9 +178,9 @@ final class Simulation {
         for (int i = 0; i < count; i++) {
             SimulatedBroker.Manner manner = manner();
             SimulatedBroker broker =
-                    new SimulatedBroker(world, links, addresses, nodes, ground, i, manner, world.chance(0.85));
-            ground.add(broker);
-            world.after(world.between(0, 3_000) * World.MILLI, () -> broker.start(false));
+                    new SimulatedBroker(world, links, addresses, nodes, truth, i, manner, world.chance(0.85));
+            truth.add(broker);
+            world.after(world.between(0, 3_000) * EventScheduler.MILLI, () -> broker.start(false));
         }
     }
 
@@ -207,16 +210,16 @@ final class Simulation {
         }
         watch(each -> each.proposed(node, command));
         if (command instanceof ExpireBroker || command instanceof FenceBroker) {
-            faults.verdictProposed(node);
+            faults.evictionProposed(node);
         }
     }
 
     private void committed(SimulatedRaft.Entry entry) {
-        Committed applied = ground.apply(entry);
+        CommittedEntry applied = truth.apply(entry);
         Command command = applied.command();
         Outcome outcome = applied.outcome();
         if (!(command instanceof MarkState)) {
-            int index = ground.applied();
+            int index = truth.applied();
             world.tell(() -> index + " " + command.getClass().getSimpleName() + " " + brief(command) + " -> "
                     + outcome.getClass().getSimpleName());
         }
@@ -232,7 +235,7 @@ final class Simulation {
     }
 
     private void everySecond() {
-        world.after(World.SECOND, () -> {
+        world.after(EventScheduler.SECOND, () -> {
             count();
             watch(Invariant::second);
             everySecond();
@@ -258,6 +261,6 @@ final class Simulation {
     private void felt(FaultKind kind, long lasts) {
         coverage.fault(kind);
         felt.merge(kind, world.now() + lasts + AFTERMATH, Math::max);
-        world.tell("fault " + kind + " for " + lasts / World.MILLI + " ms");
+        world.tell("fault " + kind + " for " + lasts / EventScheduler.MILLI + " ms");
     }
 }

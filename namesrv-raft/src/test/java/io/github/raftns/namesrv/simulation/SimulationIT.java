@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** The promises of liveness under a hundred thousand faults. A failure names its seed: {@code bin/sim --seed N --trace} tells the story. */
+/**
+ * Checks the invariants of liveness under a hundred thousand faults. A failure names its seed, which {@code bin/sim
+ * --seed N --trace} replays.
+ */
 class SimulationIT {
     private static final long FAULTS = 100_000;
     private static final int RUNS = 3_000;
@@ -22,7 +25,7 @@ class SimulationIT {
 
     @Test
     void noInvariantIsViolatedUnderAHundredThousandFaults() {
-        Coverage coverage = Runs.range(1, RUNS, OptionalInt.empty(), false);
+        Coverage coverage = SeedRunner.range(1, RUNS, OptionalInt.empty(), false);
 
         System.out.println(coverage.report());
         assertCovered(coverage, FAULTS, EnumSet.allOf(Transition.class), PAIRS);
@@ -30,7 +33,7 @@ class SimulationIT {
 
     @Test
     void noInvariantIsViolatedWhenBrokersUseTheNativeClient() {
-        Coverage coverage = Runs.range(1, NATIVE_RUNS, OptionalInt.empty(), Runs.NATIVE_BROKERS, false);
+        Coverage coverage = SeedRunner.range(1, NATIVE_RUNS, OptionalInt.empty(), SeedRunner.NATIVE_BROKERS, false);
         System.out.println(coverage.report());
         assertCovered(coverage, NATIVE_FAULTS, EnumSet.complementOf(EnumSet.of(Transition.HUNG_UP)), NATIVE_PAIRS);
         for (FaultKind fault : FaultKind.values()) {
@@ -62,8 +65,8 @@ class SimulationIT {
 
     private static List<String> traces() {
         return LongStream.rangeClosed(1, REPEATED_SEEDS)
-                .mapToObj(seed ->
-                        Simulation.run(seed, Runs.size(seed), Runs.SECONDS, Fittings.NONE, new Coverage(), false))
+                .mapToObj(seed -> Simulation.run(
+                        seed, SeedRunner.size(seed), SeedRunner.SECONDS, NodeOverrides.NONE, new Coverage(), false))
                 .toList();
     }
 }

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.simulation;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** The command line of {@code bin/sim}. */
+/** Implements the command line of {@code bin/sim}. */
 final class SimulationMain {
     private static final String USAGE = "Usage: sim --seed N | --seeds A..B [--nodes 1|3|5] [--native] [--trace]";
 
@@ -17,7 +17,7 @@ final class SimulationMain {
         long from = -1;
         long to = -1;
         OptionalInt nodes = OptionalInt.empty();
-        Fittings fittings = Fittings.NONE;
+        NodeOverrides overrides = NodeOverrides.NONE;
         boolean trace = false;
         try {
             for (int i = 0; i < arguments.size(); i++) {
@@ -38,7 +38,7 @@ final class SimulationMain {
                         i++;
                         nodes = OptionalInt.of(Integer.parseInt(arguments.get(i)));
                     }
-                    case "--native" -> fittings = Runs.NATIVE_BROKERS;
+                    case "--native" -> overrides = SeedRunner.NATIVE_BROKERS;
                     case "--trace" -> trace = true;
                     default -> throw new IllegalArgumentException(argument);
                 }
@@ -54,7 +54,8 @@ final class SimulationMain {
             return 2;
         }
         try {
-            System.out.println(Runs.range(from, to, nodes, fittings, trace).report());
+            System.out.println(
+                    SeedRunner.range(from, to, nodes, overrides, trace).report());
             return 0;
         } catch (AssertionError broken) {
             System.out.println(broken.getMessage());

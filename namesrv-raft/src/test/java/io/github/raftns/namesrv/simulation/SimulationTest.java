@@ -11,7 +11,7 @@ class SimulationTest {
 
     @Test
     void noInvariantIsViolatedInAHundredSeedsThatInjectEveryKindOfFault() {
-        Coverage coverage = Runs.range(1, SEEDS, OptionalInt.empty(), false);
+        Coverage coverage = SeedRunner.range(1, SEEDS, OptionalInt.empty(), false);
         System.out.println(coverage.report());
 
         for (FaultKind kind : FaultKind.values()) {

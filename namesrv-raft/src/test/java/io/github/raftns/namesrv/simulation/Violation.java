@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
-/** Something happened that must never happen. */
+/** Reports that an invariant was broken. */
 public final class Violation extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

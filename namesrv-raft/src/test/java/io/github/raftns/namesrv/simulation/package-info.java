@@ -1,8 +1,10 @@
 /**
- * Whole clusters in one thread, from one seed: real machines, views, desks, handlers and liveness over a simulated log,
- * network and time, with brokers that behave as stock ones do, and faults. Every run can be repeated to the last bit.
+ * Simulates whole clusters on one thread from one seed, so that every run can be repeated exactly. The real state
+ * machine, views, controller, handlers and liveness run over a simulated log, network and clock.
  *
- * <p>{@link io.github.raftns.namesrv.simulation.Simulation} runs one seed; {@link
- * io.github.raftns.namesrv.simulation.Ground} knows what is true, and the invariants judge by it.
+ * <p>{@code Simulation} runs one seed. {@code EventScheduler} orders the events, {@code FaultInjector} injects faults,
+ * and {@code SimulatedNode} and {@code SimulatedBroker} react. {@code GroundTruth} records what really happened, and
+ * each {@code Invariant} checks against it. {@code PlantedBug} lists bugs that the simulation must find. All state of a
+ * run belongs to its thread.
  */
 package io.github.raftns.namesrv.simulation;

@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Brokers' own addresses as they behave: answers and refusals come at once, silence takes its time. One that was told
- * nothing of cannot be reached. For one thread.
+ * Fakes the brokers' listening addresses. Replies and refusals come at once, silence takes until the timeout, and an
+ * unknown address is unreachable. For one thread.
  */
 public final class Addresses implements Prober {
     private final ManualTime time;

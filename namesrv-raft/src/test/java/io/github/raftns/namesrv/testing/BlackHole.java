@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A port where connections neither come to be nor are refused, as of a host that is cut off: a listener that takes
- * nobody, and whose queue is full (Linux then drops what knocks).
+ * Opens a port at which connecting neither succeeds nor fails, as with a host that is cut off. It never accepts and its
+ * backlog is full, so Linux drops further attempts.
  */
 public final class BlackHole implements AutoCloseable {
     private static final int QUEUE_MAX = 64;

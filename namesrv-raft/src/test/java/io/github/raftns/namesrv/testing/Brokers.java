@@ -17,7 +17,7 @@ import io.github.raftns.rpc.model.TopicTable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Brokers as tests speak of them: a master of cluster "c1" at an address made of its name, unless said otherwise. */
+/** Builds brokers for tests. The default is a master of cluster "c1" at an address derived from its name. */
 public record Brokers(
         String cluster,
         String name,

@@ -17,7 +17,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Receives Unix datagrams as a service manager does: a process of another language, so that no code is on both sides. */
+/** Receives Unix datagrams as systemd does, through Netty's native transport. */
 public final class DatagramReceiver implements AutoCloseable {
     private final EventLoopGroup loop = new EpollEventLoopGroup(1);
     private final BlockingQueue<String> received = new LinkedBlockingQueue<>();

@@ -23,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The log in a list: the real machine and the real view, and no replication. What is proposed is applied at once, or,
- * while held, when the test says so. For one thread.
+ * Fakes the replicated log with a list, in front of the real state machine and view. A proposal is applied at once, or
+ * when the test releases it. For one thread.
  */
 public final class InMemoryLog implements Proposer {
     private record Proposal(Command command, CompletableFuture<Outcome> word) {}

@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The listening end of a broker: takes connections on the loopback address, keeps what is said there, and says nothing,
- * or answers every request as brokers do one that they do not know. No code of ours behind it.
+ * Fakes a broker's listening port on loopback. It records what it receives, and either stays silent or answers "not
+ * supported" as brokers do. It uses no production code.
  */
 public final class ListeningBroker implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 30;

@@ -21,8 +21,8 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 /**
- * What liveness and registration build on: the promises of the replicated log, held by the log of the simulation and by
- * the real one alike. A promise that only one of them holds makes the simulation prove nothing.
+ * Tests the guarantees of the replicated log on which liveness and registration rely. It runs against both the
+ * simulated and the real log, because the simulation proves nothing if they differ.
  */
 public abstract class LogContract {
     private static final Duration READ = Duration.ofSeconds(15);
@@ -95,7 +95,7 @@ public abstract class LogContract {
     }
 
     @Test
-    void aVerdictOfAFormerTermIsRefusedByTheNext() {
+    void aCommandForAFormerTermIsRefusedByTheNextLeader() {
         try (Group group = group()) {
             int first = group.leader();
             Term former = group.term(first);

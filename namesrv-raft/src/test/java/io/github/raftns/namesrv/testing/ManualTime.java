@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
- * Time that passes when a test says so. Tasks run on the thread that moves it, in the order of their times, and see the
- * clock stand at their own. For one thread, which may be reached from others only to schedule.
+ * Provides a clock and timers that only the test advances. Tasks run on the advancing thread in time order, and each
+ * sees the clock at its own due time. For one thread, though others may schedule.
  */
 public final class ManualTime implements MonotonicClock, WallClock, Timers {
     private final PriorityQueue<Task> tasks =

@@ -5,7 +5,10 @@ import java.util.Deque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Workers that do each task at once on the caller's thread, or hold or refuse it when the test says so. For one thread. */
+/**
+ * Fakes a worker pool that runs each task at once on the caller's thread, unless the test has it queue or reject tasks.
+ * For one thread.
+ */
 public final class ManualWorkers implements Executor {
     private final Deque<Runnable> waiting = new ArrayDeque<>();
     private boolean held;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Whom Linux runs first. */
+/** Reads the nice values of a process's threads on Linux. */
 public final class NiceValues {
     /** Of those behind the name, see proc_pid_stat(5). */
     private static final int NICE_FIELD = 16;

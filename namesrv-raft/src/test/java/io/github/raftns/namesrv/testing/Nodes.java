@@ -7,7 +7,7 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Term;
 import java.util.Optional;
 
-/** The three nodes that tests speak of, and who leads them. */
+/** Defines the three nodes that tests use, and their leadership states. */
 public final class Nodes {
     public static final Member N1 = member(1);
     public static final Member N2 = member(2);

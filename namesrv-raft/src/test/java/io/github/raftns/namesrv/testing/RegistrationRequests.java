@@ -7,7 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 
-/** Requests 103 as brokers of 5.x write them, save what a NameServer does not read. */
+/**
+ * Builds {@code REGISTER_BROKER} requests (code 103) as 5.x brokers do, without the parts that a NameServer ignores.
+ */
 public final class RegistrationRequests {
     private RegistrationRequests() {}
 

@@ -5,7 +5,7 @@ import io.github.raftns.namesrv.liveness.ReachableAddress;
 import java.util.Collection;
 import java.util.List;
 
-/** Proven paths in memory. For one thread. */
+/** Keeps the reachable broker addresses in memory. For one thread. */
 public final class RememberedPaths implements ReachabilityStore {
     private List<ReachableAddress> paths = List.of();
 

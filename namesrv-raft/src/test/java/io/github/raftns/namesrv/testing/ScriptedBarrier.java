@@ -10,7 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** Lets every read pass, until the test has the majority gone or something happen meanwhile. For one thread. */
+/**
+ * Fakes a read barrier that lets every read pass, unless the test removes the quorum or inserts an action. For one
+ * thread.
+ */
 public final class ScriptedBarrier implements ReadBarrier {
     private boolean majority = true;
     private Runnable meanwhile = () -> {};

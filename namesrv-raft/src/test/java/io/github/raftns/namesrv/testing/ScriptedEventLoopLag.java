@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.liveness.EventLoopLag;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.util.OptionalLong;
 
-/** Sockets that are read at once, unless the test has them wait. For one thread. */
+/** Fakes event loops that have no lag unless the test sets one. For one thread. */
 public final class ScriptedEventLoopLag implements EventLoopLag {
     private final MonotonicClock clock;
     private OptionalLong unreadSince = OptionalLong.empty();

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The way to the leader, whose answers the test gives. For one thread. */
+/** Fakes forwarding to the leader, with replies that the test supplies. For one thread. */
 public final class ScriptedForwarder implements Forwarder {
     /** @param timeout what the sender would wait */
     public record Forwarded(

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Brokers' own addresses, whose answers the test gives. For one thread. */
+/** Fakes probes of the brokers' addresses, with results that the test supplies. For one thread. */
 public final class ScriptedProber implements Prober {
     /** @param word to be completed by the test */
     public record Asked(BrokerAddress address, Duration timeout, CompletableFuture<ProbeResult> word) {}

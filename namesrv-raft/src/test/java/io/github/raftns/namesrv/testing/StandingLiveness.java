@@ -11,7 +11,7 @@ import io.github.raftns.rpc.model.Term;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** A leader's liveness for which every registration stands. Stateless. */
+/** Fakes a leader's liveness that confirms every registration. Stateless. */
 public final class StandingLiveness implements LeaderLiveness {
     @Override
     public HeartbeatReportResult handleReport(HeartbeatReport report) {

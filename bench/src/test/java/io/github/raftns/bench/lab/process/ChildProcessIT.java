@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lab's own promises: whatever happens to a test, its children end, and a wait in vain says why. */
+/** Checks that the lab's child processes end whatever happens to a test, and that a failed wait says why. */
 @Timeout(60)
 final class ChildProcessIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

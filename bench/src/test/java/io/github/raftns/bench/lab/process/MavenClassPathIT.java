@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+/** Checks that the lab resolves the jars of each RocketMQ version, and reports Maven's output when it cannot. */
 @Timeout(120)
 final class MavenClassPathIT {
     private static final String BROKEN =

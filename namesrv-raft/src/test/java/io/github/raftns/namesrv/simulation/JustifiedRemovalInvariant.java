@@ -10,20 +10,21 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * L1 and L2 for removals: by the leader's verdict only when the lease had run out, in office and running, and no node
- * that the leader can hear heard the broker; or when its peers had closed every channel of it and its address answered
- * nobody through the grace, which says nothing of a native broker that runs. Judged at the moment of the proposal: what comes after it cannot be known.
+ * Checks that the leader expires a broker for one of two reasons only. Either its lease ran out while the leader led
+ * and ran, and no node in contact with the leader received anything from it. Or it closed all its connections and its
+ * address answered no node during the grace period, which proves nothing about a running native broker. The check
+ * applies at the moment of the proposal, since later events cannot be known.
  */
-final class RemovalsHaveReasons implements Invariant {
-    private static final long TOLERANCE = 300 * World.MILLI;
-    private static final long ANSWERED = 3_200 * World.MILLI;
+final class JustifiedRemovalInvariant implements Invariant {
+    private static final long TOLERANCE = 300 * EventScheduler.MILLI;
+    private static final long ANSWERED = 3_200 * EventScheduler.MILLI;
 
     private record Judged(BrokerKey broker, Epoch epoch) {}
 
-    private final Scene scene;
+    private final SimulatedCluster scene;
     private final Map<Judged, String> wrong = new HashMap<>();
 
-    RemovalsHaveReasons(Scene scene) {
+    JustifiedRemovalInvariant(SimulatedCluster scene) {
         this.scene = scene;
     }
 
@@ -49,18 +50,19 @@ final class RemovalsHaveReasons implements Invariant {
     private String problem(SimulatedNode leader, MemberRecord member) {
         BrokerIdentity identity = member.identity();
         long now = scene.world().now();
-        long timeout = Scene.timeout(member);
+        long timeout = SimulatedCluster.timeout(member);
         long sign = scene.lastKnownSign(identity, member.epoch(), leader);
-        long silence = leader.ranInOffice(sign);
+        long silence = leader.ranAsLeader(sign);
         if (silence >= timeout - TOLERANCE) {
             return null;
         }
-        SimulatedBroker broker = scene.ground().owner(identity.key());
+        SimulatedBroker broker = scene.truth().owner(identity.key());
         for (SimulatedNode node : scene.nodes()) {
             if (node.isUp() && broker.hasChannelAt(node, identity)) {
-                return "n" + node.number() + " has a channel of it, and its last sign of life is "
-                        + (now - sign) / World.MILLI + " ms old, " + silence / World.MILLI
-                        + " ms of which its leader ran in office, its timeout " + timeout / World.MILLI + " ms";
+                return "n" + node.number() + " has a channel of it, and its last contact is "
+                        + (now - sign) / EventScheduler.MILLI + " ms old, " + silence / EventScheduler.MILLI
+                        + " ms of which its leader ran as leader, its timeout " + timeout / EventScheduler.MILLI
+                        + " ms";
             }
         }
         boolean same = broker.identities().contains(identity);
@@ -71,11 +73,11 @@ final class RemovalsHaveReasons implements Invariant {
     }
 
     @Override
-    public void committed(Committed entry) {
+    public void committed(CommittedEntry entry) {
         if (entry.command() instanceof ExpireBroker verdict && entry.outcome().isSuccess()) {
             String problem = wrong.get(new Judged(verdict.broker(), verdict.epoch()));
             if (problem != null) {
-                throw new Violation("L1/L2", verdict.broker() + " was removed: " + problem);
+                throw new Violation("a live broker is not removed", verdict.broker() + " was removed: " + problem);
             }
         }
     }

@@ -39,34 +39,34 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Faults of ours that the simulation must find, planted from outside: what a node stands on does not do what it should.
- * Where one protection covers for the other, the other one is lost too, and the comment says so.
+ * Lists the bugs that the simulation must find. Each is planted from outside, by breaking a dependency of the nodes.
+ * Where a second protection would hide the bug, that one is disabled too, and the comment says so.
  */
 @SuppressWarnings("ImmutableEnumChecker") // suppliers that keep nothing
-enum Plant {
-    /** The machine takes a verdict for the registration that stands, not for the one that was judged. */
-    NO_EPOCH_FENCE(() -> new Fittings() {
+enum PlantedBug {
+    /** The machine takes an eviction for the registration that stands, not for the one that was judged. */
+    NO_EPOCH_FENCE(() -> new NodeOverrides() {
         @Override
         public Command read(Command command, Term term, RouteView before) {
-            return Faulty.ofPresentEpoch(command, before);
+            return FaultyPorts.ofPresentEpoch(command, before);
         }
     }),
 
-    /** The machine takes a verdict of any term; so does the log, which refuses it else. */
-    NO_TERM_FENCE(() -> new Fittings() {
+    /** The machine takes an eviction of any term; so does the log, which refuses it else. */
+    NO_TERM_FENCE(() -> new NodeOverrides() {
         @Override
         public Command read(Command command, Term term, RouteView before) {
-            return Faulty.ofPresentTerm(command, term);
+            return FaultyPorts.ofPresentTerm(command, term);
         }
 
         @Override
         public Proposer proposer(Proposer real) {
-            return Faulty.verdicts(real, (command, expectedTerm) -> real.propose(command));
+            return FaultyPorts.verdicts(real, (command, expectedTerm) -> real.propose(command));
         }
     }),
 
-    /** Eight seconds from before its office count against the leases of a new leader: its clock makes up for them. */
-    NO_GRACE_AT_TAKE_OVER(() -> new Fittings() {
+    /** Eight seconds from before its leadership count against the leases of a new leader: its clock makes up for them. */
+    NO_GRACE_AT_TAKE_OVER(() -> new NodeOverrides() {
         @Override
         public MonotonicClock livenessClock(SimulatedNode node, NodeTime real) {
             return new MonotonicClock() {
@@ -76,7 +76,7 @@ enum Plant {
                 @Override
                 public long nanoTime() {
                     long now = real.nanoTime();
-                    if (node.belief().isLeader() && node.ranInOffice(0) < 5 * World.SECOND) {
+                    if (node.belief().isLeader() && node.ranAsLeader(0) < 5 * EventScheduler.SECOND) {
                         ahead += (now - last) * 8 / 5; // too little at a time to be taken for a pause
                     }
                     last = now;
@@ -89,7 +89,7 @@ enum Plant {
     /** With one node: of three, another leads before a pause is long enough to do harm. */
     OWN_PAUSE_UNNOTICED(
             1,
-            () -> Faulty.limits(real -> new LivenessLimits(
+            () -> FaultyPorts.limits(real -> new LivenessLimits(
                     real.timeout(),
                     real.tick(),
                     real.queryTimeout(),
@@ -101,10 +101,10 @@ enum Plant {
                     real.refusalGrace()))),
 
     /** Nobody is asked whether a broker without channels lives. */
-    CLOSE_MEANS_REMOVAL(() -> Faulty.prober(real -> Faulty.always(ProbeResult.REFUSED))),
+    CLOSE_MEANS_REMOVAL(() -> FaultyPorts.prober(real -> FaultyPorts.always(ProbeResult.REFUSED))),
 
     /** Closes that this node began, or caused. Its broker's address and the members speak against them; not here. */
-    OWN_CLOSE_COUNTED(() -> new Fittings() {
+    OWN_CLOSE_COUNTED(() -> new NodeOverrides() {
         @Override
         public Ending ending(Ending real) {
             return new Ending(true);
@@ -112,32 +112,32 @@ enum Plant {
 
         @Override
         public Prober prober(Prober real) {
-            return Faulty.always(ProbeResult.REFUSED);
+            return FaultyPorts.always(ProbeResult.REFUSED);
         }
 
         @Override
         public Forwarder forwarder(Forwarder real) {
-            return new Faulty.NobodyIsBelieved(real);
+            return new FaultyPorts.NobodyIsBelieved(real);
         }
     }),
 
     /**
-     * It removes whoever is at the address. No goodbye is late enough to meet a successor that took its time to start, so
+     * It removes whoever is at the address. No unregistration is late enough to meet a successor that took its time to start, so
      * these are back at once.
      */
-    GOODBYE_WITHOUT_EPOCH(() -> new Fittings() {
+    UNREGISTER_WITHOUT_EPOCH(() -> new NodeOverrides() {
         @Override
         public long restartNanos() {
-            return 1_100 * World.MILLI;
+            return 1_100 * EventScheduler.MILLI;
         }
 
         @Override
         public ControllerApi desk(ControllerApi real, Proposer proposer, RouteViewHolder views) {
-            return Faulty.desk(
+            return FaultyPorts.desk(
                     (controller, log, shown, request) -> controller.handle(
                             request instanceof ControllerRequest.Direct direct
                                             && direct.command() instanceof UnregisterBroker goodbye
-                                    ? new ControllerRequest.Direct(Faulty.ofPresentEpoch(goodbye, shown))
+                                    ? new ControllerRequest.Direct(FaultyPorts.ofPresentEpoch(goodbye, shown))
                                     : request),
                     real,
                     proposer,
@@ -146,12 +146,12 @@ enum Plant {
 
         @Override
         public Command read(Command command, Term term, RouteView before) {
-            return command instanceof UnregisterBroker goodbye ? Faulty.ofPresentEpoch(goodbye, before) : command;
+            return command instanceof UnregisterBroker goodbye ? FaultyPorts.ofPresentEpoch(goodbye, before) : command;
         }
     }),
 
     /** The machine takes a difference for one to the state that it finds. */
-    BASE_UNCHECKED(() -> new Fittings() {
+    BASE_UNCHECKED(() -> new NodeOverrides() {
         @Override
         public Command read(Command command, Term term, RouteView before) {
             return command instanceof RegisterBroker each
@@ -161,7 +161,7 @@ enum Plant {
     }),
 
     /** A node answers renewals by its own state however old that is. */
-    STALE_RENEWAL_ANSWERED(() -> new Fittings() {
+    STALE_RENEWAL_ANSWERED(() -> new NodeOverrides() {
         @Override
         public HandlerLimits door(HandlerLimits real) {
             return new HandlerLimits(
@@ -175,17 +175,17 @@ enum Plant {
     }),
 
     /** No member is asked for what it has heard, and none is said to have heard anything. */
-    VERDICT_WITHOUT_ASKING(() -> Faulty.forwarder(Faulty.NobodyKnows::new)),
+    EVICTION_WITHOUT_ASKING(() -> FaultyPorts.forwarder(FaultyPorts.NobodyKnows::new)),
 
     /** A silent broker is not asked, but taken for one that did not answer. */
-    FENCE_BY_SILENCE_ALONE(
-            () -> Faulty.prober(real -> Faulty.firstThen(ProbeResult.ANSWERED, Faulty.always(ProbeResult.SILENT)))),
+    FENCE_BY_SILENCE_ALONE(() -> FaultyPorts.prober(
+            real -> FaultyPorts.firstThen(ProbeResult.ANSWERED, FaultyPorts.always(ProbeResult.SILENT)))),
 
     /** Every registration is taken for a whole table. */
-    ABSENCE_READ_AS_REMOVAL(() -> new Fittings() {
+    ABSENCE_READ_AS_REMOVAL(() -> new NodeOverrides() {
         @Override
         public ControllerApi desk(ControllerApi real, Proposer proposer, RouteViewHolder views) {
-            return Faulty.desk(
+            return FaultyPorts.desk(
                     (controller, log, before, request) -> controller
                             .handle(request)
                             .thenCompose(outcome -> {
@@ -204,10 +204,10 @@ enum Plant {
         }
     }),
 
-    SIGNS_OF_MEMBERS_LOST(() -> new Fittings() {
+    SIGNS_OF_MEMBERS_LOST(() -> new NodeOverrides() {
         @Override
         public Forwarder forwarder(Forwarder real) {
-            return new Faulty.SilentMembers(new Faulty.NobodyIsBelieved(real));
+            return new FaultyPorts.SilentMembers(new FaultyPorts.NobodyIsBelieved(real));
         }
 
         @Override
@@ -216,7 +216,7 @@ enum Plant {
         }
     }),
 
-    ANSWERS_ON_CHANNELS_READ_AS_SILENCE(() -> new Fittings() {
+    ANSWERS_ON_CHANNELS_READ_AS_SILENCE(() -> new NodeOverrides() {
         private final Set<Long> seen = new HashSet<>();
 
         @Override
@@ -225,7 +225,7 @@ enum Plant {
         }
     }),
 
-    NO_READ_INDEX_EVER(() -> new Fittings() {
+    NO_READ_INDEX_EVER(() -> new NodeOverrides() {
         @Override
         public ReadBarrier barrier(ReadBarrier real) {
             return (policy, timeout) -> policy instanceof ReadPolicy.Linearizable
@@ -234,52 +234,52 @@ enum Plant {
         }
     }),
 
-    FENCE_TOO_EARLY(() -> Faulty.limits(
+    FENCE_TOO_EARLY(() -> FaultyPorts.limits(
             real -> real.probing(Duration.ofSeconds(1), Duration.ofMillis(5_500), real.disconnectGrace()))),
 
     PROBES_TOO_LATE(() ->
-            Faulty.limits(real -> real.probing(Duration.ofHours(1), Duration.ofHours(2), real.disconnectGrace()))),
+            FaultyPorts.limits(real -> real.probing(Duration.ofHours(1), Duration.ofHours(2), real.disconnectGrace()))),
 
-    REPORTS_TOO_SELDOM(
-            () -> Faulty.limits(real -> real.probing(real.probeAfter(), Duration.ofSeconds(20), real.disconnectGrace())
+    REPORTS_TOO_SELDOM(() ->
+            FaultyPorts.limits(real -> real.probing(real.probeAfter(), Duration.ofSeconds(20), real.disconnectGrace())
                     .reportingEvery(Duration.ofSeconds(4)))),
 
-    PROOF_WITHOUT_AN_ANSWER(() -> Faulty.prober(real -> Faulty.firstThen(ProbeResult.ANSWERED, real))),
+    PROOF_WITHOUT_AN_ANSWER(() -> FaultyPorts.prober(real -> FaultyPorts.firstThen(ProbeResult.ANSWERED, real))),
 
-    SILENCE_READ_AS_ANSWER(() -> Faulty.prober(real -> Faulty.always(ProbeResult.ANSWERED))),
+    SILENCE_READ_AS_ANSWER(() -> FaultyPorts.prober(real -> FaultyPorts.always(ProbeResult.ANSWERED))),
 
-    NO_EXPIRY(() -> Faulty.losing(ExpireBroker.class)),
+    NO_EXPIRY(() -> FaultyPorts.losing(ExpireBroker.class)),
 
-    NO_FENCE(() -> Faulty.losing(FenceBroker.class)),
+    NO_FENCE(() -> FaultyPorts.losing(FenceBroker.class)),
 
-    LEASES_TOO_SHORT(() -> Faulty.roll(3, 1)),
+    LEASES_TOO_SHORT(() -> FaultyPorts.roll(3, 1)),
 
-    LEASES_TOO_LONG(() -> Faulty.roll(1, 3)),
+    LEASES_TOO_LONG(() -> FaultyPorts.roll(1, 3)),
 
-    CLOCK_TOO_FAST(() -> Faulty.clock(1.4)),
+    CLOCK_TOO_FAST(() -> FaultyPorts.clock(1.4)),
 
-    CLOCK_TOO_SLOW(() -> Faulty.clock(0.5)),
+    CLOCK_TOO_SLOW(() -> FaultyPorts.clock(0.5)),
 
-    OLD_SIGNS_TOLD_AS_NEW(() -> Faulty.forwarder(Faulty.EverYoung::new));
+    OLD_SIGNS_TOLD_AS_NEW(() -> FaultyPorts.forwarder(FaultyPorts.EverYoung::new));
 
     private static final int NODES = 3;
 
     private final int nodes;
-    private final Supplier<Fittings> fittings;
+    private final Supplier<NodeOverrides> overrides;
 
-    Plant(Supplier<Fittings> fittings) {
-        this(NODES, fittings);
+    PlantedBug(Supplier<NodeOverrides> overrides) {
+        this(NODES, overrides);
     }
 
-    Plant(int nodes, Supplier<Fittings> fittings) {
+    PlantedBug(int nodes, Supplier<NodeOverrides> overrides) {
         this.nodes = nodes;
-        this.fittings = fittings;
+        this.overrides = overrides;
     }
 
     /** Whether the run of that seed fails with it, and does not without it. */
     boolean isFound(long seed) {
-        Fittings planted = fittings.get();
-        Fittings sound = new Fittings() {
+        NodeOverrides planted = overrides.get();
+        NodeOverrides sound = new NodeOverrides() {
             @Override
             public long restartNanos() {
                 return planted.restartNanos();
@@ -289,9 +289,9 @@ enum Plant {
     }
 
     /** What a run says that fails; empty when it does not. */
-    private String failure(long seed, Fittings with) {
+    private String failure(long seed, NodeOverrides with) {
         try {
-            Simulation.run(seed, nodes, Runs.SECONDS, with, new Coverage(), false);
+            Simulation.run(seed, nodes, SeedRunner.SECONDS, with, new Coverage(), false);
             return "";
         } catch (AssertionError broken) {
             return broken.getMessage();
@@ -303,7 +303,7 @@ enum Plant {
         List<TopicName> others = new ArrayList<>(shown.topicsOf(name));
         others.removeAll(
                 registration.table().topics().stream().map(ReportedTopic::name).toList());
-        Base base = OnlyWhatWasJudged.base(shown, registration.broker().key());
+        Base base = StaleCommandInvariant.base(shown, registration.broker().key());
         return log.propose(new DropTopics(registration.broker().key(), base, others));
     }
 }

@@ -40,12 +40,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
-/** Ports that do not do what they should. */
-final class Faulty {
-    private Faulty() {}
+/** Provides faulty versions of the interfaces that a node depends on. */
+final class FaultyPorts {
+    private FaultyPorts() {}
 
-    static Fittings limits(UnaryOperator<LivenessLimits> change) {
-        return new Fittings() {
+    static NodeOverrides limits(UnaryOperator<LivenessLimits> change) {
+        return new NodeOverrides() {
             @Override
             public LivenessLimits limits(LivenessLimits real) {
                 return change.apply(real);
@@ -53,8 +53,8 @@ final class Faulty {
         };
     }
 
-    static Fittings prober(UnaryOperator<Prober> change) {
-        return new Fittings() {
+    static NodeOverrides prober(UnaryOperator<Prober> change) {
+        return new NodeOverrides() {
             @Override
             public Prober prober(Prober real) {
                 return change.apply(real);
@@ -62,8 +62,8 @@ final class Faulty {
         };
     }
 
-    static Fittings forwarder(UnaryOperator<Forwarder> change) {
-        return new Fittings() {
+    static NodeOverrides forwarder(UnaryOperator<Forwarder> change) {
+        return new NodeOverrides() {
             @Override
             public Forwarder forwarder(Forwarder real) {
                 return change.apply(real);
@@ -86,8 +86,8 @@ final class Faulty {
         };
     }
 
-    static Fittings losing(Class<? extends Command> kind) {
-        return new Fittings() {
+    static NodeOverrides losing(Class<? extends Command> kind) {
+        return new NodeOverrides() {
             @Override
             public Proposer proposer(Proposer real) {
                 return verdicts(
@@ -99,8 +99,8 @@ final class Faulty {
         };
     }
 
-    static Fittings clock(double rate) {
-        return new Fittings() {
+    static NodeOverrides clock(double rate) {
+        return new NodeOverrides() {
             @Override
             public MonotonicClock livenessClock(SimulatedNode node, NodeTime real) {
                 long origin = real.nanoTime();
@@ -109,8 +109,8 @@ final class Faulty {
         };
     }
 
-    static Fittings roll(int divisor, int factor) {
-        return new Fittings() {
+    static NodeOverrides roll(int divisor, int factor) {
+        return new NodeOverrides() {
             @Override
             public BrokerDirectory roll(BrokerDirectory real) {
                 return new BrokerDirectory() {
@@ -217,7 +217,7 @@ final class Faulty {
         }
     }
 
-    /** Members are not asked, and nothing is known against any verdict. */
+    /** Members are not asked, and nothing is known against any eviction. */
     static final class NobodyKnows extends PassedOn {
         NobodyKnows(Forwarder real) {
             super(real);
@@ -261,7 +261,7 @@ final class Faulty {
         }
     }
 
-    /** A leader's desk that makes something else of what comes. */
+    /** A leader's controller that makes something else of what comes. */
     interface Desk {
         CompletionStage<Outcome> handle(
                 ControllerApi real, Proposer proposer, RouteView shown, ControllerRequest request);
@@ -286,7 +286,7 @@ final class Faulty {
         };
     }
 
-    /** The verdict as if it had been reached on the registration that stands. */
+    /** The eviction as if it had been reached on the registration that stands. */
     static Command ofPresentEpoch(Command command, RouteView before) {
         if (command instanceof ExpireBroker verdict && before.member(verdict.broker()) != null) {
             return new ExpireBroker(
@@ -303,7 +303,7 @@ final class Faulty {
         return command;
     }
 
-    /** The verdict as if it had been reached in the term of its entry. */
+    /** The eviction as if it had been reached in the term of its entry. */
     static Command ofPresentTerm(Command command, Term term) {
         if (command instanceof ExpireBroker verdict) {
             return new ExpireBroker(verdict.broker(), verdict.epoch(), term);
@@ -315,7 +315,7 @@ final class Faulty {
         return command;
     }
 
-    /** The goodbye as if it were meant for whoever is at the address. */
+    /** The unregistration as if it were meant for whoever is at the address. */
     static Command ofPresentEpoch(UnregisterBroker goodbye, RouteView before) {
         BrokerIdentity broker = goodbye.broker();
         MemberRecord present = before.memberByAddress(broker.name(), broker.address());

@@ -5,14 +5,19 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.List;
 
-/** All that there is in one run, and what follows from it at this moment. */
-record Scene(World world, Links links, SimulatedRaft raft, List<SimulatedNode> nodes, Ground ground) {
-    /** A sign of life at a member is known to the leader after this time at the latest, by a report or by asking. */
-    private static final long KNOWN_AFTER = 1_750 * World.MILLI;
+/** Holds all parts of one run, and answers the invariants' queries about their current state. */
+record SimulatedCluster(
+        EventScheduler world,
+        SimulatedNetwork links,
+        SimulatedRaft raft,
+        List<SimulatedNode> nodes,
+        GroundTruth truth) {
+    /** A contact at a member is known to the leader after this time at the latest, by a report or by asking. */
+    private static final long KNOWN_AFTER = 1_750 * EventScheduler.MILLI;
 
     static final long NEVER = Long.MAX_VALUE;
 
-    /** Whether every broker that runs is registered, none is fenced, and no leader holds verdicts back. */
+    /** Whether every broker that runs is registered, none is fenced, and no leader holds evictions back. */
     boolean isWell() {
         return strangers().isEmpty()
                 && nodes.stream().noneMatch(node -> node.liveness().selfPreservationOn());
@@ -20,11 +25,11 @@ record Scene(World world, Links links, SimulatedRaft raft, List<SimulatedNode> n
 
     /** Who runs, and is not in the table or fenced. */
     List<BrokerIdentity> strangers() {
-        return ground.brokers().stream()
+        return truth.brokers().stream()
                 .filter(broker -> broker.state() == SimulatedBroker.State.RUNNING)
                 .flatMap(broker -> broker.identities().stream())
                 .filter(identity -> {
-                    MemberRecord member = ground.view().member(identity.key());
+                    MemberRecord member = truth.view().member(identity.key());
                     return member == null || !member.identity().equals(identity) || member.isFenced();
                 })
                 .toList();
@@ -46,10 +51,10 @@ record Scene(World world, Links links, SimulatedRaft raft, List<SimulatedNode> n
         return Math.max(since, Math.max(node.resumedAt(), leader.resumedAt()));
     }
 
-    /** The last sign of life of the registration that this leader must know of by now; a negative number when there is none. */
+    /** The last contact of the registration that this leader must know of by now; a negative number when there is none. */
     long lastKnownSign(BrokerIdentity identity, Epoch epoch, SimulatedNode leader) {
         long last = Long.MIN_VALUE / 2;
-        for (Ground.Sign sign : ground.signs(identity.key())) {
+        for (GroundTruth.Sign sign : truth.signs(identity.key())) {
             SimulatedNode node = nodes.get(sign.node());
             boolean old = sign.at() <= world.now() - (node == leader ? 0 : KNOWN_AFTER);
             if (sign.epoch().equals(epoch) && sign.ofTheLiving() && old && exchangeSince(node, leader) <= sign.at()) {
@@ -59,9 +64,9 @@ record Scene(World world, Links links, SimulatedRaft raft, List<SimulatedNode> n
         return last;
     }
 
-    /** How long the leader waits for a sign of life of this registration. */
+    /** How long the leader waits for a contact of this registration. */
     static long timeout(MemberRecord member) {
-        return (member.heartbeatTimeoutMillis() > 0 ? member.heartbeatTimeoutMillis() : 120_000) * World.MILLI;
+        return (member.heartbeatTimeoutMillis() > 0 ? member.heartbeatTimeoutMillis() : 120_000) * EventScheduler.MILLI;
     }
 
     /** Whether it answered on its channel to the leader, or to a member that the leader can ask, for at least so long. */

@@ -16,28 +16,27 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How a native client speaks for one broker of a process: with one node, and with the next as soon as that gives no good
- * answer. It registers once, beats as it is told, sends what has changed, and registers anew only when it is told that
- * its registration has gone.
+ * Simulates the native client of one broker. It talks to one node and moves to the next after any failure. It registers
+ * once, sends heartbeats and changes, and registers again only when told that its registration is gone.
  *
  * <pre>
  * has                    says                               and after a good answer
  * no epoch               its whole table                    goes on
- * a last word            goodbye, for its epoch             nothing more
+ * to leave               an unregistration, for its epoch   nothing more
  * topics that changed    these, for its epoch               goes on
  * nothing to tell        a beat for its epoch               goes on
  * </pre>
  *
  * <p>Even one that leaves registers first when it has no epoch: an earlier registration of it, of which it heard nothing,
- * may stand or come to stand, and only a goodbye behind one that was answered is sure to come after it.
+ * may stand or come to stand, and only an unregistration behind one that was answered is sure to come after it.
  */
-final class NativeSpeech {
+final class SimulatedNativeClient {
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     private final SimulatedBroker process;
     private final NodeTime time;
     private final List<SimulatedNode> nodes;
-    private final Ground ground;
+    private final GroundTruth truth;
     private Brokers broker;
     private int at;
     private Epoch epoch; // null while it has none
@@ -45,11 +44,12 @@ final class NativeSpeech {
     private boolean leaving;
     private long turn; // what belongs to an earlier one comes too late
 
-    NativeSpeech(SimulatedBroker process, List<SimulatedNode> nodes, Ground ground, Brokers broker, int first) {
+    SimulatedNativeClient(
+            SimulatedBroker process, List<SimulatedNode> nodes, GroundTruth truth, Brokers broker, int first) {
         this.process = process;
         this.time = process.time();
         this.nodes = nodes;
-        this.ground = ground;
+        this.truth = truth;
         this.broker = broker;
         this.at = first;
     }
@@ -64,7 +64,7 @@ final class NativeSpeech {
         speak();
     }
 
-    void sayGoodbye() {
+    void sendUnregister() {
         leaving = true;
         speak();
     }
@@ -87,7 +87,7 @@ final class NativeSpeech {
                 request(telling),
                 new Marks(Freshness.LOCAL, null, named, null),
                 identity,
-                () -> ground.sign(identity, node),
+                () -> truth.sign(identity, node),
                 response -> {
                     if (mine == turn) {
                         hear(response, node, named, telling, sent);
@@ -116,7 +116,7 @@ final class NativeSpeech {
     private void hear(Response response, SimulatedNode node, Epoch named, boolean telling, long sent) {
         turn++;
         if (response.code() == ResponseCode.UNKNOWN_EPOCH) {
-            ground.goneAnswered(broker.identity(), named, node);
+            truth.goneAnswered(broker.identity(), named, node);
             epoch = null;
             if (!leaving) {
                 speak();
@@ -125,9 +125,9 @@ final class NativeSpeech {
             changed |= telling;
             goElsewhere();
         } else if (leaving && !telling) {
-            ground.goodbyeAnswered(broker.identity());
+            truth.unregistrationAnswered(broker.identity());
         } else {
-            ground.registrationAnswered(broker.identity(), List.of(), node, sent);
+            truth.registrationAnswered(broker.identity(), List.of(), node, sent);
             if (telling) {
                 String given = response.extFields().get(Marker.EPOCH);
                 epoch = given == null ? null : new Epoch(Long.parseLong(given));

@@ -8,15 +8,15 @@ import io.github.raftns.namesrv.command.Outcome;
 import java.util.HashMap;
 import java.util.Map;
 
-/** L2 for fences: never of a broker that was heard or answers, and never on a path that has never answered. */
-final class FencesHaveReasons implements Invariant {
-    private static final long HEARD = 9_700 * World.MILLI;
-    private static final long ANSWERED = 4_500 * World.MILLI;
+/** Checks that no broker is fenced that sent a heartbeat or answers probes, nor over a path that has never answered. */
+final class JustifiedFenceInvariant implements Invariant {
+    private static final long HEARD = 9_700 * EventScheduler.MILLI;
+    private static final long ANSWERED = 4_500 * EventScheduler.MILLI;
 
-    private final Scene scene;
+    private final SimulatedCluster scene;
     private final Map<Command, String> wrong = new HashMap<>();
 
-    FencesHaveReasons(Scene scene) {
+    JustifiedFenceInvariant(SimulatedCluster scene) {
         this.scene = scene;
     }
 
@@ -34,10 +34,10 @@ final class FencesHaveReasons implements Invariant {
     }
 
     private String problem(SimulatedNode leader, MemberRecord member, FenceCause cause) {
-        SimulatedBroker broker = scene.ground().owner(member.key());
-        long silence = leader.ranInOffice(scene.lastKnownSign(member.identity(), member.epoch(), leader));
+        SimulatedBroker broker = scene.truth().owner(member.key());
+        long silence = leader.ranAsLeader(scene.lastKnownSign(member.identity(), member.epoch(), leader));
         if (silence < HEARD) {
-            return "for " + silence / World.MILLI + " ms only its leader ran in office and did not hear it";
+            return "for " + silence / EventScheduler.MILLI + " ms only its leader ran as leader and did not hear it";
         }
         if (cause == FenceCause.ADDRESS_SILENT && !broker.wasEverDialable()) {
             return "its address has never answered anybody";
@@ -57,10 +57,12 @@ final class FencesHaveReasons implements Invariant {
     }
 
     @Override
-    public void committed(Committed entry) {
+    public void committed(CommittedEntry entry) {
         String problem = wrong.get(entry.command());
         if (problem != null && entry.outcome() instanceof Outcome.Applied applied && applied.count() > 0) {
-            throw new Violation("L2", ((FenceBroker) entry.command()).broker() + " was fenced: " + problem);
+            throw new Violation(
+                    "a live broker is not fenced",
+                    ((FenceBroker) entry.command()).broker() + " was fenced: " + problem);
         }
     }
 }

@@ -7,13 +7,13 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** What a node's process counted since it was asked last. */
-final class Transitions {
+/** Reports the state transitions that a node's process has counted since the last call. */
+final class TransitionCounters {
     private final Map<Transition, Counter> counters = new EnumMap<>(Transition.class);
     private final Map<Transition, Long> before = new EnumMap<>(Transition.class);
 
     /** @param registry with the node's meters */
-    Transitions(MeterRegistry registry) {
+    TransitionCounters(MeterRegistry registry) {
         for (Transition transition : Transition.values()) {
             counters.put(
                     transition,

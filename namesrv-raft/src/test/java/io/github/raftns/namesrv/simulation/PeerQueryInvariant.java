@@ -6,14 +6,14 @@ import io.github.raftns.namesrv.command.FenceBroker;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 
-/** D13: before a verdict is proposed, every other node was asked, whether it can be reached or not. */
-final class MembersAreAsked implements Invariant {
+/** Checks that the leader has queried every other node, reachable or not, before it proposes an eviction. */
+final class PeerQueryInvariant implements Invariant {
     /** Of the time that the leader ran: a hearing, the rest of a silence, and two read indexes. */
-    private static final long LATELY = 5 * World.SECOND;
+    private static final long LATELY = 5 * EventScheduler.SECOND;
 
-    private final Scene scene;
+    private final SimulatedCluster scene;
 
-    MembersAreAsked(Scene scene) {
+    PeerQueryInvariant(SimulatedCluster scene) {
         this.scene = scene;
     }
 
@@ -28,10 +28,11 @@ final class MembersAreAsked implements Invariant {
 
     private void wereAsked(SimulatedNode leader, BrokerKey broker, Epoch epoch) {
         for (SimulatedNode member : scene.nodes()) {
-            long asked = scene.ground().lastAsked(leader, member.member(), broker, epoch);
-            if (member != leader && (asked < 0 || leader.ranInOffice(asked) > LATELY)) {
+            long asked = scene.truth().lastAsked(leader, member.member(), broker, epoch);
+            if (member != leader && (asked < 0 || leader.ranAsLeader(asked) > LATELY)) {
                 throw new Violation(
-                        "D13", "n" + leader.number() + " judges " + broker + " and has not asked n" + member.number());
+                        "peers are queried before an eviction",
+                        "n" + leader.number() + " judges " + broker + " and has not asked n" + member.number());
             }
         }
     }

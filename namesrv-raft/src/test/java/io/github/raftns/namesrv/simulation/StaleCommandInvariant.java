@@ -15,10 +15,12 @@ import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 
-/** D3, D6, D7: what was concluded of one registration, in one term, from one state, changes nothing in any other. */
-final class OnlyWhatWasJudged implements Invariant {
+/**
+ * Checks that a command takes effect only on the registration, in the term and on the state for which it was decided.
+ */
+final class StaleCommandInvariant implements Invariant {
     @Override
-    public void committed(Committed entry) {
+    public void committed(CommittedEntry entry) {
         if (!entry.outcome().isSuccess()) {
             return;
         }
@@ -36,21 +38,24 @@ final class OnlyWhatWasJudged implements Invariant {
         } else if (command instanceof RegisterBroker registration && registration.base() != null) {
             Base found = base(before, registration.registration().broker().key());
             if (!registration.base().equals(found)) {
-                throw new Violation("D7", command + " was judged at another state than " + found);
+                throw new Violation(
+                        "a delta applies only to its base state",
+                        command + " was judged at another state than " + found);
             }
         }
     }
 
-    private static void verdict(Committed entry, BrokerKey broker, Epoch judged, Term term) {
+    private static void verdict(CommittedEntry entry, BrokerKey broker, Epoch judged, Term term) {
         if (!term.equals(entry.term())) {
-            throw new Violation("D3", entry.command() + " took effect in term " + entry.term());
+            throw new Violation(
+                    "an eviction applies only in its term", entry.command() + " took effect in term " + entry.term());
         }
         epoch(entry, entry.before().member(broker), judged);
     }
 
-    private static void epoch(Committed entry, MemberRecord hit, Epoch judged) {
+    private static void epoch(CommittedEntry entry, MemberRecord hit, Epoch judged) {
         if (!hit.epoch().equals(judged)) {
-            throw new Violation("D6", entry.command() + " took effect on " + hit);
+            throw new Violation("a command applies only to its epoch", entry.command() + " took effect on " + hit);
         }
     }
 

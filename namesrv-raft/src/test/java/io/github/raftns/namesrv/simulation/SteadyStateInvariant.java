@@ -1,11 +1,14 @@
 package io.github.raftns.namesrv.simulation;
 
-/** L4, and that everything comes right by itself: once all is healed every broker that runs is registered and none is fenced. */
-final class QuietWritesNothing implements Invariant {
-    private final Scene scene;
+/**
+ * Checks that the cluster recovers by itself and then stays idle: once all faults are healed, every running broker is
+ * registered, none is fenced, and nothing is written to the log.
+ */
+final class SteadyStateInvariant implements Invariant {
+    private final SimulatedCluster scene;
     private int entries = -1;
 
-    QuietWritesNothing(Scene scene) {
+    SteadyStateInvariant(SimulatedCluster scene) {
         this.scene = scene;
     }
 
@@ -14,11 +17,12 @@ final class QuietWritesNothing implements Invariant {
         if (entries < 0) {
             entries = scene.raft().entries().size();
             if (!scene.strangers().isEmpty()) {
-                throw new Violation("L2", scene.strangers() + " run, and the table does not show them");
+                throw new Violation(
+                        "running brokers are registered", scene.strangers() + " run, and the table does not show them");
             }
         } else if (entries != scene.raft().entries().size()) {
             throw new Violation(
-                    "L4",
+                    "an idle cluster writes nothing",
                     "steady heartbeats wrote "
                             + scene.raft()
                                     .entries()

@@ -9,10 +9,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * True time, chance, and what will happen when. Everything of one run happens here, one thing after another, in an
- * order that the seed alone decides. Nanoseconds since the beginning; no clock of any node shows them.
+ * Holds the true time, the random numbers and the event queue of one run. Events run one at a time, in an order that
+ * only the seed decides. Time is in nanoseconds since the start, and no node's clock shows it.
  */
-final class World {
+final class EventScheduler {
     static final long MILLI = 1_000_000;
     static final long SECOND = 1_000 * MILLI;
 
@@ -36,7 +36,7 @@ final class World {
     private boolean tracing;
     private Violation broken;
 
-    World(long seed) {
+    EventScheduler(long seed) {
         random = new SplittableRandom(seed);
     }
 

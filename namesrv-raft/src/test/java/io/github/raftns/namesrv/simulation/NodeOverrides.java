@@ -16,9 +16,12 @@ import io.github.raftns.rpc.server.Ending;
 import io.github.raftns.rpc.server.PeerAnswer;
 import io.github.raftns.rpc.time.MonotonicClock;
 
-/** What every node of a run stands on: ports and limits as they are, unless a {@link Plant} changes them. */
-interface Fittings {
-    Fittings NONE = new Fittings() {};
+/**
+ * Lets a run replace the dependencies and limits of its nodes. By default nothing is replaced, and a {@link PlantedBug}
+ * overrides some.
+ */
+interface NodeOverrides {
+    NodeOverrides NONE = new NodeOverrides() {};
 
     default Proposer proposer(Proposer real) {
         return real;
@@ -75,8 +78,8 @@ interface Fittings {
         return PeerAnswer.ANSWERED;
     }
 
-    /** From a broker's goodbye to the first word of its next process, which takes its time to stop and to start. */
+    /** From a broker's unregistration to the first request of its next process, which takes its time to stop and to start. */
     default long restartNanos() {
-        return 3 * World.SECOND;
+        return 3 * EventScheduler.SECOND;
     }
 }

@@ -4,14 +4,14 @@ import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.Member;
 
-/** Hears what nodes say to each other. */
-interface Overhears {
+/** Observes the messages that nodes send each other. */
+interface PeerTrafficListener {
     /** This has reached another node. */
     default void forwarded(ControllerRequest request) {}
 
     /** That node gives it to the leader, itself or another, whether it arrives or not. */
     default void handedOver(SimulatedNode by, ControllerRequest request) {}
 
-    /** That leader asks a member before a verdict, whether the question arrives or not. */
+    /** That leader asks a member before an eviction, whether the question arrives or not. */
     default void asked(SimulatedNode leader, Member member, LivenessQuery query) {}
 }

@@ -5,33 +5,33 @@ import java.util.List;
 import java.util.function.ObjLongConsumer;
 
 /** Injects faults, one after the other and some at once, and heals them. */
-final class Faults {
+final class FaultInjector {
     private static final FaultKind[] KINDS = FaultKind.values();
 
     /** A node and a broker that hear nobody else. */
     private record Together(SimulatedNode node, SimulatedBroker broker, long until) {}
 
-    /** By then a broker that says goodbye has ended, and may start again. */
-    private static final long LEFT = 4 * World.SECOND;
+    /** By then a broker that unregisters has ended, and may start again. */
+    private static final long LEFT = 4 * EventScheduler.SECOND;
 
-    private final Scene scene;
-    private final World world;
-    private final Links links;
+    private final SimulatedCluster scene;
+    private final EventScheduler world;
+    private final SimulatedNetwork links;
     private final ObjLongConsumer<FaultKind> felt;
     private final List<Runnable> open = new ArrayList<>();
     private final long gapMillis;
     private boolean on;
     private long calmUntil;
     private Together together = new Together(null, null, 0);
-    /** Part of those faults that may cost a leader its office: some leases need more time than it has in a storm. */
+    /** Part of those faults that may cost a leader its leadership: some leases need more time than it has in a storm. */
     private final double unrest;
 
     private final long[] aloneUntil;
-    private boolean verdictCuts;
-    private boolean verdictSlips;
+    private boolean evictionCuts;
+    private boolean evictionSlips;
 
     /** @param felt hears of each fault and for how long it lasts */
-    Faults(Scene scene, ObjLongConsumer<FaultKind> felt) {
+    FaultInjector(SimulatedCluster scene, ObjLongConsumer<FaultKind> felt) {
         this.scene = scene;
         this.world = scene.world();
         this.links = scene.links();
@@ -51,19 +51,19 @@ final class Faults {
         on = false;
         List.copyOf(open).forEach(Runnable::run);
         links.lose(0);
-        links.delayUpTo(3 * World.MILLI);
-        scene.raft().slipUpTo(4 * World.MILLI);
+        links.delayUpTo(3 * EventScheduler.MILLI);
+        scene.raft().slipUpTo(4 * EventScheduler.MILLI);
         for (SimulatedNode node : scene.nodes()) {
             node.unstick();
             if (!node.isUp()) {
                 node.start(node.applied());
             }
         }
-        for (SimulatedBroker broker : scene.ground().brokers()) {
+        for (SimulatedBroker broker : scene.truth().brokers()) {
             broker.goOn();
             broker.firewall(true);
             broker.start(false);
-            world.after(LEFT, () -> broker.start(false)); // one that says goodbye just now has still to end
+            world.after(LEFT, () -> broker.start(false)); // one that unregisters just now has still to end
         }
     }
 
@@ -78,7 +78,7 @@ final class Faults {
         if (isTime && (!takesANode(kind) || leavesMajority(node) || world.chance(0.2))) {
             inject(kind, node);
         }
-        world.after(world.between(50, gapMillis) * World.MILLI, this::next);
+        world.after(world.between(50, gapMillis) * EventScheduler.MILLI, this::next);
     }
 
     private static boolean takesANode(FaultKind kind) {
@@ -110,10 +110,10 @@ final class Faults {
     }
 
     private void inject(FaultKind kind, SimulatedNode node) {
-        long lasts = world.between(500, 9_000) * World.MILLI;
-        SimulatedBroker broker = scene.ground()
+        long lasts = world.between(500, 9_000) * EventScheduler.MILLI;
+        SimulatedBroker broker = scene.truth()
                 .brokers()
-                .get(world.random().nextInt(scene.ground().brokers().size()));
+                .get(world.random().nextInt(scene.truth().brokers().size()));
         if (world.now() < together.until()
                 && (kind.isOfOneBroker() ? broker == together.broker() : node == together.node())) {
             return;
@@ -124,8 +124,8 @@ final class Faults {
             case DELAY -> during(
                     kind,
                     lasts,
-                    () -> links.delayUpTo(world.between(30, 200) * World.MILLI),
-                    () -> links.delayUpTo(3 * World.MILLI));
+                    () -> links.delayUpTo(world.between(30, 200) * EventScheduler.MILLI),
+                    () -> links.delayUpTo(3 * EventScheduler.MILLI));
             case ONE_WAY_CUT -> {
                 int to = another(node);
                 during(kind, lasts, () -> links.cut(node.number(), to), () -> links.heal(node.number(), to));
@@ -140,17 +140,17 @@ final class Faults {
                                 FaultKind.BROKER_KILLED,
                                 broker,
                                 broker::kill,
-                                world.between(22_000, 45_000) * World.MILLI);
-                        calm(0.8, 19 * World.SECOND); // an address must refuse for ten seconds
+                                world.between(22_000, 45_000) * EventScheduler.MILLI);
+                        calm(0.8, 19 * EventScheduler.SECOND); // an address must refuse for ten seconds
                     }
-                    scene.nodes().forEach(each -> crash(kind, world.between(500, 4_000) * World.MILLI, each));
+                    scene.nodes().forEach(each -> crash(kind, world.between(500, 4_000) * EventScheduler.MILLI, each));
                 }
             }
-            case SHORT_PAUSE -> pause(kind, node, world.between(1_000, 5_000) * World.MILLI);
+            case SHORT_PAUSE -> pause(kind, node, world.between(1_000, 5_000) * EventScheduler.MILLI);
             case LONG_PAUSE -> {
                 if (world.chance(0.6)) {
                     long longest = world.chance(0.04) ? 300_000 : 60_000;
-                    pause(kind, node, world.between(5_000, longest) * World.MILLI);
+                    pause(kind, node, world.between(5_000, longest) * EventScheduler.MILLI);
                 }
             }
             case STUCK_WRITES -> {
@@ -162,50 +162,50 @@ final class Faults {
                 felt.accept(kind, 0);
                 scene.raft().transfer();
             }
-            case CUT_WITH_A_VERDICT -> {
+            case CUT_AT_EVICTION -> {
                 felt.accept(kind, lasts);
-                verdictCuts = true;
-                healAfter(lasts, () -> verdictCuts = false);
+                evictionCuts = true;
+                healAfter(lasts, () -> evictionCuts = false);
             }
-            case VERDICT_SLIPS -> {
+            case EVICTION_SLIPS -> {
                 felt.accept(kind, lasts);
-                verdictSlips = true;
-                healAfter(lasts, () -> verdictSlips = false);
+                evictionSlips = true;
+                healAfter(lasts, () -> evictionSlips = false);
             }
             case SLIP -> during(
                     kind,
                     lasts,
-                    () -> scene.raft().slipUpTo(world.between(200, 3_000) * World.MILLI),
-                    () -> scene.raft().slipUpTo(4 * World.MILLI));
+                    () -> scene.raft().slipUpTo(world.between(200, 3_000) * EventScheduler.MILLI),
+                    () -> scene.raft().slipUpTo(4 * EventScheduler.MILLI));
             case BROKER_KILLED -> {
-                stopped(kind, broker, broker::kill, world.between(1_000, 40_000) * World.MILLI);
-                if (world.chance(0.1)) { // before its leader has come to a verdict
-                    world.after(world.between(10, 2_500) * World.MILLI, () -> {
+                stopped(kind, broker, broker::kill, world.between(1_000, 40_000) * EventScheduler.MILLI);
+                if (world.chance(0.1)) { // before its leader has come to an eviction
+                    world.after(world.between(10, 2_500) * EventScheduler.MILLI, () -> {
                         felt.accept(FaultKind.TRANSFER, 0);
                         scene.raft().transfer();
                     });
                 }
             }
             case BROKER_LOSES_POWER -> stopped(
-                    kind, broker, broker::powerOff, world.between(1_000, 40_000) * World.MILLI);
-            case BROKER_SAYS_GOODBYE -> stopped(
-                    kind, broker, broker::sayGoodbye, world.between(1_500, 20_000) * World.MILLI);
+                    kind, broker, broker::powerOff, world.between(1_000, 40_000) * EventScheduler.MILLI);
+            case BROKER_UNREGISTERS -> stopped(
+                    kind, broker, broker::sendUnregister, world.between(1_500, 20_000) * EventScheduler.MILLI);
             case BROKER_HANGS -> {
                 if (broker.state() == SimulatedBroker.State.RUNNING) {
-                    during(kind, world.between(1_000, 30_000) * World.MILLI, broker::hang, broker::goOn);
+                    during(kind, world.between(1_000, 30_000) * EventScheduler.MILLI, broker::hang, broker::goOn);
                 }
             }
             case BROKER_MOVES_LATE -> {
                 if (broker.state() == SimulatedBroker.State.RUNNING) {
-                    felt.accept(kind, 4 * World.SECOND);
+                    felt.accept(kind, 4 * EventScheduler.SECOND);
                     broker.kill();
-                    world.after(1_300 * World.MILLI, () -> {
+                    world.after(1_300 * EventScheduler.MILLI, () -> {
                         if (on) {
-                            scene.raft().slipUpTo(world.between(1_500, 3_000) * World.MILLI);
+                            scene.raft().slipUpTo(world.between(1_500, 3_000) * EventScheduler.MILLI);
                         }
                     });
-                    world.after(world.between(1_400, 2_500) * World.MILLI, () -> broker.start(true));
-                    healAfter(4 * World.SECOND, () -> scene.raft().slipUpTo(4 * World.MILLI));
+                    world.after(world.between(1_400, 2_500) * EventScheduler.MILLI, () -> broker.start(true));
+                    healAfter(4 * EventScheduler.SECOND, () -> scene.raft().slipUpTo(4 * EventScheduler.MILLI));
                 }
             }
             case BROKER_COMES_BACK_AT_ONCE, BROKER_MOVES -> {
@@ -213,7 +213,7 @@ final class Faults {
                     felt.accept(kind, 0);
                     broker.kill();
                     boolean moves = kind == FaultKind.BROKER_MOVES;
-                    world.after(world.between(1, 300) * World.MILLI, () -> broker.start(moves));
+                    world.after(world.between(1, 300) * EventScheduler.MILLI, () -> broker.start(moves));
                 }
             }
             case BROKER_CLOSES_CHANNELS -> {
@@ -221,7 +221,8 @@ final class Faults {
                 broker.closeChannels();
             }
             case BROKER_CUT_FROM_ONE -> cutBoth(kind, lasts, node.number(), broker.place());
-            case BROKER_CUT_FROM_ALL -> cutFromAll(kind, world.between(2_000, 25_000) * World.MILLI, List.of(broker));
+            case BROKER_CUT_FROM_ALL -> cutFromAll(
+                    kind, world.between(2_000, 25_000) * EventScheduler.MILLI, List.of(broker));
             case BROKER_CANNOT_BE_DIALLED -> {
                 if (broker.isDialable()) {
                     during(kind, lasts, () -> broker.firewall(false), () -> broker.firewall(true));
@@ -233,14 +234,14 @@ final class Faults {
             }
             case LEFT_TOGETHER -> {
                 if (world.chance(0.9)) {
-                    leftTogether(kind, world.between(15_000, 40_000) * World.MILLI, node, broker);
+                    leftTogether(kind, world.between(15_000, 40_000) * EventScheduler.MILLI, node, broker);
                 }
             }
             case ALL_BROKERS_CUT -> {
                 if (world.chance(0.9)) {
-                    long cut = world.between(5_000, 25_000) * World.MILLI;
-                    cutFromAll(kind, cut, scene.ground().brokers());
-                    calm(0.2, cut + 8 * World.SECOND); // until the leader that holds back sees them again
+                    long cut = world.between(5_000, 25_000) * EventScheduler.MILLI;
+                    cutFromAll(kind, cut, scene.truth().brokers());
+                    calm(0.2, cut + 8 * EventScheduler.SECOND); // until the leader that holds back sees them again
                 }
             }
         }
@@ -253,22 +254,22 @@ final class Faults {
         }
     }
 
-    /** That node proposes a verdict. */
-    void verdictProposed(SimulatedNode proposer) {
-        if (verdictSlips) {
-            verdictSlips = false;
+    /** That node proposes an eviction. */
+    void evictionProposed(SimulatedNode proposer) {
+        if (evictionSlips) {
+            evictionSlips = false;
             scene.raft().leaveAndReturn(proposer);
         }
-        if (verdictCuts) {
-            verdictCuts = false;
-            partition(FaultKind.PARTITION, world.between(3_000, 6_000) * World.MILLI, proposer);
+        if (evictionCuts) {
+            evictionCuts = false;
+            partition(FaultKind.PARTITION, world.between(3_000, 6_000) * EventScheduler.MILLI, proposer);
         }
     }
 
     private int another(SimulatedNode node) {
         int size = scene.nodes().size();
         return size == 1
-                ? Links.BROKERS - 1
+                ? SimulatedNetwork.BROKERS - 1
                 : (node.number() + 1 + world.random().nextInt(size - 1)) % size;
     }
 
@@ -289,7 +290,7 @@ final class Faults {
     /** The broker hears this node alone, and this node hears no other. */
     private void leftTogether(FaultKind kind, long lasts, SimulatedNode alone, SimulatedBroker broker) {
         partition(kind, lasts, alone);
-        if (world.chance(0.5)) { // and nothing else befalls them
+        if (world.chance(0.5)) { // and nothing else happens to them
             together = new Together(alone, broker, world.now() + lasts);
             calm(1, lasts);
         }
@@ -351,7 +352,7 @@ final class Faults {
                 : applied;
         world.tell("n" + node.number() + " crashes at " + applied + ", keeps " + kept);
         node.crash();
-        scene.ground().brokers().forEach(each -> each.nodeEnded(node));
+        scene.truth().brokers().forEach(each -> each.nodeEnded(node));
         world.after(lasts, () -> {
             if (!node.isUp()) {
                 node.start(kept);

@@ -7,22 +7,22 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * L1 c: a broker whose process was killed, and whose connections were seen to close, goes within seconds, whoever
- * leads by then. Judged while nothing else is wrong: all nodes have run and heard each other since some time before its
- * end. Says nothing of native brokers, whose closed connections mean nothing.
+ * Checks that a killed broker whose connections were seen to close is removed within seconds, whichever node leads by
+ * then. It applies only if all nodes have been running and connected since some time before the kill. It skips native
+ * brokers, whose closed connections mean nothing.
  */
-final class TheKilledLeaveSoon implements Invariant {
+final class DisconnectDeadlineInvariant implements Invariant {
     /** The disconnect grace, a hearing, the tick before each, and a question that was under way. */
-    private static final long SOON = 8 * World.SECOND;
+    private static final long SOON = 8 * EventScheduler.SECOND;
 
     /** A connection on which an answer was late or bad in that time says nothing when it closes. */
-    private static final long WELL_SERVED = 7 * World.SECOND;
+    private static final long WELL_SERVED = 7 * EventScheduler.SECOND;
 
-    private final Scene scene;
+    private final SimulatedCluster scene;
     private final NavigableSet<Long> leaderless = new TreeSet<>();
     private long disturbed;
 
-    TheKilledLeaveSoon(Scene scene) {
+    DisconnectDeadlineInvariant(SimulatedCluster scene) {
         this.scene = scene;
     }
 
@@ -30,7 +30,7 @@ final class TheKilledLeaveSoon implements Invariant {
     public void second() {
         long now = scene.world().now();
         SimulatedNode leader = scene.raft().judge();
-        if (scene.raft().slips() || scene.links().wereSlowSince(now - World.SECOND)) {
+        if (scene.raft().slips() || scene.links().wereSlowSince(now - EventScheduler.SECOND)) {
             disturbed = now;
         } else if (leader == null) {
             leaderless.add(now);
@@ -42,7 +42,7 @@ final class TheKilledLeaveSoon implements Invariant {
     }
 
     private void look(SimulatedNode leader, long now) {
-        for (GroupView group : scene.ground().view().groups()) {
+        for (GroupView group : scene.truth().view().groups()) {
             for (MemberRecord member : group.members().values()) {
                 look(leader, member, now);
             }
@@ -50,7 +50,7 @@ final class TheKilledLeaveSoon implements Invariant {
     }
 
     private void look(SimulatedNode leader, MemberRecord member, long now) {
-        SimulatedBroker broker = scene.ground().owner(member.key());
+        SimulatedBroker broker = scene.truth().owner(member.key());
         long before = broker.since() - WELL_SERVED;
         boolean wasSeen = broker.state() == SimulatedBroker.State.DEAD
                 && broker.wasConnectedAtItsEnd(member.identity())
@@ -59,12 +59,12 @@ final class TheKilledLeaveSoon implements Invariant {
                 && leaderless.subSet(before, broker.since()).isEmpty() // else its registrations had no good answer
                 && scene.nodes().stream().allMatch(node -> scene.exchangeSince(node, leader) <= before)
                 && leader.liveness().describe(member.key(), member.epoch()).path() == ProbePath.ADDRESS;
-        if (wasSeen && now > Math.max(broker.since(), leader.officeSince()) + SOON) {
+        if (wasSeen && now > Math.max(broker.since(), leader.leaderSince()) + SOON) {
             throw new Violation(
-                    "L1 c",
-                    member.identity() + " was killed " + (now - broker.since()) / World.MILLI
-                            + " ms ago and is still registered; n" + leader.number() + ", in office for "
-                            + (now - leader.officeSince()) / World.MILLI + " ms, says: "
+                    "killed brokers leave within seconds",
+                    member.identity() + " was killed " + (now - broker.since()) / EventScheduler.MILLI
+                            + " ms ago and is still registered; n" + leader.number() + ", leading for "
+                            + (now - leader.leaderSince()) / EventScheduler.MILLI + " ms, says: "
                             + leader.liveness().describe(member.key(), member.epoch()));
         }
     }

@@ -4,24 +4,24 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The ways between places: nodes are 0, 1, 2 and so on, brokers begin at {@link #BROKERS}. Each way has a direction.
- * What is on a way when it is cut is lost; messages may overtake each other.
+ * Simulates the network as one-way links. Nodes have the places 0, 1, 2 and so on, and brokers those from
+ * {@link #BROKERS} on. Messages may overtake each other, and those in flight on a link that is cut are lost.
  */
-final class Links {
-    private static final long SLOW = 20 * World.MILLI;
+final class SimulatedNetwork {
+    private static final long SLOW = 20 * EventScheduler.MILLI;
     static final int BROKERS = 100;
 
     private record Way(int from, int to) {}
 
-    private final World world;
+    private final EventScheduler world;
     private final Map<Way, Integer> cuts = new HashMap<>();
     private final Map<Way, Long> openSince = new HashMap<>();
     private double loss;
     private long lossChanged;
     private long slowUntil = -1;
-    private long delayMax = 3 * World.MILLI;
+    private long delayMax = 3 * EventScheduler.MILLI;
 
-    Links(World world) {
+    SimulatedNetwork(EventScheduler world) {
         this.world = world;
     }
 
@@ -80,7 +80,7 @@ final class Links {
     }
 
     long delay() {
-        return world.between(World.MILLI / 5, delayMax);
+        return world.between(EventScheduler.MILLI / 5, delayMax);
     }
 
     /** Delivers after a while, if the way is open then and now; between nodes some are lost. */

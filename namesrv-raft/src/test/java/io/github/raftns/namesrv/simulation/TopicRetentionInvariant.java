@@ -4,16 +4,19 @@ import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.view.GroupView;
 import io.github.raftns.rpc.model.TopicName;
 
-/** D7: what a registration does not hold says nothing: topics that a broker has, and was told of, stay while it does. */
-final class TopicsStay implements Invariant {
-    private final Ground ground;
+/**
+ * Checks that a topic's absence from a registration deletes nothing: an acknowledged topic stays as long as its broker
+ * has it and is registered.
+ */
+final class TopicRetentionInvariant implements Invariant {
+    private final GroundTruth truth;
 
-    TopicsStay(Ground ground) {
-        this.ground = ground;
+    TopicRetentionInvariant(GroundTruth truth) {
+        this.truth = truth;
     }
 
     @Override
-    public void committed(Committed entry) {
+    public void committed(CommittedEntry entry) {
         for (GroupView group : entry.after().groups()) {
             GroupView before = entry.before().group(group.name());
             if (before != null && before.topicCount() > group.topicCount()) {
@@ -22,17 +25,18 @@ final class TopicsStay implements Invariant {
         }
     }
 
-    private void look(Committed entry, MemberRecord member) {
+    private void look(CommittedEntry entry, MemberRecord member) {
         MemberRecord before = entry.before().member(member.key());
         if (before == null || !before.epoch().equals(member.epoch())) {
             return;
         }
-        for (TopicName topic : ground.owner(member.key()).toldOf(member.identity())) {
+        for (TopicName topic : truth.owner(member.key()).toldOf(member.identity())) {
             boolean gone = entry.after().topic(member.key().name(), topic) == null
                     && entry.before().topic(member.key().name(), topic) != null;
             if (gone) {
                 throw new Violation(
-                        "D7", member.identity() + " has " + topic + ", which " + entry.command() + " removed");
+                        "absence deletes no topic",
+                        member.identity() + " has " + topic + ", which " + entry.command() + " removed");
             }
         }
     }

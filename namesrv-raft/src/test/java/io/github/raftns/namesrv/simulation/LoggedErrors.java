@@ -9,16 +9,16 @@ import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /**
- * What nodes log as an error is a fault of ours, and a broken promise of the run on whose thread it is logged. The rest
- * of their lines is nobody's to read here, and would cost more than all else.
+ * Fails the run on whose thread a node logs an error. Other log lines are dropped, because they would cost more than
+ * the simulation itself.
  */
-final class LoggedFaults extends AppenderBase<ILoggingEvent> {
+final class LoggedErrors extends AppenderBase<ILoggingEvent> {
     private static final Logger OURS = (Logger) LoggerFactory.getLogger("io.github.raftns");
-    private static final ThreadLocal<World> RUNNING = new ThreadLocal<>();
+    private static final ThreadLocal<EventScheduler> RUNNING = new ThreadLocal<>();
 
     /** Listens to all runs of this process meanwhile. One at a time. */
     static <T> T heardDuring(Supplier<T> runs) {
-        LoggedFaults listening = new LoggedFaults();
+        LoggedErrors listening = new LoggedErrors();
         listening.begin();
         try {
             return runs.get();
@@ -43,13 +43,13 @@ final class LoggedFaults extends AppenderBase<ILoggingEvent> {
     }
 
     /** From now on, those of this thread. */
-    static void breakPromisesOf(World world) {
+    static void breakPromisesOf(EventScheduler world) {
         RUNNING.set(world);
     }
 
     @Override
     protected void append(ILoggingEvent event) {
-        World world = RUNNING.get();
+        EventScheduler world = RUNNING.get();
         if (world != null) {
             IThrowableProxy fault = event.getThrowableProxy();
             world.broken(new Violation(

@@ -27,12 +27,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What is true, whatever nodes believe: the log applied as soon as it is committed, who was heard where and when, what
- * was answered. The invariants judge by it.
+ * Records what really happened, whatever the nodes believe: the log applied as soon as it is committed, every contact
+ * with a broker, and every reply. The invariants check against it.
  */
-final class Ground implements Overhears {
+final class GroundTruth implements PeerTrafficListener {
     /** Longer than any timeout in use, and what may be on its way. */
-    private static final long MEMORY = 60 * World.SECOND;
+    private static final long MEMORY = 60 * EventScheduler.SECOND;
 
     /** That a node took a request of a broker in, when it showed this registration of it. */
     record Sign(long at, int node, Epoch epoch, boolean ofTheLiving) {}
@@ -56,15 +56,15 @@ final class Ground implements Overhears {
 
     private record Question(int leader, Member member, BrokerKey broker, Epoch epoch) {}
 
-    private final World world;
-    private final Fittings fittings;
+    private final EventScheduler world;
+    private final NodeOverrides overrides;
     private final List<SimulatedBroker> brokers = new ArrayList<>();
     private final Map<BrokerKey, SimulatedBroker> owners = new HashMap<>();
     private final Map<BrokerKey, Deque<Sign>> signs = new HashMap<>();
     private final Map<BrokerKey, List<Stay>> stays = new TreeMap<>();
-    private final Map<BrokerIdentity, Long> goodbyes = new HashMap<>();
+    private final Map<BrokerIdentity, Long> unregistrations = new HashMap<>();
     private final Map<BrokerIdentity, Long> left = new HashMap<>();
-    private final Map<Turn, Long> goodbyesRead = new HashMap<>();
+    private final Map<Turn, Long> unregistrationsRead = new HashMap<>();
     private final Map<Turn, Long> handedOver = new HashMap<>();
     private final Map<BrokerKey, Long> echoes = new HashMap<>();
     private final Map<Question, Long> asked = new HashMap<>();
@@ -75,10 +75,10 @@ final class Ground implements Overhears {
     private long connections;
     private int applied;
 
-    /** @param fittings say what machines make of entries */
-    Ground(World world, Fittings fittings) {
+    /** @param overrides say what machines make of entries */
+    GroundTruth(EventScheduler world, NodeOverrides overrides) {
         this.world = world;
-        this.fittings = fittings;
+        this.overrides = overrides;
     }
 
     void add(SimulatedBroker broker) {
@@ -112,17 +112,17 @@ final class Ground implements Overhears {
     }
 
     /** Applies one committed entry. */
-    Committed apply(SimulatedRaft.Entry entry) {
+    CommittedEntry apply(SimulatedRaft.Entry entry) {
         RouteView before = view();
         Batch batch = machine.begin();
         Outcome outcome = batch.apply(
-                new LogIndex(applied + 1L), entry.term(), fittings.read(entry.command(), entry.term(), before));
+                new LogIndex(applied + 1L), entry.term(), overrides.read(entry.command(), entry.term(), before));
         AppliedBatch done = batch.commit();
         views.publish(done.applied(), done.changes());
         applied++;
         digests.add(done.applied().digest());
         noteStays();
-        return new Committed(entry.term(), entry.command(), outcome, before, view());
+        return new CommittedEntry(entry.term(), entry.command(), outcome, before, view());
     }
 
     private void noteStays() {
@@ -192,15 +192,15 @@ final class Ground implements Overhears {
         }
     }
 
-    void goodbyeRead(BrokerIdentity identity, SimulatedNode by) {
-        goodbyesRead.put(new Turn(identity, by.number()), world.now());
+    void unregistrationRead(BrokerIdentity identity, SimulatedNode by) {
+        unregistrationsRead.put(new Turn(identity, by.number()), world.now());
     }
 
-    /** Whether some node had given a registration of the broker to the leader before it read the goodbye, if it did. */
+    /** Whether some node had given a registration of the broker to the leader before it read the unregistration, if it did. */
     boolean registrationWasOnItsWay(BrokerIdentity identity) {
         return handedOver.entrySet().stream()
                 .filter(each -> each.getKey().broker().equals(identity))
-                .anyMatch(each -> each.getValue() <= goodbyesRead.getOrDefault(each.getKey(), Long.MAX_VALUE));
+                .anyMatch(each -> each.getValue() <= unregistrationsRead.getOrDefault(each.getKey(), Long.MAX_VALUE));
     }
 
     @Override
@@ -224,29 +224,29 @@ final class Ground implements Overhears {
         return signs.getOrDefault(key, new ArrayDeque<>());
     }
 
-    /** From a goodbye to the first word of the next process. */
+    /** From an unregistration to the first request of the next process. */
     long restartNanos() {
-        return fittings.restartNanos();
+        return overrides.restartNanos();
     }
 
     void started(SimulatedBroker broker) {
         broker.identities().forEach(each -> {
-            goodbyes.remove(each);
+            unregistrations.remove(each);
             left.remove(each);
-            goodbyesRead.keySet().removeIf(turn -> turn.broker().equals(each));
+            unregistrationsRead.keySet().removeIf(turn -> turn.broker().equals(each));
             handedOver.keySet().removeIf(turn -> turn.broker().equals(each));
         });
     }
 
-    void goodbyeAnswered(BrokerIdentity identity) {
-        goodbyes.putIfAbsent(identity, world.now());
+    void unregistrationAnswered(BrokerIdentity identity) {
+        unregistrations.putIfAbsent(identity, world.now());
     }
 
     void left(List<BrokerIdentity> gone) {
-        gone.stream().filter(goodbyes::containsKey).forEach(each -> left.put(each, world.now()));
+        gone.stream().filter(unregistrations::containsKey).forEach(each -> left.put(each, world.now()));
     }
 
-    /** Those whose goodbye was answered with success, and when their processes ended after it. */
+    /** Those whose unregistration was answered with success, and when their processes ended after it. */
     Map<BrokerIdentity, Long> left() {
         return left;
     }
@@ -258,7 +258,7 @@ final class Ground implements Overhears {
      */
     void registrationAnswered(BrokerIdentity identity, Collection<TopicName> topics, SimulatedNode node, long sent) {
         // what a node shows may be as old as its last word from the leader, without which it asks
-        long from = sent - 1_400 * World.MILLI;
+        long from = sent - 1_400 * EventScheduler.MILLI;
         boolean stood = stays.getOrDefault(identity.key(), List.of()).stream()
                 .anyMatch(stay -> stay.identity.equals(identity)
                         && stay.until >= from
@@ -266,7 +266,7 @@ final class Ground implements Overhears {
         if (!stood) {
             answersContradicted.add(identity + " was told by n" + node.number()
                     + " that it is registered with " + topics + ", and was not since "
-                    + (double) from / World.SECOND);
+                    + (double) from / EventScheduler.SECOND);
         }
     }
 

@@ -8,23 +8,23 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * L3: a dead broker goes within its timeout and two seconds, a hung one is fenced within twelve, counted from the
- * latest of its last sign, the start of the leadership, and the end of whatever kept the leader from judging. Loss of
- * messages between nodes may cost three seconds more.
+ * Checks that a dead broker is removed within its timeout plus two seconds, and a hung one fenced within twelve. The
+ * time counts from the latest of its last contact, the start of the leadership, and the end of whatever kept the leader
+ * from deciding. Lost messages between nodes may add three seconds.
  */
-final class TheDeadLeave implements Invariant {
-    private static final long SLACK = 2_700 * World.MILLI;
-    private static final long HIDDEN = 13 * World.SECOND;
+final class EvictionDeadlineInvariant implements Invariant {
+    private static final long SLACK = 2_700 * EventScheduler.MILLI;
+    private static final long HIDDEN = 13 * EventScheduler.SECOND;
     /** For questions that are lost between nodes, and asked again, or that take long. */
-    private static final long LOST = 3 * World.SECOND;
+    private static final long LOST = 3 * EventScheduler.SECOND;
 
     private record Registered(BrokerKey broker, Epoch epoch) {}
 
-    private final Scene scene;
+    private final SimulatedCluster scene;
     private final Map<Registered, Long> provenSince = new HashMap<>();
     private long judgesSince;
 
-    TheDeadLeave(Scene scene) {
+    EvictionDeadlineInvariant(SimulatedCluster scene) {
         this.scene = scene;
     }
 
@@ -37,8 +37,8 @@ final class TheDeadLeave implements Invariant {
             provenSince.clear();
             return;
         }
-        long base = Math.max(judgesSince, Math.max(leader.officeSince(), leader.resumedAt()));
-        for (GroupView group : scene.ground().view().groups()) {
+        long base = Math.max(judgesSince, Math.max(leader.leaderSince(), leader.resumedAt()));
+        for (GroupView group : scene.truth().view().groups()) {
             for (MemberRecord member : group.members().values()) {
                 look(leader, member, base, now);
             }
@@ -63,7 +63,7 @@ final class TheDeadLeave implements Invariant {
     }
 
     private void look(SimulatedNode leader, MemberRecord member, long base, long now) {
-        SimulatedBroker broker = scene.ground().owner(member.key());
+        SimulatedBroker broker = scene.truth().owner(member.key());
         boolean present = broker.identities().contains(member.identity());
         Registered registered = new Registered(member.key(), member.epoch());
         if (isAsked(leader, member, broker)) {
@@ -74,23 +74,25 @@ final class TheDeadLeave implements Invariant {
         if (present && broker.state() == SimulatedBroker.State.RUNNING) {
             return;
         }
-        long from = Math.max(base, Math.max(broker.since(), scene.ground().echo(member.key())));
-        for (Ground.Sign sign : scene.ground().signs(member.key())) {
+        long from = Math.max(base, Math.max(broker.since(), scene.truth().echo(member.key())));
+        for (GroundTruth.Sign sign : scene.truth().signs(member.key())) {
             from = Math.max(from, sign.at());
         }
-        long timeout = Scene.timeout(member);
+        long timeout = SimulatedCluster.timeout(member);
         if (now > from + timeout + SLACK + lost(now)) {
             throw new Violation(
-                    "L3",
-                    member.identity() + " is " + broker.state() + " and still registered, " + (now - from) / World.MILLI
+                    "dead and hung brokers leave in time",
+                    member.identity() + " is " + broker.state() + " and still registered, "
+                            + (now - from) / EventScheduler.MILLI
                             + " ms after its last sign; n" + leader.number() + " says: "
                             + leader.liveness().describe(member.key(), member.epoch()));
         }
         Long proven = provenSince.get(registered);
         if (present && proven != null && !member.isFenced() && now > Math.max(from, proven) + HIDDEN + lost(now)) {
             throw new Violation(
-                    "L3",
-                    member.identity() + " is " + broker.state() + " and not fenced, " + (now - from) / World.MILLI
+                    "dead and hung brokers leave in time",
+                    member.identity() + " is " + broker.state() + " and not fenced, "
+                            + (now - from) / EventScheduler.MILLI
                             + " ms after its last sign; n" + leader.number() + " says: "
                             + leader.liveness().describe(member.key(), member.epoch()));
         }

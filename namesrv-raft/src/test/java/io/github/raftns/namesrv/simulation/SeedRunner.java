@@ -5,20 +5,20 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** Runs of many seeds, as many at a time as there are cores. */
-final class Runs {
+/** Runs a range of seeds, one on each core at a time. */
+final class SeedRunner {
     /** Of faults, in a run. */
     static final int SECONDS = 60;
 
     /** Whose brokers speak through the native client, with one node at a time. */
-    static final Fittings NATIVE_BROKERS = new Fittings() {
+    static final NodeOverrides NATIVE_BROKERS = new NodeOverrides() {
         @Override
         public boolean nativeBrokers() {
             return true;
         }
     };
 
-    private Runs() {}
+    private SeedRunner() {}
 
     /** One node now and then, which nobody takes over from; five often enough. */
     static int size(long seed) {
@@ -35,15 +35,15 @@ final class Runs {
      * @throws AssertionError naming every seed that failed, with the story of the first
      */
     static Coverage range(long from, long to, OptionalInt nodes, boolean trace) {
-        return range(from, to, nodes, Fittings.NONE, trace);
+        return range(from, to, nodes, NodeOverrides.NONE, trace);
     }
 
-    /** The same with other fittings, which all runs share. */
-    static Coverage range(long from, long to, OptionalInt nodes, Fittings fittings, boolean trace) {
+    /** The same with other overrides, which all runs share. */
+    static Coverage range(long from, long to, OptionalInt nodes, NodeOverrides overrides, boolean trace) {
         Coverage coverage = new Coverage();
-        List<String> failures = LoggedFaults.heardDuring(() -> LongStream.rangeClosed(from, to)
+        List<String> failures = LoggedErrors.heardDuring(() -> LongStream.rangeClosed(from, to)
                 .parallel()
-                .mapToObj(seed -> failure(seed, nodes.orElse(size(seed)), fittings, coverage, trace))
+                .mapToObj(seed -> failure(seed, nodes.orElse(size(seed)), overrides, coverage, trace))
                 .filter(failure -> !failure.isEmpty())
                 .toList());
         if (!failures.isEmpty()) {
@@ -56,10 +56,10 @@ final class Runs {
         return coverage;
     }
 
-    private static String failure(long seed, int size, Fittings fittings, Coverage all, boolean trace) {
+    private static String failure(long seed, int size, NodeOverrides overrides, Coverage all, boolean trace) {
         Coverage coverage = new Coverage();
         try {
-            Simulation.run(seed, size, SECONDS, fittings, coverage, trace);
+            Simulation.run(seed, size, SECONDS, overrides, coverage, trace);
             all.add(coverage);
             return "";
         } catch (AssertionError broken) {

@@ -14,15 +14,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** What one node says to another over the Raft port: there and back, or lost. */
-final class Wire implements Forwarder {
+/** Simulates the requests of one node to another over the Raft port. A request or its reply may be lost. */
+final class SimulatedForwarder implements Forwarder {
     private final SimulatedNode self;
     private final Function<Member, SimulatedNode> nodes;
-    private final Links links;
-    private final Overhears ear;
+    private final SimulatedNetwork links;
+    private final PeerTrafficListener listener;
 
-    Wire(SimulatedNode self, Function<Member, SimulatedNode> nodes, Links links, Overhears ear) {
-        this.ear = ear;
+    SimulatedForwarder(
+            SimulatedNode self,
+            Function<Member, SimulatedNode> nodes,
+            SimulatedNetwork links,
+            PeerTrafficListener listener) {
+        this.listener = listener;
         this.self = self;
         this.nodes = nodes;
         this.links = links;
@@ -30,9 +34,9 @@ final class Wire implements Forwarder {
 
     @Override
     public CompletionStage<Outcome> forward(Member leader, ControllerRequest request, Duration timeout) {
-        ear.handedOver(self, request);
+        listener.handedOver(self, request);
         return call(leader, timeout, new Outcome.Unknown("no word of the leader"), node -> {
-            ear.forwarded(request);
+            listener.forwarded(request);
             return node.desk().handle(request);
         });
     }
@@ -54,7 +58,7 @@ final class Wire implements Forwarder {
 
     @Override
     public CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout) {
-        ear.asked(self, member, query);
+        listener.asked(self, member, query);
         return call(member, timeout, Optional.empty(), node -> node.liveness()
                 .handleQuery(query)
                 .thenApply(Optional::of));
