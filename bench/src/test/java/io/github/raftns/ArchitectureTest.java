@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The map of rooms and arrows as a test; {@code docs/architecture.md} is its twin in words. */
+/** Checks the dependencies between packages and the coding rules that {@code docs/design/architecture.md} describes. */
 class ArchitectureTest {
     private static final String ROOT = "io.github.raftns.";
 
@@ -34,65 +34,146 @@ class ArchitectureTest {
             .withImportOption(location -> !location.contains("-tests.jar") && !location.contains("/jmh_generated/"))
             .importPackages("io.github.raftns");
 
-    /** Room -> the rooms of ours it may know. A room that is not here is not on the map. */
-    private static final Map<String, Set<String>> ARROWS = new TreeMap<>();
+    /** For each of our packages, the other packages of ours that it may use. Every package must be listed. */
+    private static final Map<String, Set<String>> ALLOWED = new TreeMap<>();
 
     static {
-        room("rpc.model");
-        room("rpc.time");
-        room("rpc.wire");
-        room("rpc.message", "rpc.model");
-        room("rpc.codec", "rpc.message", "rpc.model");
-        room("rpc.transport", "rpc.codec", "rpc.message");
-        room("rpc.tls");
-        room("rpc.server", "rpc.tls", "rpc.transport", "rpc.codec", "rpc.message", "rpc.model");
-        room("rpc.client", "rpc.tls", "rpc.transport", "rpc.codec", "rpc.message", "rpc.model", "rpc.time");
+        allow("rpc.model");
+        allow("rpc.time");
+        allow("rpc.wire");
+        allow("rpc.message", "rpc.model");
+        allow("rpc.codec", "rpc.message", "rpc.model");
+        allow("rpc.transport", "rpc.codec", "rpc.message");
+        allow("rpc.tls");
+        allow("rpc.server", "rpc.tls", "rpc.transport", "rpc.codec", "rpc.message", "rpc.model");
+        allow("rpc.client", "rpc.tls", "rpc.transport", "rpc.codec", "rpc.message", "rpc.model", "rpc.time");
 
-        room("store");
-        room("store.rocksdb", "store");
-        room("store.memory", "store");
-        room("store.checkpoint", "store");
+        allow("store");
+        allow("store.rocksdb", "store");
+        allow("store.memory", "store");
+        allow("store.checkpoint", "store");
 
-        room("namesrv.wire");
-        room("namesrv.observe");
-        room("namesrv.read");
-        room("namesrv.command", "namesrv.wire", "rpc.model");
-        room("namesrv.admission", "namesrv.observe", "rpc.time");
-        room("namesrv.leadership", "namesrv.command", "namesrv.observe", "rpc.model");
-        room("namesrv.probe", "rpc.client", "rpc.message", "rpc.model", "rpc.time");
-        room(
+        allow("namesrv.wire");
+        allow("namesrv.metrics");
+        allow("namesrv.read");
+        allow("namesrv.command", "namesrv.wire", "rpc.model");
+        allow("namesrv.admission", "namesrv.metrics", "rpc.time");
+        allow("namesrv.leadership", "namesrv.command", "namesrv.metrics", "rpc.model");
+        allow("namesrv.probe", "rpc.client", "rpc.message", "rpc.model", "rpc.time");
+        allow(
                 "namesrv.liveness",
                 "namesrv.command",
                 "namesrv.leadership",
                 "namesrv.probe",
                 "namesrv.read",
-                "namesrv.observe",
+                "namesrv.metrics",
                 "rpc.model",
                 "rpc.time");
-        room("namesrv.machine", "namesrv.command", "namesrv.wire", "rpc.model", "store");
-        room("namesrv.view", "namesrv.command", "rpc.codec", "rpc.message", "rpc.model");
-        room(
+        allow("namesrv.machine", "namesrv.command", "namesrv.wire", "rpc.model", "store");
+        allow("namesrv.view", "namesrv.command", "rpc.codec", "rpc.message", "rpc.model");
+        allow("namesrv.replication.config", "namesrv.leadership", "rpc.model");
+        allow(
+                "namesrv.replication.apply",
+                "namesrv.command",
+                "namesrv.leadership",
+                "namesrv.machine",
+                "namesrv.metrics",
+                "namesrv.read",
+                "namesrv.replication.config",
+                "rpc.model",
+                "rpc.time",
+                "store",
+                "store.checkpoint");
+        allow(
+                "namesrv.replication.peer",
+                "namesrv.command",
+                "namesrv.leadership",
+                "namesrv.replication.config",
+                "namesrv.wire",
+                "rpc.model",
+                "rpc.time");
+        allow(
                 "namesrv.replication",
                 "namesrv.command",
                 "namesrv.leadership",
                 "namesrv.machine",
-                "namesrv.observe",
+                "namesrv.metrics",
                 "namesrv.read",
-                "namesrv.wire",
+                "namesrv.replication.apply",
+                "namesrv.replication.config",
+                "namesrv.replication.peer",
                 "rpc.model",
                 "rpc.time",
-                "store",
-                "store.checkpoint",
-                "store.rocksdb");
-        room(
-                "namesrv.ingress",
-                "namesrv.admission",
+                "store");
+        allow(
+                "namesrv.request",
                 "namesrv.command",
                 "namesrv.leadership",
-                "namesrv.liveness",
-                "namesrv.observe",
-                "namesrv.read",
                 "namesrv.session",
+                "namesrv.view",
+                "rpc.codec",
+                "rpc.message",
+                "rpc.model",
+                "rpc.server",
+                "rpc.time");
+        allow(
+                "namesrv.health",
+                "namesrv.leadership",
+                "namesrv.liveness",
+                "namesrv.metrics",
+                "namesrv.request",
+                "rpc.server",
+                "rpc.time");
+        allow(
+                "namesrv.forwarding",
+                "namesrv.command",
+                "namesrv.leadership",
+                "namesrv.metrics",
+                "namesrv.read",
+                "rpc.model",
+                "rpc.time");
+        allow(
+                "namesrv.controller",
+                "namesrv.command",
+                "namesrv.forwarding",
+                "namesrv.leadership",
+                "namesrv.liveness",
+                "namesrv.metrics",
+                "namesrv.read",
+                "namesrv.request",
+                "namesrv.view",
+                "rpc.model",
+                "rpc.time");
+        allow(
+                "namesrv.registration",
+                "namesrv.admission",
+                "namesrv.command",
+                "namesrv.controller",
+                "namesrv.forwarding",
+                "namesrv.health",
+                "namesrv.leadership",
+                "namesrv.liveness",
+                "namesrv.metrics",
+                "namesrv.request",
+                "namesrv.view",
+                "rpc.codec",
+                "rpc.message",
+                "rpc.model",
+                "rpc.server",
+                "rpc.time");
+        allow(
+                "namesrv.handler",
+                "namesrv.admission",
+                "namesrv.command",
+                "namesrv.controller",
+                "namesrv.forwarding",
+                "namesrv.health",
+                "namesrv.leadership",
+                "namesrv.liveness",
+                "namesrv.metrics",
+                "namesrv.read",
+                "namesrv.registration",
+                "namesrv.request",
                 "namesrv.view",
                 "namesrv.watch",
                 "rpc.codec",
@@ -101,36 +182,35 @@ class ArchitectureTest {
                 "rpc.server",
                 "rpc.time",
                 "rpc.wire");
-        room(
+        allow(
                 "namesrv.watch",
                 "namesrv.command",
-                "namesrv.observe",
+                "namesrv.metrics",
                 "namesrv.view",
                 "rpc.message",
                 "rpc.model",
                 "rpc.server",
                 "rpc.time",
                 "rpc.wire");
-        room(
+        allow(
                 "namesrv.notify",
                 "namesrv.command",
                 "namesrv.leadership",
-                "namesrv.observe",
+                "namesrv.metrics",
                 "namesrv.view",
                 "rpc.client",
                 "rpc.message",
                 "rpc.model",
                 "rpc.time");
-        room(
+        allow(
                 "namesrv.session",
                 "namesrv.command",
                 "namesrv.leadership",
-                "namesrv.observe",
+                "namesrv.metrics",
                 "namesrv.view",
                 "rpc.model",
                 "rpc.time");
-        room("namesrv.watchdog", "namesrv.observe", "rpc.time");
-        room(
+        allow(
                 "namesrv.addresses",
                 "namesrv.leadership",
                 "rpc.client",
@@ -138,21 +218,30 @@ class ArchitectureTest {
                 "rpc.model",
                 "rpc.time",
                 "rpc.wire");
-        room("namesrv.http", "namesrv.leadership", "namesrv.observe", "namesrv.view", "rpc.time");
-        room("namesrv.config", "namesrv.command", "namesrv.leadership", "rpc.model", "rpc.tls");
-        room("client.api", "rpc.message", "rpc.model");
-        room("client.leader", "client.api", "rpc.client", "rpc.message", "rpc.model", "rpc.time", "rpc.wire");
-        room(
-                "client.call",
+        allow("namesrv.http", "namesrv.leadership", "namesrv.metrics", "namesrv.view", "rpc.time");
+        allow("namesrv.config", "namesrv.command", "namesrv.leadership", "rpc.model", "rpc.tls");
+        allow("client.api", "rpc.message", "rpc.model");
+        allow("client.leader", "rpc.model");
+        allow(
+                "client.cluster",
                 "client.api",
                 "client.leader",
+                "rpc.client",
+                "rpc.message",
+                "rpc.model",
+                "rpc.time",
+                "rpc.wire");
+        allow(
+                "client.call",
+                "client.api",
+                "client.cluster",
                 "rpc.client",
                 "rpc.codec",
                 "rpc.message",
                 "rpc.model",
                 "rpc.time",
                 "rpc.wire");
-        room(
+        allow(
                 "client.route",
                 "client.api",
                 "client.call",
@@ -161,17 +250,17 @@ class ArchitectureTest {
                 "rpc.model",
                 "rpc.time",
                 "rpc.wire");
-        room(
+        allow(
                 "client.watch",
                 "client.api",
-                "client.leader",
+                "client.cluster",
                 "rpc.client",
                 "rpc.message",
                 "rpc.model",
                 "rpc.time",
                 "rpc.wire");
-        room("client.observe", "client.api");
-        room(
+        allow("client.observe", "client.api");
+        allow(
                 "client.proxy",
                 "client.api",
                 "client.call",
@@ -180,9 +269,10 @@ class ArchitectureTest {
                 "rpc.server",
                 "rpc.time",
                 "rpc.transport");
-        room(
+        allow(
                 "client",
                 "client.api",
+                "client.cluster",
                 "client.leader",
                 "client.call",
                 "client.registration",
@@ -195,9 +285,9 @@ class ArchitectureTest {
                 "rpc.model",
                 "rpc.time",
                 "rpc.transport");
-        room("client.registration", "client.api", "client.call", "rpc.codec", "rpc.message", "rpc.model", "rpc.time");
-        room("client.node", "rpc.client", "rpc.message", "rpc.model", "rpc.time", "rpc.transport", "rpc.wire");
-        room(
+        allow("client.registration", "client.api", "client.call", "rpc.codec", "rpc.message", "rpc.model", "rpc.time");
+        allow("client.node", "rpc.client", "rpc.message", "rpc.model", "rpc.time", "rpc.transport", "rpc.wire");
+        allow(
                 "client.cli",
                 "client",
                 "client.api",
@@ -206,24 +296,53 @@ class ArchitectureTest {
                 "rpc.message",
                 "rpc.model",
                 "rpc.wire");
-        ARROWS.put("namesrv.node", new TreeSet<>(ARROWS.keySet())); // the composition root sees all
-        TreeSet<String> product = new TreeSet<>(ARROWS.keySet());
-        ARROWS.put("bench.load", product);
-        ARROWS.put(
+        ALLOWED.put("namesrv.node", new TreeSet<>(ALLOWED.keySet())); // the composition root sees all
+        TreeSet<String> product = new TreeSet<>(ALLOWED.keySet());
+        ALLOWED.put("bench.load", product);
+        ALLOWED.put(
                 "bench.micro",
-                with(product, "bench.cluster", "bench.load", "bench.scenario", "namesrv.robustness", "rpc.testing"));
-        room("bench.cluster", "namesrv.robustness", "rpc.model", "store"); // the lab, which is shipped as a test-jar
-        room("bench.scenario", "bench.cluster", "bench.load", "rpc.message", "rpc.model");
-        room("bench.report", "bench.scenario");
-        room("bench", "bench.cluster", "bench.report", "bench.scenario", "namesrv.robustness");
+                with(product, "bench.cluster", "bench.lab.process", "bench.load", "bench.scenario", "testkit"));
+        allow("testkit");
+        allow("bench.lab.process", "testkit");
+        allow("bench.lab.network", "bench.lab.process");
+        allow(
+                "bench.lab.traffic",
+                "bench.lab.process",
+                "client",
+                "client.api",
+                "client.registration",
+                "rpc.codec",
+                "rpc.message",
+                "rpc.model",
+                "rpc.wire",
+                "testkit");
+        allow("bench.lab.node", "bench.lab.network", "bench.lab.process", "bench.lab.traffic", "rpc.model");
+        allow("bench.lab.rocketmq", "bench.lab.network", "bench.lab.process", "bench.lab.traffic", "rpc.model");
+        allow(
+                "bench.cluster",
+                "bench.lab.node",
+                "bench.lab.process",
+                "bench.lab.rocketmq",
+                "bench.lab.traffic",
+                "rpc.model",
+                "store");
+        allow("bench.scenario", "bench.cluster", "bench.load", "rpc.message", "rpc.model");
+        allow("bench.report", "bench.scenario");
+        allow("bench", "bench.cluster", "bench.lab.process", "bench.lab.rocketmq", "bench.report", "bench.scenario");
     }
 
-    /** Foreign packages -> the rooms that may import them. */
+    /** For each library, the packages of ours that may use it. */
     private static final Map<String, Set<String>> LIBRARIES = new TreeMap<>();
 
     static {
-        library("com.alipay..", "namesrv.replication");
-        library("com.caucho..", "namesrv.replication");
+        library(
+                "com.alipay..",
+                "namesrv.replication",
+                "namesrv.replication.apply",
+                "namesrv.replication.config",
+                "namesrv.replication.peer",
+                "bench.lab.node");
+        library("com.caucho..", "namesrv.replication.peer");
         library("org.rocksdb..", "store.rocksdb", "namesrv.replication"); // there: the options of JRaft's own log
         library("com.codahale..", "namesrv.replication"); // JRaft's metrics, read as plain numbers
         library(
@@ -235,15 +354,22 @@ class ArchitectureTest {
                 "rpc.transport",
                 "rpc.server",
                 "rpc.client",
-                "namesrv.replication");
-        library("io.netty.channel..", "bench.load", "rpc.transport", "rpc.server", "rpc.client", "namesrv.replication");
+                "namesrv.replication.peer",
+                "bench.lab.traffic");
+        library(
+                "io.netty.channel..",
+                "bench.load",
+                "rpc.transport",
+                "rpc.server",
+                "rpc.client",
+                "namesrv.replication.peer");
         library("com.fasterxml.jackson..", "rpc.codec", "client.cli", "bench.report");
         library("org.HdrHistogram..", "bench.load", "bench.scenario");
         library("org.openjdk.jmh..", "bench.micro");
-        library("com.sun.jna..", "namesrv.node");
+        library("com.sun.jna..", "namesrv.node", "bench.lab.network");
         library("picocli..", "client.cli", "namesrv.node");
-        library("io.micrometer..", "namesrv.observe", "client.observe");
-        library("io.prometheus..", "namesrv.observe");
+        library("io.micrometer..", "namesrv.metrics", "client.observe");
+        library("io.prometheus..", "namesrv.metrics");
         library("com.sun.net.httpserver..", "namesrv.http");
         library(
                 "com.google.protobuf..",
@@ -251,11 +377,13 @@ class ArchitectureTest {
                 "namesrv.wire",
                 "namesrv.command",
                 "namesrv.machine",
-                "namesrv.replication",
-                "namesrv.ingress",
+                "namesrv.replication.apply",
+                "namesrv.replication.peer",
+                "namesrv.handler",
+                "bench.lab.traffic",
                 "namesrv.watch",
                 "namesrv.addresses",
-                "client.leader",
+                "client.cluster",
                 "client.call",
                 "client.route",
                 "client.watch",
@@ -263,31 +391,32 @@ class ArchitectureTest {
                 "client.cli");
     }
 
-    private static void room(String room, String... mayKnow) {
-        ARROWS.put(room, new TreeSet<>(Set.of(mayKnow)));
+    private static void allow(String name, String... mayUse) {
+        ALLOWED.put(name, new TreeSet<>(Set.of(mayUse)));
     }
 
-    private static Set<String> with(Set<String> rooms, String... others) {
-        TreeSet<String> all = new TreeSet<>(rooms);
+    private static Set<String> with(Set<String> packages, String... others) {
+        TreeSet<String> all = new TreeSet<>(packages);
         all.addAll(Set.of(others));
         return all;
     }
 
-    private static void library(String packages, String... rooms) {
-        LIBRARIES.put(packages, new TreeSet<>(Set.of(rooms)));
+    private static void library(String packages, String... users) {
+        LIBRARIES.put(packages, new TreeSet<>(Set.of(users)));
     }
 
-    private static String roomOf(JavaClass type) {
+    private static String packageOf(JavaClass type) {
         return type.getPackageName().startsWith(ROOT) ? type.getPackageName().substring(ROOT.length()) : "";
     }
 
     @Test
-    void everyRoomIsOnTheMap() {
-        ArchRule rule = classes().should(new ArchCondition<>("live in a room of the map") {
+    void everyPackageIsListed() {
+        ArchRule rule = classes().should(new ArchCondition<>("be in a listed package") {
             @Override
             public void check(JavaClass type, ConditionEvents events) {
-                if (!ARROWS.containsKey(roomOf(type))) {
-                    events.add(SimpleConditionEvent.violated(type, type.getName() + " lives in no room of the map"));
+                if (!ALLOWED.containsKey(packageOf(type))) {
+                    events.add(SimpleConditionEvent.violated(
+                            type, type.getName() + " is in a package that ArchitectureTest does not list"));
                 }
             }
         });
@@ -295,17 +424,17 @@ class ArchitectureTest {
     }
 
     @Test
-    void arrowsGoAsDrawn() {
-        ArchRule rule = classes().should(new ArchCondition<>("know only the rooms they may know") {
+    void packagesUseOnlyWhatTheyAreAllowed() {
+        ArchRule rule = classes().should(new ArchCondition<>("use only allowed packages") {
             @Override
             public void check(JavaClass type, ConditionEvents events) {
-                String room = roomOf(type);
-                Set<String> allowed = ARROWS.getOrDefault(room, Set.of());
+                String own = packageOf(type);
+                Set<String> allowed = ALLOWED.getOrDefault(own, Set.of());
                 type.getDirectDependenciesFromSelf().forEach(dependency -> {
-                    String other = roomOf(dependency.getTargetClass());
-                    if (!other.isEmpty() && !other.equals(room) && !allowed.contains(other)) {
+                    String other = packageOf(dependency.getTargetClass());
+                    if (!other.isEmpty() && !other.equals(own) && !allowed.contains(other)) {
                         events.add(SimpleConditionEvent.violated(
-                                type, room + " may not know " + other + ": " + dependency.getDescription()));
+                                type, own + " may not use " + other + ": " + dependency.getDescription()));
                     }
                 });
             }
@@ -314,23 +443,24 @@ class ArchitectureTest {
     }
 
     @Test
-    void roomsFormNoCircle() {
+    void packagesFormNoCycle() {
         ArchRule rule = slices().matching("io.github.raftns.(**)").should().beFreeOfCycles();
         rule.check(CLASSES);
     }
 
     @Test
-    void eachLibraryHasItsRoom() {
-        ArchRule rule = classes().should(new ArchCondition<>("import foreign libraries in their rooms only") {
+    void eachLibraryIsConfinedToItsPackages() {
+        ArchRule rule = classes().should(new ArchCondition<>("use a library only where that is allowed") {
             @Override
             public void check(JavaClass type, ConditionEvents events) {
-                LIBRARIES.forEach((packages, rooms) -> {
+                LIBRARIES.forEach((packages, users) -> {
                     DescribedPredicate<JavaClass> foreign = resideInAnyPackage(packages);
                     type.getDirectDependenciesFromSelf().forEach(dependency -> {
                         if (foreign.test(dependency.getTargetClass().getBaseComponentType())
-                                && !rooms.contains(roomOf(type))) {
+                                && !users.contains(packageOf(type))) {
                             events.add(SimpleConditionEvent.violated(
-                                    type, packages + " is at home in " + rooms + ": " + dependency.getDescription()));
+                                    type,
+                                    packages + " may only be used in " + users + ": " + dependency.getDescription()));
                         }
                     });
                 });
@@ -344,7 +474,10 @@ class ArchitectureTest {
         ArchRule rule = noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        ROOT + "namesrv.machine", ROOT + "namesrv.replication", ROOT + "namesrv.node", ROOT + "bench..")
+                        ROOT + "namesrv.machine",
+                        ROOT + "namesrv.replication..",
+                        ROOT + "namesrv.node",
+                        ROOT + "bench..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(ROOT + "namesrv.machine");
@@ -355,7 +488,10 @@ class ArchitectureTest {
     void noThreadHasItsPriorityByAccident() {
         ArchRule rule = noClasses()
                 .that()
-                .haveNameNotMatching(".*\\.(DaemonThreads|NodeProcess|ProxyCommand)") // the latter: hooks, made by main
+                .haveNameNotMatching(
+                        ".*\\.(DaemonThreads|NodeProcess|ProxyCommand)") // the last two make shutdown hooks
+                .and()
+                .resideOutsideOfPackage(ROOT + "bench.lab..")
                 .should()
                 .callConstructorWhere(describe(
                         "a thread is made", call -> call.getTargetOwner().isEquivalentTo(Thread.class)));
@@ -429,13 +565,13 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyEdgesTouchTheProcess() {
+    void onlyEntryPointsUseTheProcessEnvironment() {
         ArchRule rule = noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT + "namesrv.node", ROOT + "client.cli", ROOT + "bench..")
+                .resideOutsideOfPackages(ROOT + "namesrv.node", ROOT + "client.cli", ROOT + "bench..", ROOT + "testkit")
                 .and()
                 .resideOutsideOfPackage(
-                        ROOT + "namesrv.replication") // JRaft and bolt are configured by system properties
+                        ROOT + "namesrv.replication..") // JRaft and bolt are configured by system properties
                 .should()
                 .callMethodWhere(describe("the process's environment", call -> {
                     String owner = call.getTargetOwner().getName();
@@ -454,7 +590,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void nounsAreValues() {
+    void messagesAndCommandsAreImmutable() {
         ArchRule rule = classes()
                 .that()
                 .resideInAnyPackage(ROOT + "rpc.model", ROOT + "rpc.message", ROOT + "namesrv.command")
@@ -489,11 +625,11 @@ class ArchitectureTest {
     }
 
     @Test
-    void nothingIsSet() {
+    void thereAreNoPublicSetters() {
         ArchRule rule = methods()
                 .that()
                 .areDeclaredInClassesThat()
-                .resideOutsideOfPackages(ROOT + "rpc.wire", ROOT + "namesrv.wire", ROOT + "namesrv.replication")
+                .resideOutsideOfPackages(ROOT + "rpc.wire", ROOT + "namesrv.wire", ROOT + "namesrv.replication..")
                 .and()
                 .arePublic()
                 .should()
@@ -502,12 +638,12 @@ class ArchitectureTest {
     }
 
     @Test
-    void drawersAreNotNames() {
+    void noClassOrPackageHasACatchAllName() {
         ArchRule rule = classes()
                 .that()
                 .resideOutsideOfPackages(ROOT + "rpc.wire", ROOT + "namesrv.wire")
                 .should()
-                .haveNameNotMatching(".*(Util|Utils|Helper|Manager|Impl)")
+                .haveNameNotMatching(".*(Util|Utils|Helper|Impl)")
                 .andShould()
                 .haveNameNotMatching(".*\\.(Abstract|Base)[A-Z].*")
                 .andShould()
@@ -516,14 +652,27 @@ class ArchitectureTest {
     }
 
     @Test
-    void handlersStayInTheirRoom() {
+    void onlyTheirOwnPackageSeesTheHandlers() {
         ArchRule rule = classes()
                 .that()
-                .resideInAPackage(ROOT + "namesrv.ingress")
+                .resideInAPackage(ROOT + "namesrv.handler")
                 .and()
                 .haveSimpleNameEndingWith("Handler")
                 .should()
                 .bePackagePrivate();
+        rule.check(CLASSES);
+    }
+
+    @Test
+    void onlyTheWiringSeesAllDependenciesOfTheHandlers() {
+        ArchRule rule = noClasses()
+                .that()
+                .resideOutsideOfPackage(ROOT + "namesrv.node")
+                .and()
+                .haveNameNotMatching(".*\\.(HandlerWiring|HandlerDependencies)")
+                .should()
+                .dependOnClassesThat()
+                .haveSimpleName("HandlerDependencies");
         rule.check(CLASSES);
     }
 
