@@ -16,26 +16,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The members that clients should be sent to. Every member, this one too, is asked each second how it is; what it
- * said holds for {@link #FRESH}, so one that hangs, is cut off or has shut its door is off the list within that time;
- * one that only takes no new connections, {@link StatusProbe#REDIAL} later.
+ * Lists the members that clients should use. Every member, this one included, is asked for its status each second. A
+ * status is valid for {@link #FRESH}, so a member that hangs, is partitioned or has closed its client port is off the
+ * list within that time. One that only accepts no new connections goes {@link StatusProbe#REDIAL} later.
  *
- * <p>Few well members may mean that the others are ill, or that this node is the one that is cut off. So only more than
- * half of the cluster make a list, of the first kind that has so many:
- * <ol>
- *   <li>members that answer and follow a leader;
- *   <li>members that answer (no leader is there at the moment, or only some hear it);
- *   <li>all: whoever reads the list is then no worse off than with a fixed one.
- * </ol>
+ * <p>If few members look healthy, this node may be the one that is partitioned. So the list is the first of these sets
+ * that holds a majority of the cluster:
  *
- * <p>Any thread; reading costs nothing.
+ * <pre>
+ * 1. members that answer and follow a leader
+ * 2. members that answer (there is no leader, or only some reach it)
+ * 3. all members, which is no worse than a fixed list
+ * </pre>
+ *
+ * <p>Any thread; reading is cheap.
  */
 public final class AddressList {
-    /** How long the word of a member holds, and how old its leader's may be. */
+    /** How long a member's status is valid, and how old its last contact with a leader may be. */
     public static final Duration FRESH = Duration.ofSeconds(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(AddressList.class);
-    /** Of the questions. */
+    /** How often members are polled. */
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -46,7 +47,7 @@ public final class AddressList {
     private final Map<NodeId, Sample> samples = new ConcurrentHashMap<>();
     private String announced; // of the timer thread
 
-    /** @param askedNanos before the question was sent: what was said is at least as new */
+    /** @param askedNanos read before the request was sent, so the status is at least that new */
     private record Sample(MemberStatus status, long askedNanos) {
         boolean isReady(long now) {
             return status.ready() && now - askedNanos <= FRESH.toNanos();
@@ -73,12 +74,12 @@ public final class AddressList {
         this.clock = clock;
     }
 
-    /** Begins to ask; the handle ends it. */
+    /** Starts polling; the handle stops it. */
     public Timers.Timer start(Timers timers) {
         return timers.every(INTERVAL, this::poll);
     }
 
-    /** In the form that stock clients read: {@code host:port;host:port}, in the order of the configuration; never empty. */
+    /** The list as stock clients read it, {@code host:port;host:port}, in configuration order; never empty. */
     public String text() {
         return text(listed());
     }
@@ -93,7 +94,7 @@ public final class AddressList {
             long asked = clock.nanoTime();
             probe.ask(member, TIMEOUT)
                     .thenAccept(answer -> answer.ifPresent(
-                            word -> samples.merge(member.id(), new Sample(word, asked), Sample::orNewer)));
+                            sample -> samples.merge(member.id(), new Sample(sample, asked), Sample::orNewer)));
         }
         announce();
     }
@@ -112,18 +113,18 @@ public final class AddressList {
     private List<Member> listed() {
         long now = clock.nanoTime();
         List<Member> all = members.get();
-        Map<NodeId, Sample> words = new HashMap<>(samples); // one state for both questions
-        List<Member> ready = only(all, words, word -> word.isReady(now));
-        List<Member> following = only(ready, words, word -> word.followsLeader(now));
+        Map<NodeId, Sample> latest = new HashMap<>(samples); // one snapshot for both filters
+        List<Member> ready = only(all, latest, sample -> sample.isReady(now));
+        List<Member> following = only(ready, latest, sample -> sample.followsLeader(now));
         if (isMajority(following, all)) {
             return following;
         }
         return isMajority(ready, all) ? ready : all;
     }
 
-    private static List<Member> only(List<Member> from, Map<NodeId, Sample> words, Predicate<Sample> test) {
+    private static List<Member> only(List<Member> from, Map<NodeId, Sample> latest, Predicate<Sample> test) {
         return from.stream()
-                .filter(member -> words.containsKey(member.id()) && test.test(words.get(member.id())))
+                .filter(member -> latest.containsKey(member.id()) && test.test(latest.get(member.id())))
                 .toList();
     }
 

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Port: asks a member how it is. Any thread; never blocks. */
+/** Asks a member for its status. Any thread; never blocks. */
 @FunctionalInterface
 public interface MemberProbe {
     /**

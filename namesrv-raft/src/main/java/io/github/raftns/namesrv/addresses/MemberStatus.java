@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.addresses;
 
 /**
- * What a member says of itself.
+ * Holds the status that a member reports of itself.
  *
  * @param ready whether clients should be sent there
- * @param leaderAgeMillis how long before its answer it had all that a leader had; 0 on the leader, -1 = never
+ * @param leaderAgeMillis how long before its response it was last caught up with a leader; 0 on the leader, -1 if never
  */
 public record MemberStatus(boolean ready, long leaderAgeMillis) {}

@@ -18,16 +18,19 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Asks for a member's status on its remoting port. What is asked is whether a client that comes there would be served, so a
- * connection is used only while it brings answers, and for no longer than {@link #REDIAL}. Any thread.
+ * Asks for a member's status on its remoting port. The point is whether a new client would be served there, so a
+ * connection is reused only while it brings responses, and for no longer than {@link #REDIAL}. Any thread.
  */
 public final class StatusProbe implements MemberProbe {
-    /** Not each time: to dial all members holds the event loops of all for milliseconds (decision 62). */
+    /**
+     * Connections are reused for this long, because connecting to all members holds up their event loops for
+     * milliseconds.
+     */
     static final Duration REDIAL = Duration.ofSeconds(10);
 
     private final RpcClient client;
     private final MonotonicClock clock;
-    private final Map<Member, Pooled> idle = new ConcurrentHashMap<>(); // a question takes its line out
+    private final Map<Member, Pooled> idle = new ConcurrentHashMap<>(); // removed while in use
 
     private record Pooled(RpcConnection connection, long dialledNanos) {}
 
@@ -41,35 +44,35 @@ public final class StatusProbe implements MemberProbe {
     public CompletionStage<Optional<MemberStatus>> ask(Member member, Duration timeout) {
         long deadline = clock.nanoTime() + timeout.toNanos();
         return connectionTo(member, timeout)
-                .thenCompose(line -> askOver(line, member, Duration.ofNanos(deadline - clock.nanoTime())))
+                .thenCompose(pooled -> askOver(pooled, member, Duration.ofNanos(deadline - clock.nanoTime())))
                 .exceptionally(notConnected -> Optional.empty());
     }
 
     private CompletableFuture<Pooled> connectionTo(Member member, Duration timeout) {
         long now = clock.nanoTime();
-        Pooled line = idle.remove(member);
-        if (line != null) {
-            if (line.connection().isOpen() && now - line.dialledNanos() < REDIAL.toNanos()) {
-                return CompletableFuture.completedFuture(line);
+        Pooled pooled = idle.remove(member);
+        if (pooled != null) {
+            if (pooled.connection().isOpen() && now - pooled.dialledNanos() < REDIAL.toNanos()) {
+                return CompletableFuture.completedFuture(pooled);
             }
-            line.connection().close();
+            pooled.connection().close();
         }
         return client.connect(member.remoting(), timeout).thenApply(connection -> new Pooled(connection, now));
     }
 
-    private CompletableFuture<Optional<MemberStatus>> askOver(Pooled line, Member member, Duration timeout) {
-        return line.connection()
+    private CompletableFuture<Optional<MemberStatus>> askOver(Pooled pooled, Member member, Duration timeout) {
+        return pooled.connection()
                 .send(OutgoingRequest.of(RequestCode.NODE_STATUS, Collections.emptySortedMap()), timeout)
                 .handle((answer, fault) -> {
-                    Optional<MemberStatus> word = fault == null ? parse(member, answer) : Optional.empty();
-                    if (word.isEmpty() || idle.putIfAbsent(member, line) != null) {
-                        line.connection().close();
+                    Optional<MemberStatus> status = fault == null ? parse(member, answer) : Optional.empty();
+                    if (status.isEmpty() || idle.putIfAbsent(member, pooled) != null) {
+                        pooled.connection().close();
                     }
-                    return word;
+                    return status;
                 });
     }
 
-    /** Empty also when another node answers there, or none of ours. */
+    /** Empty also if another node, or another program, answers at that address. */
     private static Optional<MemberStatus> parse(Member member, IncomingResponse answer) {
         if (!answer.isSuccess()) {
             return Optional.empty();

@@ -1,7 +1,10 @@
 /**
- * The address list that clients poll: which members they should be sent to, as far as this node can tell.
+ * This package maintains the NameServer address list that clients poll: the members that they should use, as far as
+ * this node can tell. It has no influence on brokers or on Raft.
  *
- * <p>Owns what each member said last; concludes nothing about brokers, and nothing that Raft would hear of. May know
- * {@code leadership}, {@code rpc.client}, {@code rpc.message}, {@code rpc.model}, {@code rpc.time} and {@code rpc.wire}.
+ * <p>{@code AddressList} asks each member for its {@code MemberStatus} through a {@code MemberProbe}, which
+ * {@code StatusProbe} implements. A timer thread polls, event loops store the responses, and any thread reads the list.
+ * The package may depend on {@code leadership}, {@code rpc.client}, {@code rpc.message}, {@code rpc.model},
+ * {@code rpc.time} and {@code rpc.wire}.
  */
 package io.github.raftns.namesrv.addresses;

@@ -11,11 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the room that the data directory has (design D16): a node with too little gives its leadership up before its
- * disk is full, and says that it is not ready. It asks again only after a while, each time after a longer one: when all
- * nodes are short, one of them leads all the same, and long enough for leases to end.
+ * Watches the free space of the data directory. A node with too little transfers its leadership before the disk is
+ * full, and reports that it is not ready. Transfers back off exponentially, so that when all nodes are short one of
+ * them still leads, and long enough for leases to expire.
  *
- * <p>Looks run on one timer thread, which a disk that hangs may hold up; the rest is for any thread.
+ * <p>{@link #check} runs on one timer thread, which a hung disk may block; the rest is for any thread.
  */
 public final class DiskSpaceMonitor {
     /** Where a warning begins, as a multiple of the least. */
@@ -29,7 +29,7 @@ public final class DiskSpaceMonitor {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
 
-    /** A level is left for a better one only with an eighth more than it needs, or each small file would be news. */
+    /** A better level needs an eighth more than its bound, or each small file would change the level. */
     private static final int MARGIN_SHARE = 8;
 
     /** The disk below the data directory. */
@@ -61,7 +61,7 @@ public final class DiskSpaceMonitor {
         this.leastBytes = leastBytes;
     }
 
-    /** Measures, says what changed, and gives the leadership up where it must. */
+    /** Measures the free space, logs a change of level, and transfers the leadership if space is short. */
     public void check() {
         long free;
         try {

@@ -11,9 +11,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * How long what an event loop reads now has been waiting for it. Nobody writes down when a request reaches the socket's
- * buffer, but it waits there as long as a task that is given to the loop at the same time: so each loop is given one
- * again and again. {@link #sample} runs on one thread, what is asked of "this thread" on the event loops, the rest on any.
+ * Measures how long the requests that an event loop reads have waited for it. Nothing records when a request reaches
+ * the socket buffer, but it waits there as long as a task submitted to the loop at the same time. So each loop is given
+ * such a task at intervals.
+ *
+ * <p>{@link #sample} runs on one thread, the methods about "this thread" on the event loops, and the rest on any.
  */
 public final class EventLoopLagMonitor implements EventLoopLag {
     /** How often {@link #sample} is to be called; each time wakes every loop. */
@@ -22,7 +24,7 @@ public final class EventLoopLagMonitor implements EventLoopLag {
     /** A client that can ask another node has done so by then. */
     public static final Duration LONG = Duration.ofMillis(500);
 
-    /** A dial takes a loop three or four turns, and a member has 0.8 s for it. */
+    /** A probe takes three or four iterations of a loop, and a member has 0.8 s for it. */
     static final Duration BEHIND = Duration.ofMillis(200);
 
     private final MonotonicClock clock;
@@ -107,7 +109,7 @@ public final class EventLoopLagMonitor implements EventLoopLag {
             byThread.putIfAbsent(Thread.currentThread(), this);
         }
 
-        /** A look that comes late counts as well: then the whole process stood still. */
+        /** A late sample counts as lag too, since then the whole process paused. */
         long behindNanos(long now) {
             return now - readUntilNanos - INTERVAL.toNanos();
         }

@@ -4,7 +4,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Stands still while the task that was handed in has not been run. One task is under way at a time. */
+/** Reports a thread as stalled while the task submitted to it has not run. One task is in flight at a time. */
 final class ExecutorHealthCheck implements HealthCheck {
     private final Executor thread;
     private final AtomicBoolean waiting = new AtomicBoolean();

@@ -4,16 +4,16 @@ import io.github.raftns.namesrv.metrics.StallDetector;
 import io.github.raftns.namesrv.metrics.WatchedSection;
 import java.util.concurrent.Executor;
 
-/** Something without which a node is dead. */
+/** Checks whether a part that the node cannot work without makes progress. */
 public interface HealthCheck {
     /**
-     * Looks at it. Called by the watchdog's thread alone, look by look; never blocks.
+     * Called only by the watchdog's thread, once for each round of checks; never blocks.
      *
-     * @return true when it had something to do at the last look, has still, and has got nowhere meanwhile
+     * @return true if the part had work at the last check, still has, and has made no progress since
      */
     boolean isStalled();
 
-    /** Work that must end. Nothing to do is no standstill. */
+    /** Checks work that must finish. An idle section is not stalled. */
     static HealthCheck of(WatchedSection section) {
         return new StallDetector(section)::standsStill;
     }

@@ -12,22 +12,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this node does for its clients when it hears no leader any more: it closes their connections, once, after
- * answering what is pending. An idle connection that closes moves a stock client to another node at no cost, while one
- * that stays keeps it here, with routes that grow old (design A1, R5). Who comes back is served and stays: this node
- * may be the only one left.
+ * Closes the connections of clients, once and after pending replies, when this node has lost contact with the leader.
+ * Closing an idle connection moves a stock client to another node at no cost, while an open one keeps it here, with
+ * routes that grow stale. A client that reconnects is served and stays, since this node may be the only one left.
  *
  * <pre>
- * connected --- no leader for maxStaleness, at two looks running --> isolated: clients' connections are closed, once
- *     ^                                                                 |
- *     '------------------------ a leader is heard ----------------------'
+ * connected --- no leader for maxStaleness, at two checks in a row --> isolated: client connections are closed, once
+ *     ^                                                                    |
+ *     '--------------------- contact with a leader ------------------------'
  * </pre>
  *
- * <p>Connections on which somebody spoke as a broker are spared: brokers speak with every node anyway, and need no new
- * connection for that. The second look keeps a node that was only stopped for a while from sending its clients away
- * before its leader could be heard again.
+ * <p>Connections of brokers are spared, since brokers talk to every node anyway. The second check keeps a node that
+ * only paused from closing connections just before its leader reaches it again.
  *
- * <p>Threads: {@link #check} on one; the rest on any.
+ * <p>{@link #check} runs on one thread; the rest on any.
  */
 public final class IsolationMonitor {
     /** How often {@link #check} is to be called. */
@@ -39,8 +37,8 @@ public final class IsolationMonitor {
     private final long maxStalenessMillis;
     private final NodeMetrics metrics;
     private final Set<Peer> open = ConcurrentHashMap.newKeySet();
-    private boolean silentAtLastCheck; // of the looking thread
-    private volatile Episode episode; // null while connected; written by the looking thread
+    private boolean silentAtLastCheck; // checking thread only
+    private volatile Episode episode; // null while connected; written by the checking thread
 
     public IsolationMonitor(LeaderAge leaderAge, Duration maxStaleness, NodeMetrics metrics) {
         this.leaderAge = leaderAge;
@@ -56,7 +54,7 @@ public final class IsolationMonitor {
         open.remove(peer);
     }
 
-    /** Whether no leader was heard for too long, as of now. */
+    /** Whether the last contact with a leader is too long ago, as of now. */
     public boolean isLeaderSilent() {
         long age = leaderAge.millis();
         return age < 0 || age > maxStalenessMillis;
@@ -68,13 +66,13 @@ public final class IsolationMonitor {
 
     /** Only while connections are accepted. */
     public void check() {
-        boolean unheard = isLeaderSilent();
-        if (unheard && silentAtLastCheck && episode == null) {
+        boolean silent = isLeaderSilent();
+        if (silent && silentAtLastCheck && episode == null) {
             begin();
-        } else if (!unheard && episode != null) {
+        } else if (!silent && episode != null) {
             end();
         }
-        silentAtLastCheck = unheard;
+        silentAtLastCheck = silent;
     }
 
     private void begin() {
@@ -106,7 +104,7 @@ public final class IsolationMonitor {
         episode = null;
     }
 
-    /** Counted on event loops, told at the end. */
+    /** Counted on event loops, and logged when the isolation ends. */
     private static final class Episode {
         private final AtomicInteger closed = new AtomicInteger();
         private final AtomicInteger spared = new AtomicInteger();

@@ -3,9 +3,9 @@ package io.github.raftns.namesrv.health;
 import java.util.List;
 
 /**
- * How this node itself is.
+ * Describes the health of this node.
  *
- * @param ready whether clients should be sent here: nothing is stuck, and the disk has room
+ * @param ready whether clients should be sent here: nothing is stuck, and the disk has space
  * @param troubles what is wrong, one line each; empty when nothing is
  */
 public record NodeCondition(boolean ready, List<String> troubles) {

@@ -1,58 +1,49 @@
 package io.github.raftns.namesrv.health;
 
+import io.github.raftns.namesrv.liveness.ThreadPauseDetector;
 import io.github.raftns.namesrv.request.ReplyHistory;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 
 /**
- * Whether this whole process stood still a moment ago: stopped, suspended, or in a long collection. What it reads after
- * that is old, and who closed a connection meanwhile may have given this node up (design A7, D11): by this node's own
- * clock such a sender was answered at once. Known from a beat that comes late. Any thread; {@link #beat} on one.
+ * Tells the request handlers whether the process has just paused: stopped, suspended, or in a long garbage collection.
+ * Requests read after a pause are old, and a broker that closed its connection meanwhile may only have timed out on
+ * this node, although by this node's clock it was answered at once.
+ *
+ * <p>A pause shows as a timer task that runs late. Any thread.
  */
 public final class PauseDetector {
-    /** How often {@link #beat} is called. */
+    /** How often the timer task runs. */
     public static final Duration BEAT = Duration.ofMillis(500);
 
     private final MonotonicClock clock;
-    private volatile long beatNanos;
-    private volatile boolean any;
-    private volatile long awakeNanos;
+    private final ThreadPauseDetector timerThread;
 
     public PauseDetector(MonotonicClock clock) {
         this.clock = clock;
-        this.beatNanos = clock.nanoTime();
+        // No broker times out in a shorter pause.
+        this.timerThread = new ThreadPauseDetector(BEAT, ReplyHistory.LATE, clock.nanoTime());
     }
 
-    /** Begins to beat; the handle ends it. What came before, as a long start, is no standstill: nobody was heard yet. */
+    /** Starts the timer task. A slow start before this call is no pause, since no request was accepted yet. */
     public Timers.Timer start(Timers timers) {
-        beatNanos = clock.nanoTime();
+        timerThread.reset(clock.nanoTime());
         return timers.every(BEAT, this::beat);
     }
 
+    /** The timer task; for one thread. */
     public void beat() {
-        long now = clock.nanoTime();
-        if (isLate(now)) {
-            awakeNanos = now;
-            any = true;
-        }
-        beatNanos = now;
+        timerThread.onRun(clock.nanoTime(), gapNanos -> {});
     }
 
-    /** Also in the first moment after it, when the beat has not noticed yet. */
+    /** Whether a pause ended within {@link ReplyHistory#MEMORY}, even if the timer task has not run since. */
     public boolean isRecent() {
-        long now = clock.nanoTime();
-        return isLate(now) || (any && now - awakeNanos <= ReplyHistory.MEMORY.toNanos());
+        return timerThread.nanosSincePause(clock.nanoTime()) <= ReplyHistory.MEMORY.toNanos();
     }
 
-    /** A time in it, or its end, as long as that is recent: what came after that was read after it. */
+    /** While {@link #isRecent}: a time within the pause or at its end. What arrived later was read after the pause. */
     public long endedNanos() {
-        long now = clock.nanoTime();
-        return isLate(now) ? beatNanos + BEAT.toNanos() : awakeNanos; // the same until the beat notices
-    }
-
-    /** A shorter one makes nobody give up. */
-    private boolean isLate(long now) {
-        return now - beatNanos > BEAT.plus(ReplyHistory.LATE).toNanos();
+        return timerThread.pauseEndNanos(clock.nanoTime());
     }
 }

@@ -9,11 +9,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What a node tells the service manager that started it, in the words of sd_notify(3): that it is ready, that it stops,
- * how it fares, and, while it is alive, that it is. Signs of life go out at a look of the watchdog, so a watchdog that
- * does not look any more is as silent as a dead node.
+ * Reports the node's state to the service manager by sd_notify(3): readiness, shutdown, a status line and keep-alive
+ * pings. Pings are sent after the watchdog's checks, so a stuck watchdog is as silent as a dead node.
  *
- * <p>{@link #ready} and {@link #stopping} on any thread, {@link #onCheck} on the watchdog's.
+ * <p>{@link #ready} and {@link #stopping} run on any thread, {@link #onCheck} on the watchdog's.
  */
 public final class SystemdNotifier {
     private final Consumer<String> send;
@@ -27,8 +26,8 @@ public final class SystemdNotifier {
 
     /**
      * @param send takes one datagram's text; must not block
-     * @param status one line for people
-     * @param interval between two signs of life, empty when nobody wants any
+     * @param status one line for operators
+     * @param interval between two pings; empty if none are wanted
      */
     public SystemdNotifier(
             Consumer<String> send, Supplier<String> status, MonotonicClock clock, Optional<Duration> interval) {
@@ -39,11 +38,11 @@ public final class SystemdNotifier {
     }
 
     /**
-     * Half of what the manager waits for, as sd_watchdog_enabled(3) recommends.
+     * Half of the manager's watchdog timeout, as sd_watchdog_enabled(3) recommends.
      *
      * @param environment of the process
-     * @param processId of this process: the wish may be meant for another
-     * @return empty when the manager wants no signs of life, or what it wants cannot be read
+     * @param processId of this process, since the setting may be meant for another
+     * @return empty if the manager wants no pings, or its setting cannot be parsed
      */
     public static Optional<Duration> interval(Map<String, String> environment, long processId) {
         String wanted = environment.getOrDefault("WATCHDOG_USEC", "");
@@ -60,13 +59,13 @@ public final class SystemdNotifier {
         send.accept("READY=1");
     }
 
-    /** The node has begun to stop; the last that is said but for signs of life. */
+    /** The node has begun to stop; only pings are sent after this. */
     public void stopping() {
         stopping = true;
         send.accept("STOPPING=1\nSTATUS=stopping");
     }
 
-    /** After each look of the watchdog. */
+    /** Called after each round of the watchdog's checks. */
     public void onCheck(Health health) {
         if (health.live()) {
             interval.ifPresent(this::ping);

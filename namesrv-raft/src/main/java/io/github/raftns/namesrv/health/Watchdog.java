@@ -16,18 +16,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the vital parts of a node again and again, and says which of them have stood still for longer than the
- * patience.
+ * Checks the essential parts of a node at intervals, and reports those that have made no progress within a timeout.
  *
- * <p>Counts only time in which it was awake itself: a look that comes late counts as one or two, however late. So a
- * process that was frozen as a whole has no stuck part when it goes on, and a part that is stuck is found a pause
- * later.
+ * <p>It counts only time in which it ran itself: a late check counts as two intervals at most. So a process that was
+ * frozen as a whole has no stuck part when it resumes, and a part that is stuck is found one pause later.
  *
- * <p>Looks run on the timer thread, which should have nothing else to do; {@link #health} on any thread.
+ * <p>Checks run on the timer thread, which should have nothing else to do; {@link #health} on any thread.
  */
 public final class Watchdog {
     private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
-    private static final int CHECKS = 10; // within the patience
+    private static final int CHECKS = 10; // within the timeout
 
     private final MonotonicClock clock;
     private final NodeMetrics metrics;
@@ -38,31 +36,34 @@ public final class Watchdog {
     private long lastCheckNanos; // timer thread
     private volatile Health health = Health.LIVE;
 
-    /** @param patience how long a part may stand still */
-    public Watchdog(MonotonicClock clock, NodeMetrics metrics, Duration patience) {
+    /** @param timeout how long a part may make no progress */
+    public Watchdog(MonotonicClock clock, NodeMetrics metrics, Duration timeout) {
         this.clock = clock;
         this.metrics = metrics;
-        this.timeoutNanos = patience.toNanos();
-        this.tick = patience.dividedBy(CHECKS);
+        this.timeoutNanos = timeout.toNanos();
+        this.tick = timeout.dividedBy(CHECKS);
     }
 
-    /** From now on this part is looked at. */
-    public void watch(String part, HealthCheck vital) {
-        parts.add(new Watched(part, vital));
+    /** Adds a part to check. */
+    public void watch(String part, HealthCheck healthCheck) {
+        parts.add(new Watched(part, healthCheck));
     }
 
-    /** Told after each look, on the timer thread; must not block. Looks that end are a sign, too. */
+    /**
+     * The listener is called after each round, on the timer thread, and so also learns that checks still run. It must
+     * not block.
+     */
     public void onCheck(Consumer<Health> listener) {
         listeners.add(listener);
     }
 
-    /** Starts looking; the handle ends it. Once. */
+    /** Starts checking; the handle stops it. Called once. */
     public Timers.Timer start(Timers timers) {
         lastCheckNanos = clock.nanoTime();
         return timers.every(tick, this::check);
     }
 
-    /** What the last look found. */
+    /** The result of the last round. */
     public Health health() {
         return health;
     }
@@ -72,9 +73,9 @@ public final class Watchdog {
         long passed = Math.min(now - lastCheckNanos, 2 * tick.toNanos());
         lastCheckNanos = now;
         List<Health.Stuck> stuck = new ArrayList<>();
-        List<Change> turns = new ArrayList<>();
+        List<Change> changes = new ArrayList<>();
         for (Watched part : parts) {
-            part.check(passed, timeoutNanos).ifPresent(turns::add);
+            part.check(passed, timeoutNanos).ifPresent(changes::add);
             if (part.stuck) {
                 stuck.add(new Health.Stuck(part.name, TimeUnit.NANOSECONDS.toMillis(part.stalledNanos)));
             }
@@ -83,47 +84,47 @@ public final class Watchdog {
         for (Consumer<Health> listener : listeners) {
             listener.accept(health);
         }
-        turns.forEach(this::report); // last: where nobody reads the log any more, writing it may be what is stuck
+        changes.forEach(this::report); // last: if nobody reads the log, writing it may be what is stuck
     }
 
-    private void report(Change turn) {
-        metrics.progress(turn.to);
+    private void report(Change change) {
+        metrics.progress(change.to);
         LOG.warn(
                 "event={} part=\"{}\" millis={}",
-                turn.to == Progress.STUCK ? "stuck" : "moving",
-                turn.part,
-                TimeUnit.NANOSECONDS.toMillis(turn.stalledNanos));
+                change.to == Progress.STUCK ? "stuck" : "moving",
+                change.part,
+                TimeUnit.NANOSECONDS.toMillis(change.stalledNanos));
     }
 
     /** A part got stuck, or goes on after that long. */
     private record Change(String part, Progress to, long stalledNanos) {}
 
-    /** One part and how long it has stood still. Timer thread. */
+    /** One part and how long it has been stalled. Timer thread only. */
     private static final class Watched {
         private final String name;
         private final HealthCheck healthCheck;
         private long stalledNanos;
         private boolean stuck;
 
-        Watched(String name, HealthCheck vital) {
+        Watched(String name, HealthCheck healthCheck) {
             this.name = name;
-            this.healthCheck = vital;
+            this.healthCheck = healthCheck;
         }
 
-        Optional<Change> check(long passedNanos, long patienceNanos) {
+        Optional<Change> check(long passedNanos, long timeoutNanos) {
             boolean wasStuck = stuck;
-            boolean still = healthCheck.isStalled();
-            if (still) {
+            boolean stalled = healthCheck.isStalled();
+            if (stalled) {
                 stalledNanos += passedNanos;
             }
-            stuck = still && stalledNanos >= patienceNanos;
-            Optional<Change> turn = stuck == wasStuck
+            stuck = stalled && stalledNanos >= timeoutNanos;
+            Optional<Change> change = stuck == wasStuck
                     ? Optional.empty()
                     : Optional.of(new Change(name, stuck ? Progress.STUCK : Progress.MOVING, stalledNanos));
-            if (!still) {
+            if (!stalled) {
                 stalledNanos = 0;
             }
-            return turn;
+            return change;
         }
     }
 }

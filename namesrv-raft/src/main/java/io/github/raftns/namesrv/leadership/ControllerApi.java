@@ -6,21 +6,27 @@ import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.rpc.model.BrokerKey;
 import java.util.concurrent.CompletionStage;
 
-/** Port: where the leader takes forwarded work in. It never forwards again: one hop. Any thread; must not block. */
+/**
+ * Accepts, on the leader, the writes and heartbeat reports that nodes send to it. It never forwards them again. Any
+ * thread; must not block.
+ */
 public interface ControllerApi {
-    /** Judges and proposes on this node; {@code NotLeader} when it does not lead. Never completes exceptionally. */
+    /**
+     * Validates and proposes the request; {@code NotLeader} if this node does not lead. Never completes exceptionally.
+     */
     CompletionStage<Outcome> handle(ControllerRequest request);
 
     /**
-     * This node was told the registration and will bring it, unless it comes to nothing: others that offer it
-     * ({@link ControllerRequest.Offer}) are asked to wait. To be called on any node; a desk may as well not note it.
+     * Announces that this node has received the registration and will submit it, unless that fails. Other nodes that
+     * offer the same one ({@link ControllerRequest.Offer}) are asked to wait. May be called on any node, and an
+     * implementation may ignore it.
      *
-     * @return to be run once when it is decided
+     * @return to be run once when the registration has an outcome
      */
     default Runnable expect(BrokerKey broker, RegistrationHash hash) {
         return () -> {};
     }
 
-    /** Notes the signs of life that a follower has seen. */
+    /** Records the heartbeats and disconnects that a follower has seen. */
     HeartbeatReportResult handleReport(HeartbeatReport report);
 }

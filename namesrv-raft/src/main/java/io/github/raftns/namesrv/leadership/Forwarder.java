@@ -6,21 +6,21 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Port: carries an intent from this node to the leader, once. Any thread; never blocks. */
+/** Sends a request from this node to another member, once and without retries. Any thread; never blocks. */
 public interface Forwarder {
     /**
-     * The leader's word on the intent. Completes with {@code NotLeader} when it was certainly not handed over (no
-     * connection, or the node asked does not lead), with {@code Unknown} when no answer came in time. {@code Applied}
-     * and {@code Unchanged} speak of the leader's state; the caller waits for its own. Never completes exceptionally.
+     * Sends a write to the leader. Completes with {@code NotLeader} if it was certainly not accepted (no connection, or
+     * that node does not lead), and with {@code Unknown} on a timeout. {@code Applied} and {@code Unchanged} refer to
+     * the leader's state; the caller must wait for its own to catch up. Never completes exceptionally.
      */
     CompletionStage<Outcome> forward(Member leader, ControllerRequest request, Duration timeout);
 
-    /** The same for a report of signs of life. */
+    /** Sends a heartbeat report to the leader. Never completes exceptionally. */
     CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout);
 
     /**
-     * What that member knows of the brokers in question; empty when it could not be asked or said nothing in time.
-     * Never completes exceptionally.
+     * Asks a member what it knows of some brokers; empty if it is unreachable or does not reply in time. Never
+     * completes exceptionally.
      */
     CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout);
 }

@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a follower heard of brokers since its last report. Ages, not times: clocks of nodes are never compared.
+ * Carries to the leader the heartbeats and disconnects that a follower has seen since its last report. It holds ages
+ * and not times, because clocks of different nodes are never compared.
  *
  * @param from the reporting node
- * @param contacts unmodifiable; may be empty, a report is also how leader and follower know of each other
- * @param disconnects registrations whose last channel on this node was closed by its peer, and that the leader of this term
- *     has not been told of; unmodifiable. A hint (design D11)
+ * @param contacts unmodifiable; may be empty, since a report also shows that leader and follower are in contact
+ * @param disconnects brokers that closed their last channel to this node and have not been reported in this term;
+ *     unmodifiable. Only a hint: the leader checks before it removes a broker
  */
 public record HeartbeatReport(NodeId from, List<Contact> contacts, List<Disconnected> disconnects) {
     public HeartbeatReport {
@@ -32,7 +33,7 @@ public record HeartbeatReport(NodeId from, List<Contact> contacts, List<Disconne
         }
     }
 
-    /** @param ageMillis how long before the report was sent the broker was last heard */
+    /** @param ageMillis how long before the report was sent the broker's last heartbeat arrived */
     public record Contact(BrokerKey broker, Epoch epoch, long ageMillis) {
         public Contact {
             Objects.requireNonNull(broker, "broker");

@@ -5,9 +5,9 @@ import io.github.raftns.rpc.model.Term;
 import java.util.Objects;
 
 /**
- * The leader's answer to a report.
+ * Holds the leader's response to a {@link HeartbeatReport}.
  *
- * @param accepted false when the node asked does not lead, or could not be asked
+ * @param accepted false if that node does not lead, has just paused, or was unreachable
  * @param leaderIndex what the leader has applied, from which the follower knows whether it lags
  */
 public record HeartbeatReportResult(boolean accepted, Term term, LogIndex leaderIndex) {

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.leadership;
 
-/** Port: how long ago this node last heard from a leader, and had all that the leader had. Any thread; cheap. */
+/** Tells how long ago this node was last in contact with a leader and caught up with it. Any thread; cheap. */
 @FunctionalInterface
 public interface LeaderAge {
-    /** 0 on the leader, -1 when it never did. */
+    /** 0 on the leader; -1 if it never was. */
     long millis();
 }

@@ -5,8 +5,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What this node believes of the leadership. A hint for routing requests, never a proof: proofs are applied entries and
- * read indexes.
+ * Describes this node's role, the term and the leader, as far as this node knows. It is a hint for routing requests and
+ * may be stale; only an applied entry or a read index proves who leads.
  *
  * @param leader empty while none is known
  */
@@ -23,12 +23,12 @@ public record Leadership(Role role, Term term, Optional<Member> leader) {
         return role == Role.LEADER;
     }
 
-    /** Whether there is a node to go to, this one or another. */
+    /** Whether a leader is known, this node or another. */
     public boolean hasLeader() {
         return isLeader() || leader.isPresent();
     }
 
-    /** LEADER only after the first entry of the own term was applied: from then on it may judge. */
+    /** A node is {@code LEADER} only once it has applied the first entry of its term, so that its state is current. */
     public enum Role {
         LEADER,
         FOLLOWER,

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** Holds the current belief and tells those who asked. Written by replication alone; read by any thread. */
+/**
+ * Holds the current {@link Leadership} and notifies listeners of changes. Only replication writes; any thread reads.
+ */
 public final class LeadershipWatch {
     private final List<Consumer<Leadership>> listeners = new CopyOnWriteArrayList<>();
     private volatile Leadership current = Leadership.NONE;
@@ -18,7 +20,7 @@ public final class LeadershipWatch {
         listeners.add(listener);
     }
 
-    /** For replication: publishes a new belief. Equal beliefs are not repeated. */
+    /** Publishes a new value; for replication only. Listeners are not called if it equals the current one. */
     public void publish(Leadership next) {
         if (next.equals(current)) {
             return;

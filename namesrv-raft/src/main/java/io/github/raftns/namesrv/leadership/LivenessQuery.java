@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What the leader asks every member before it reaches a verdict (design D13). Whoever is asked knows from then on that
- * the verdicts are being considered.
+ * Asks a member what it knows of some brokers, before the leader removes or fences them. For a while afterwards the
+ * member has the leader confirm their renewals.
  *
- * @param from the asking leader
- * @param term in which it leads
+ * @param from the leader
+ * @param term the leader's term
  * @param suspects unmodifiable
  */
 public record LivenessQuery(NodeId from, Term term, List<Suspect> suspects) {
@@ -21,7 +21,7 @@ public record LivenessQuery(NodeId from, Term term, List<Suspect> suspects) {
         suspects = List.copyOf(suspects);
     }
 
-    /** @param dial whether the member is also to ask the broker itself, on the broker's own address */
+    /** @param dial whether the member must also probe the broker, at its address and on its channels */
     public record Suspect(BrokerKey broker, Epoch epoch, boolean dial) {
         public Suspect {
             Objects.requireNonNull(broker, "broker");

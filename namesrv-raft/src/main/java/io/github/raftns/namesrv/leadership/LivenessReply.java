@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A member's answer to an {@link LivenessQuery}. Ages, not times: clocks of nodes are never compared.
+ * Holds a member's reply to a {@link LivenessQuery}. It holds ages and not times, because clocks of different nodes are
+ * never compared.
  *
  * @param from the member
- * @param observations at most one for each suspect, in any order; none where the member does not know the
- *     registration and so cannot say; unmodifiable
+ * @param observations at most one for each suspect, in any order; none where the member cannot tell; unmodifiable
  */
 public record LivenessReply(NodeId from, List<Observation> observations) {
     public LivenessReply {
@@ -19,11 +19,12 @@ public record LivenessReply(NodeId from, List<Observation> observations) {
     }
 
     /**
-     * @param contactAgeMillis how long before the answer this node last heard the broker under this epoch, at least; -1 =
-     *     never
-     * @param contactAgeMaxMillis the same at most: a word that was held, or told by another, may be older than it looks
-     * @param channels connections open here on which this registration was acknowledged
-     * @param answers whether the broker itself answered a dial made for this inquiry
+     * What the member knows of one registration.
+     *
+     * @param contactAgeMillis the least possible age of the last heartbeat of this epoch; -1 if there was none
+     * @param contactAgeMaxMillis its greatest possible age, since it may have been held or forwarded
+     * @param channels open connections to the member on which this registration was acknowledged
+     * @param answers whether the broker answered a probe made for this query
      */
     public record Observation(
             BrokerKey broker,
@@ -37,7 +38,7 @@ public record LivenessReply(NodeId from, List<Observation> observations) {
             Objects.requireNonNull(epoch, "epoch");
         }
 
-        /** Heard at exactly that time. */
+        /** For a heartbeat whose age is known exactly. */
         public Observation(BrokerKey broker, Epoch epoch, long contactAgeMillis, int channels, boolean answers) {
             this(broker, epoch, contactAgeMillis, contactAgeMillis, channels, answers);
         }

@@ -4,10 +4,10 @@ import io.github.raftns.rpc.model.HostPort;
 import java.util.Objects;
 
 /**
- * One node of the cluster as configured.
+ * Describes one configured node of the cluster.
  *
  * @param remoting where it serves brokers and clients
- * @param raft where it speaks with its peers
+ * @param raft where it serves the other nodes
  */
 public record Member(NodeId id, HostPort remoting, HostPort raft) {
     public Member {

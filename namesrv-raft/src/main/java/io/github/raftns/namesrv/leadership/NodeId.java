@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.leadership;
 
-/** A node's name in its cluster, as the configuration gives it; never an address (design D10). */
+/** Names a node in its cluster, as configured. It is never an address, so a node keeps it when its address changes. */
 public record NodeId(String value) implements Comparable<NodeId> {
     /** @throws IllegalArgumentException when not 1 to 64 letters, digits, dots, dashes or underscores */
     public NodeId {

@@ -3,39 +3,42 @@ package io.github.raftns.namesrv.liveness;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 
-/** Port: what the handlers of this node tell of brokers, and ask. Any thread; never blocks. */
+/**
+ * Lets the request handlers of this node record heartbeats and connections of brokers, and ask about their liveness.
+ * Any thread; never blocks.
+ */
 public interface BrokerActivity {
-    /** A broker was heard on this node, under this registration. */
+    /** Records that this node has just received a heartbeat for this registration. */
     void recordHeartbeat(BrokerKey broker, Epoch epoch);
 
     /**
-     * The same for a request that is answered later than it came: a broker may have died since.
+     * Records a heartbeat for a request that is answered some time after it arrived; the broker may have died since.
      *
-     * @param atNanos when it came, on this process's monotonic clock
+     * @param atNanos when it arrived, on this process's monotonic clock
      */
     void recordHeartbeatAt(BrokerKey broker, Epoch epoch, long atNanos);
 
     /**
-     * A registration was acknowledged on this connection of this node. {@link #closed} follows.
+     * Records that a registration was acknowledged on this connection. {@link #closed} follows.
      *
-     * @param line asks the broker on it
+     * @param probe probes the broker over this connection
      */
-    void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe line);
+    void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe probe);
 
     /**
-     * A connection of this node is gone. Comes again for a registration that was acknowledged after that.
+     * Records that a connection has closed. Called again if a registration on it is acknowledged after that.
      *
-     * @param counts whether that may speak against its brokers (design D11)
+     * @param counts whether the close suggests that its brokers have died: false if this node may have caused it
      */
     void closed(long connection, boolean counts);
 
     /**
-     * Whether what is known here of the broker forbids to answer its renewal on this node's own word (design D8).
+     * Whether the leader must confirm this broker's renewal, so that this node may not acknowledge it alone.
      *
-     * @param timeoutMillis how long it asks its silence to be tolerated; 0 when it did not say
+     * @param timeoutMillis the heartbeat timeout that the broker announced; 0 if none
      */
     boolean isSuspect(BrokerKey broker, Epoch epoch, long timeoutMillis);
 
-    /** What is known of one registration. */
+    /** Describes the liveness of one registration, for operators. */
     BrokerLiveness describe(BrokerKey broker, Epoch epoch);
 }

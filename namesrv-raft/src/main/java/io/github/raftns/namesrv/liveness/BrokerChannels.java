@@ -11,11 +11,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Which registrations were acknowledged on which of this node's open connections (design D11). A connection may have
- * several brokers, as that of a broker container does, and a broker several connections. One registration of a broker
- * is known for each connection, the last.
+ * Tracks which registrations were acknowledged on which of this node's open connections. A connection may carry several
+ * brokers, as that of a broker container does, and a broker may have several connections. For each broker and
+ * connection only the latest registration is kept.
  *
- * <p>Thread-safe: event loops of many connections, and the owner of the leases, who asks.
+ * <p>Thread-safe: event loops write, and the liveness thread reads.
  */
 final class BrokerChannels {
     private final Map<Long, Map<BrokerKey, Epoch>> byConnection = new HashMap<>(); // guarded by this
@@ -24,9 +24,9 @@ final class BrokerChannels {
     private record Open(Epoch epoch, ChannelProbe probe) {}
 
     /** A registration was acknowledged on the connection. */
-    synchronized void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe line) {
+    synchronized void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe probe) {
         byConnection.computeIfAbsent(connection, any -> new HashMap<>(2)).put(broker, epoch);
-        byBroker.computeIfAbsent(broker, any -> new HashMap<>(2)).put(connection, new Open(epoch, line));
+        byBroker.computeIfAbsent(broker, any -> new HashMap<>(2)).put(connection, new Open(epoch, probe));
     }
 
     /** The connection is gone. Returns the registrations that have no other one here. */
@@ -50,9 +50,9 @@ final class BrokerChannels {
     }
 
     /**
-     * Forgets registrations that have gone: their end is no news any more.
+     * Forgets registrations that have gone, so that closing their connections reports nothing.
      *
-     * @param at what that roll shows; of later registrations it says nothing
+     * @param at the log index of {@code registered}; registrations with a later epoch are kept
      */
     synchronized void keepOnly(Map<BrokerKey, BrokerDirectory.Registered> registered, LogIndex at) {
         byBroker.entrySet().removeIf(entry -> {
@@ -71,21 +71,21 @@ final class BrokerChannels {
         byConnection.values().removeIf(Map::isEmpty);
     }
 
-    /** Connections on which this registration was acknowledged. */
+    /** The number of open connections on which this registration was acknowledged. */
     int open(BrokerKey broker, Epoch epoch) {
         return probes(broker, epoch).size();
     }
 
     /**
-     * Asks the broker on all of them at once: it has answered when it answers on one, and is silent when it is on one
-     * and answers on none. Never completes exceptionally.
+     * Probes the broker on all its channels at once. One answer makes the result {@code ANSWERED}; otherwise one
+     * timeout makes it {@code SILENT}. Never completes exceptionally.
      */
     CompletionStage<ChannelProbe.Result> ask(BrokerKey broker, Epoch epoch, Duration timeout) {
-        CompletionStage<ChannelProbe.Result> word = CompletableFuture.completedStage(ChannelProbe.Result.UNKNOWN);
-        for (ChannelProbe line : probes(broker, epoch)) {
-            word = word.thenCombine(line.ask(timeout), BrokerChannels::better);
+        CompletionStage<ChannelProbe.Result> result = CompletableFuture.completedStage(ChannelProbe.Result.UNKNOWN);
+        for (ChannelProbe probe : probes(broker, epoch)) {
+            result = result.thenCombine(probe.ask(timeout), BrokerChannels::better);
         }
-        return word;
+        return result;
     }
 
     private static ChannelProbe.Result better(ChannelProbe.Result one, ChannelProbe.Result other) {

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Port: the registered brokers as this node's view shows them. Any thread; never blocks. */
+/** Lists the registered brokers according to this node's route view. Any thread; never blocks. */
 public interface BrokerDirectory {
     Snapshot take();
 
-    /** The roll at one index: one consistent cut. */
+    /** All registered brokers at one log index. */
     record Snapshot(LogIndex at, List<Registered> brokers) {
         public Snapshot {
             Objects.requireNonNull(at, "at");
@@ -25,15 +25,16 @@ public interface BrokerDirectory {
     /** The registration that holds that name and id now, if any. */
     Optional<Registered> find(BrokerKey broker);
 
-    /** Index of the view that {@link #take} would read now; lets an unchanged roll be skipped. */
+    /** The log index that {@link #take} would read now, so that an unchanged list can be skipped. */
     LogIndex at();
 
     /**
-     * @param address where it listens
-     * @param version of what it registered last
-     * @param timeoutMillis how long the broker asks its silence to be tolerated; 0 when it did not say
-     * @param fenced whether answers leave it out; it keeps its epoch and its lease, so a sign of life asks for an
-     *     unfence
+     * What liveness needs to know of one registration.
+     *
+     * @param address where the broker listens
+     * @param version the data version that it registered last
+     * @param timeoutMillis the heartbeat timeout that it announced; 0 if none
+     * @param fenced whether routes leave it out; it keeps its epoch and its lease, and a heartbeat unfences it
      */
     record Registered(
             BrokerKey broker,

@@ -1,24 +1,18 @@
 package io.github.raftns.namesrv.liveness;
 
-import io.github.raftns.namesrv.command.FenceCause;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.command.Refusal;
-import io.github.raftns.namesrv.command.UnfenceBroker;
 import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,70 +20,50 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * What a leader does for liveness in one term. It begins with a full lease for everybody, whatever was known before
- * (design A7), is told again who hung up lately, and ends with the term; what comes back after that finds it closed.
+ * Tracks, on the leader and for one term, which brokers are alive, and starts the eviction of those that are not. Every
+ * broker begins the term with a full lease, because a new leader cannot know what its predecessor received. Results
+ * that arrive after {@link #close} start nothing.
  *
- * <p>Each tick: follow the view; take in what was heard; ask the silent; lift fences of those that live; bring the
- * verdicts that are due, unless the guard holds them back.
+ * <p>This class feeds registrations, heartbeats, disconnects and probe results into one {@link BrokerHeartbeatState}
+ * per broker. Each tick it applies changes of the route view, drains the heartbeats, probes silent brokers, unfences
+ * those that are alive, and hands what {@link EvictionPolicy} finds due to the {@link EvictionCoordinator}.
  *
- * <p>Owner of the leases only.
+ * <p>Liveness thread only.
  */
 final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
-    private static final Logger LOG = LoggerFactory.getLogger(BrokerHeartbeatManager.class);
-
-    /** Within this time of its end a registration counts as endangered, for the guard (design D13). */
-    private static final Duration ENDANGERED = Duration.ofSeconds(10);
-
-    /** A short lease is near its end most of the time. */
-    private static final int ENDANGERED_PART = 4;
-
-    /** Questions without an answer before silence means anything: one may be lost. */
-    private static final int UNANSWERED_MIN = 2;
-
-    /** How long a verdict that has been brought makes renewals doubtful on this node. */
-    static final Duration DOUBT = Duration.ofSeconds(10);
-
     private final Term term;
     private final LivenessService.Ports ports;
     private final LivenessLimits limits;
     private final ContactBuffer buffer;
-    private final BrokerChannels channels;
-    private final ReachabilityTracker paths;
+    private final ReachabilityTracker reachability;
     private final SuspectSet suspects;
-    private final Executor owner;
-    private final long originNanos;
+    private final BrokerStateTable brokers;
     private final LeaseTable leases;
-    private final Map<BrokerKey, BrokerHeartbeatState> vitals = new LinkedHashMap<>();
+    private final TransitionLog transitions;
     private final ProbeScheduler probes;
-    private final SelfPreservation guard;
+    private final SelfPreservation selfPreservation;
+    private final EvictionPolicy policy;
     private final EvictionCoordinator evictions;
-    private final LeadershipConfirmations confirmations;
-    private final Map<BrokerKey, List<Consumer<Outcome>>> lifting = new HashMap<>();
-    private final Set<Epoch> removed = new HashSet<>(); // by verdicts, while the view still shows them
-    private final Map<Epoch, EvictionCause> unknown =
-            new HashMap<>(); // verdicts whose fate nobody told, of who is still shown
-    private final Set<Epoch> inDoubt = new HashSet<>(); // those that such a verdict may still remove
-    private final Set<Epoch> unknownFences = new HashSet<>(); // the same of fences
-    private final List<Disconnect> early = new ArrayList<>(); // of registrations that this node does not show yet
-    private List<BrokerDirectory.Registered> registered = List.of();
-    private LogIndex followed = LogIndex.NONE;
+    private final Unfencer unfencer;
+    private final RenewalConfirmer renewals;
+
+    /** Disconnects of registrations that this node has not applied yet, and so has no state for. */
+    private final List<Disconnect> earlyDisconnects = new ArrayList<>();
+
+    private BrokerDirectory.Snapshot followed = new BrokerDirectory.Snapshot(LogIndex.NONE, List.of());
+    private boolean initialized;
     private boolean open = true;
-    private boolean rollKnown;
 
     BrokerHeartbeatManager(
             Term term,
             LivenessService.Ports ports,
             LivenessLimits limits,
-            LagAwareProber questions,
+            LagAwareProber prober,
             ContactBuffer buffer,
             BrokerChannels channels,
-            ReachabilityTracker paths,
+            ReachabilityTracker reachability,
             SuspectSet suspects,
             LivenessQueryHandler queryHandler,
             Executor owner,
@@ -98,17 +72,21 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         this.ports = ports;
         this.limits = limits;
         this.buffer = buffer;
-        this.channels = channels;
-        this.paths = paths;
+        this.reachability = reachability;
         this.suspects = suspects;
-        this.owner = owner;
-        this.originNanos = nowNanos;
+        this.brokers = new BrokerStateTable(ports.clock(), nowNanos);
         this.leases = new LeaseTable(nowNanos, limits.timeout());
-        this.probes = new ProbeScheduler(questions, channels, paths, limits, owner, this::examined);
-        this.guard = new SelfPreservation(ports.metrics());
-        this.confirmations = new LeadershipConfirmations(ports.barrier(), owner);
-        this.evictions =
-                new EvictionCoordinator(term, ports, queryHandler, limits.queryTimeout(), owner, confirmations, this);
+        this.transitions = new TransitionLog(term, ports.metrics());
+        this.probes = new ProbeScheduler(prober, channels, reachability, limits, owner, this::onProbeResult);
+        this.selfPreservation = new SelfPreservation(ports.metrics());
+        this.policy =
+                new EvictionPolicy(limits, brokers, leases, reachability, channels, selfPreservation, ports.lag());
+        LeadershipConfirmations confirmations = new LeadershipConfirmations(ports.barrier(), owner);
+        this.evictions = new EvictionCoordinator(
+                term, ports, queryHandler, limits.queryTimeout(), owner, confirmations, policy, transitions, this);
+        this.unfencer = new Unfencer(term, ports, limits, brokers, transitions, owner, this::update);
+        this.renewals = new RenewalConfirmer(
+                ports.directory(), brokers, confirmations, evictions, unfencer, this::drainContacts);
     }
 
     Term term() {
@@ -116,210 +94,182 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     }
 
     boolean selfPreservationOn() {
-        return guard.isOn();
+        return selfPreservation.isOn();
     }
 
-    void tick(Optional<BrokerDirectory.Snapshot> changedRoll) {
-        // one taken before a hang-up, or the beginning of this office, made it follow a later one is old
-        changedRoll.filter(cut -> cut.at().value() > followed.value()).ifPresent(this::follow);
-        takeIn();
-        List<Disconnect> due = List.copyOf(early);
-        early.clear();
-        due.forEach(this::onDisconnect);
-        long now = now();
-        probes.tick(vitals.values(), now);
-        vitals.values().forEach(this::liftIfAlive);
-        judge(now);
+    /** @param changed the registered brokers, if the route view has changed since the last tick */
+    void tick(Optional<BrokerDirectory.Snapshot> changed) {
+        // A disconnect, or the start of the term, may already have applied a newer snapshot.
+        changed.filter(snapshot -> snapshot.at().value() > followed.at().value())
+                .ifPresent(this::follow);
+        drainContacts();
+        List<Disconnect> early = List.copyOf(earlyDisconnects);
+        earlyDisconnects.clear();
+        early.forEach(this::onDisconnect);
+        long now = brokers.now();
+        probes.tick(brokers.all(), now);
+        brokers.all().forEach(unfencer::unfenceIfAlive);
+        startEvictions(now);
     }
 
-    /** This node did not run for so long, and heard nobody (design A7). */
+    /** Extends all leases and grace periods by a time in which this node could not receive heartbeats. */
     void postpone(long nanos) {
-        takeIn(); // what was heard before the pause is postponed like the rest
+        drainContacts(); // heartbeats from before the pause are postponed like the rest
         leases.postponeAll(nanos, ports.clock().nanoTime());
-        vitals.values().forEach(each -> each.postpone(nanos, now()));
+        brokers.all().forEach(each -> each.postpone(nanos, brokers.now()));
     }
 
     /**
-     * A registration's last channel on some node was closed by its peer. Nobody says so again in this term: a broker
-     * that dies right after it registered may be one that the last tick had not seen, and that another node applied
-     * before this one.
+     * A broker closed its last channel to some node. That is reported only once in a term, so it is kept if the
+     * registration is still unknown here: a broker may die right after it registered, before the next tick or before
+     * this node has applied the entry.
      */
     void onDisconnect(Disconnect disconnect) {
         long epoch = disconnect.epoch().index();
-        if (epoch > followed.value()) {
+        if (epoch > followed.at().value()) {
             follow(ports.directory().take());
         }
-        if (epoch > followed.value()) {
-            early.add(disconnect);
+        if (epoch > followed.at().value()) {
+            earlyDisconnects.add(disconnect);
             return;
         }
-        BrokerHeartbeatState known = vitals.get(disconnect.broker());
-        if (known != null && known.registered().epoch().equals(disconnect.epoch())) {
-            takeIn();
-            long at = disconnect.atNanos() - originNanos;
-            known.onDisconnect(at, now(), at >= -limits.queryTimeout().toNanos());
-            if (known.disconnected()) {
-                doubt(known.registered());
-                probes.probeNow(known, now());
+        BrokerHeartbeatState state = brokers.get(disconnect.broker(), disconnect.epoch());
+        if (state != null) {
+            drainContacts();
+            long at = brokers.termTime(disconnect.atNanos());
+            state.onDisconnect(at, brokers.now(), at >= -limits.queryTimeout().toNanos());
+            if (state.disconnected()) {
+                markSuspect(state.registered());
+                probes.probeNow(state, brokers.now());
             }
         }
     }
 
-    /** Completes the word once it is known whether the registration stands. */
-    void confirm(BrokerKey broker, Epoch epoch, CompletableFuture<Outcome> word) {
-        takeIn();
-        confirmations.await(leads -> {
-            if (!open) {
-                word.complete(new Outcome.NotLeader(""));
-            } else if (leads) {
-                answer(broker, epoch, word);
-            } else {
-                word.complete(new Outcome.Unknown("this node may not lead any more"));
-            }
-        });
+    /** Completes the result once it is known whether the broker is still registered. */
+    void confirm(BrokerKey broker, Epoch epoch, CompletableFuture<Outcome> result) {
+        renewals.confirm(broker, epoch, result);
     }
 
     void close() {
         open = false;
+        renewals.close(); // first: closing the coordinator resumes the confirmations that wait for an eviction
         evictions.close();
-        guard.close();
+        selfPreservation.close();
     }
 
-    /** For people: what is known of each registration. */
+    /** Copies the state of each broker, so that other threads can show it to operators. */
     Map<BrokerKey, LivenessSnapshot> snapshots() {
-        Map<BrokerKey, LivenessSnapshot> shown = new HashMap<>();
-        vitals.forEach((key, each) -> {
-            Optional<Lease> lease = leases.find(key);
-            shown.put(
-                    key,
+        Map<BrokerKey, LivenessSnapshot> snapshots = new HashMap<>();
+        for (BrokerHeartbeatState each : brokers.all()) {
+            Optional<Lease> lease = leases.find(each.broker());
+            snapshots.put(
+                    each.broker(),
                     new LivenessSnapshot(
                             each.registered().epoch(),
-                            lease.map(Lease::deadlineNanos).orElse(0L) + originNanos,
-                            paths.path(each.registered()),
-                            evictions.cause(key),
+                            brokers.clockTime(lease.map(Lease::deadlineNanos).orElse(0L)),
+                            reachability.path(each.registered()),
+                            evictions.cause(each.broker()),
                             each.disconnected(),
                             each.unansweredProbes(),
                             each.refusing(),
                             each.contacted(),
                             lease.map(Lease::spared).orElse(false)));
-        });
-        return shown;
+        }
+        return snapshots;
     }
 
-    private long now() {
-        return ports.clock().nanoTime() - originNanos;
-    }
-
-    /** A lease ends by this time: what renews it may be waiting in a socket. */
-    private long readUntil(long now) {
-        return now - ports.lag().behindNanos();
-    }
-
-    /** The registrations as they are now; the first time, whoever is there gets a full lease. */
-    void follow(BrokerDirectory.Snapshot cut) {
+    /** Starts tracking new registrations, each with a full lease, and stops tracking those that have gone. */
+    void follow(BrokerDirectory.Snapshot snapshot) {
         long nowNanos = ports.clock().nanoTime();
-        leases.follow(cut.brokers(), nowNanos);
-        registered = cut.brokers();
-        followed = cut.at();
+        leases.follow(snapshot.brokers(), nowNanos);
+        followed = snapshot;
         Set<BrokerKey> present = new HashSet<>();
-        for (BrokerDirectory.Registered each : registered) {
+        for (BrokerDirectory.Registered each : snapshot.brokers()) {
             present.add(each.broker());
-            BrokerHeartbeatState known = vitals.get(each.broker());
-            if (known == null || !known.registered().epoch().equals(each.epoch())) {
-                if (known != null) {
-                    left(known, "replaced");
-                }
-                vitals.put(each.broker(), new BrokerHeartbeatState(each, nowNanos - originNanos));
-                if (rollKnown) {
-                    ports.metrics().transition(Transition.UP);
-                    LOG.info(
-                            "event=up broker={} address={} epoch={} reason={}",
-                            each.broker(),
-                            each.address(),
-                            each.epoch(),
-                            known == null ? "registered" : "registered-anew");
-                }
-            } else {
-                shows(known, each);
+            BrokerHeartbeatState state = brokers.get(each.broker());
+            if (state != null && state.registered().epoch().equals(each.epoch())) {
+                update(state, each);
+                continue;
+            }
+            if (state != null) {
+                reportGone(state, "replaced");
+            }
+            brokers.put(new BrokerHeartbeatState(each, brokers.termTime(nowNanos)));
+            if (initialized) {
+                transitions.registered(each, state != null);
             }
         }
-        vitals.entrySet().removeIf(entry -> {
-            boolean gone = !present.contains(entry.getKey());
-            if (gone) {
-                left(entry.getValue(), "goodbye");
-            }
-            return gone;
-        });
-        rollKnown = true;
+        brokers.keepOnly(present, gone -> reportGone(gone, "goodbye"));
+        initialized = true;
     }
 
-    /** The same registration as the view shows it now. A fence goes by our verdict, or by a registration. */
-    private void shows(BrokerHeartbeatState known, BrokerDirectory.Registered shown) {
-        if (known.registered().fenced() && !shown.fenced()) {
-            ports.metrics().transition(Transition.UNFENCED);
-            LOG.info(
-                    "event=unfence broker={} address={} epoch={} term={} silentMillis={} reason={}",
-                    shown.broker(),
-                    shown.address(),
-                    shown.epoch(),
-                    term,
-                    TimeUnit.NANOSECONDS.toMillis(known.silence(now())),
-                    lifting.containsKey(shown.broker()) ? "alive" : "registered");
+    /** Stores the current version of a tracked registration, and reports a change of its fence. */
+    private void update(BrokerHeartbeatState state, BrokerDirectory.Registered current) {
+        boolean wasFenced = state.registered().fenced();
+        if (wasFenced && !current.fenced()) {
+            transitions.unfenced(current, state.silence(brokers.now()), unfencer.isInFlight(current.broker()));
         }
-        if (!known.registered().fenced() && shown.fenced() && unknownFences.remove(shown.epoch())) {
-            ports.metrics().transition(Transition.FENCED);
-            LOG.info(
-                    "event=fence broker={} address={} epoch={} term={} cause={} result={} outcome=seen-in-the-state",
-                    shown.broker(),
-                    shown.address(),
-                    shown.epoch(),
-                    term,
-                    EvictionCause.SILENT,
-                    Transition.FENCED);
+        if (!wasFenced && current.fenced() && state.takeUnreportedFence()) {
+            transitions.fenceSeenInView(current);
         }
-        known.update(shown);
+        state.update(current);
     }
 
-    /** By its own word, unless a verdict of ours is the reason, which may have come true though nobody told us so. */
-    private void left(BrokerHeartbeatState gone, String reason) {
-        BrokerDirectory.Registered registered = gone.registered();
-        unknownFences.remove(registered.epoch());
-        inDoubt.remove(registered.epoch());
-        EvictionCause undecided = unknown.remove(registered.epoch());
-        if (undecided != null) {
-            ports.metrics().transition(undecided.transition());
-            LOG.info(
-                    "event=expiry broker={} address={} epoch={} term={} cause={} result={} outcome=seen-in-the-state",
-                    registered.broker(),
-                    registered.address(),
-                    registered.epoch(),
-                    term,
-                    undecided,
-                    undecided.transition());
-        } else if (evictions.proposed(registered.broker()).isEmpty() && !removed.remove(registered.epoch())) {
-            ports.metrics().transition(Transition.LEFT);
-            LOG.info(
-                    "event=left broker={} address={} epoch={} reason={}",
-                    registered.broker(),
-                    registered.address(),
-                    registered.epoch(),
-                    reason);
+    /** Reports a registration that left the view, unless the outcome of its eviction reports it. */
+    private void reportGone(BrokerHeartbeatState gone, String reason) {
+        Optional<EvictionCause> unreported = gone.unreportedRemoval();
+        if (unreported.isPresent()) {
+            transitions.removalSeenInView(gone.registered(), unreported.get());
+        } else if (evictions.proposed(gone.broker()).isEmpty() && !gone.removed()) {
+            transitions.left(gone.registered(), reason);
         }
     }
 
-    /** Everything that was heard so far goes into leases and vitals. */
-    private void takeIn() {
-        long now = ports.clock().nanoTime();
+    /** Applies all heartbeats received so far to leases and states. */
+    private void drainContacts() {
+        long nowNanos = ports.clock().nanoTime();
         for (LastContact contact : buffer.drain()) {
             leases.renew(contact);
-            BrokerHeartbeatState known = vitals.get(contact.broker());
-            if (known != null && known.registered().epoch().equals(contact.epoch())) {
-                paths.onContact(contact, known.unansweredProbes() >= UNANSWERED_MIN, now);
-                known.onContact(contact.atNanos() - originNanos, contact.earliestNanos() - originNanos);
-                unknown.remove(contact.epoch());
-                liftIfAlive(known);
+            BrokerHeartbeatState state = brokers.get(contact.broker(), contact.epoch());
+            if (state != null) {
+                reachability.onContact(contact, state.ignoresProbes(), nowNanos);
+                state.onContact(brokers.termTime(contact.atNanos()), brokers.termTime(contact.earliestNanos()));
+                unfencer.unfenceIfAlive(state);
             }
         }
+    }
+
+    private void onProbeResult(BrokerHeartbeatState state, ProbePath path, ProbeResult result) {
+        if (!open || brokers.get(state.broker()) != state) {
+            return;
+        }
+        state.onProbeResult(result, brokers.now());
+        if (result == ProbeResult.ANSWERED) {
+            if (path == ProbePath.ADDRESS) {
+                reachability.prove(state.registered(), ports.clock().nanoTime());
+            }
+            unfencer.unfenceIfAlive(state);
+        } else {
+            // Leave no gap between probes: a broker that resumes answers the pending one at once.
+            probes.probeIfDue(state, brokers.now());
+        }
+    }
+
+    private void startEvictions(long now) {
+        selfPreservation.update(
+                followed.brokers(), policy.atRisk(now), ports.clock().nanoTime());
+        List<PendingEviction> due = policy.due(now, evictions::has);
+        due.forEach(each -> markSuspect(each.registered()));
+        // Least recently tried first. Some evictions are dropped while a member is down and are due again at once;
+        // they must not starve the others.
+        due.sort(Comparator.comparingLong(each -> brokers.get(each.broker()).evictionStartedNanos()));
+        List<PendingEviction> first = due.subList(0, Math.min(due.size(), evictions.capacity()));
+        first.forEach(each -> brokers.get(each.broker()).onEvictionStarted(now));
+        evictions.start(first);
+    }
+
+    private void markSuspect(BrokerDirectory.Registered registered) {
+        suspects.add(registered.broker(), registered.epoch(), ports.clock().nanoTime() + SuspectSet.PERIOD.toNanos());
     }
 
     @Override
@@ -334,293 +284,40 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
                         askedNanos - TimeUnit.MILLISECONDS.toNanos(each.contactAgeMaxMillis()),
                         from.id()));
             }
-            BrokerHeartbeatState known = vitals.get(each.broker());
-            if (known != null && known.registered().epoch().equals(each.epoch())) {
+            BrokerHeartbeatState state = brokers.get(each.broker(), each.epoch());
+            if (state != null) {
                 if (each.answers()) {
-                    known.onAnswer(askedNanos - originNanos, now());
+                    state.onAnswer(brokers.termTime(askedNanos), brokers.now());
                 }
                 if (each.channels() > 0) {
-                    known.onChannelReported(askedNanos - originNanos);
+                    state.onChannelReported(brokers.termTime(askedNanos));
                 }
             }
         }
-        takeIn();
-    }
-
-    private void examined(BrokerHeartbeatState asked, ProbePath path, ProbeResult result) {
-        if (!open || vitals.get(asked.registered().broker()) != asked) {
-            return;
-        }
-        asked.onProbeResult(result, now());
-        if (result == ProbeResult.ANSWERED) {
-            if (path == ProbePath.ADDRESS) {
-                paths.prove(asked.registered(), ports.clock().nanoTime());
-            }
-            liftIfAlive(asked);
-        } else {
-            probes.probeIfDue(asked, now()); // no gap: whoever goes on answers the question that is pending
-        }
-    }
-
-    private void judge(long now) {
-        guard.update(registered, endangered(now), ports.clock().nanoTime());
-        List<PendingEviction> due = new ArrayList<>();
-        for (Lease lease : leases.expiredAt(readUntil(now) + originNanos)) {
-            BrokerKey broker = lease.broker();
-            if (!evictions.has(broker) && !isHeldBack(broker, EvictionCause.EXPIRED)) {
-                due.add(new PendingEviction(vitals.get(broker).registered(), EvictionCause.EXPIRED));
-            }
-        }
-        for (BrokerHeartbeatState each : vitals.values()) {
-            if (each.isFailing() && !evictions.has(each.registered().broker())) {
-                evidence(each, now).ifPresent(cause -> due.add(new PendingEviction(each.registered(), cause)));
-            }
-        }
-        due.forEach(each -> doubt(each.registered()));
-        // some cannot be decided while a member is away, and come again at once: the others must have their turn
-        due.sort(Comparator.comparingLong(each -> vitals.get(each.broker()).evictionStartedNanos()));
-        List<PendingEviction> first = due.subList(0, Math.min(due.size(), evictions.capacity()));
-        first.forEach(each -> vitals.get(each.broker()).onEvictionStarted(now));
-        evictions.start(first);
-    }
-
-    private Set<BrokerKey> endangered(long now) {
-        Set<BrokerKey> endangered = new HashSet<>();
-        for (BrokerHeartbeatState each : vitals.values()) {
-            if (isEndangered(each, now)) {
-                endangered.add(each.registered().broker());
-            }
-        }
-        if (limits.fences() && !endangered.isEmpty()) {
-            // as silent, though they live: so may the others
-            vitals.values().stream()
-                    .map(BrokerHeartbeatState::registered)
-                    .filter(each -> paths.hasLostItsPath(each, now + originNanos))
-                    .forEach(each -> endangered.add(each.broker()));
-        }
-        return endangered;
-    }
-
-    private void doubt(BrokerDirectory.Registered registered) {
-        suspects.add(registered.broker(), registered.epoch(), ports.clock().nanoTime() + DOUBT.toNanos());
-    }
-
-    /**
-     * What removes or fences it now while its lease runs, if anything. A fence first: it needs less than a removal, for
-     * which a member that cannot be asked may be missing for hours.
-     */
-    private Optional<EvictionCause> evidence(BrokerHeartbeatState each, long now) {
-        if (isDue(each, EvictionCause.EXPIRED, now)) {
-            return Optional.empty();
-        }
-        return Stream.of(EvictionCause.SILENT, EvictionCause.HUNG_UP, EvictionCause.REFUSED)
-                .filter(cause ->
-                        isDue(each, cause, now) && !isHeldBack(each.registered().broker(), cause))
-                .findFirst();
-    }
-
-    private boolean isDue(BrokerHeartbeatState each, EvictionCause cause, long now) {
-        BrokerDirectory.Registered registered = each.registered();
-        return switch (cause) {
-            case EXPIRED -> leases.find(registered.broker())
-                    .map(lease -> lease.deadlineNanos() <= readUntil(now))
-                    .orElse(false);
-                // the node by which it has just come back may not know yet of the channel that it has there
-            case HUNG_UP -> each.disconnected()
-                    && each.sinceDisconnected(now) >= limits.disconnectGrace().toNanos()
-                    && each.silence(now) >= limits.queryTimeout().toNanos()
-                    && speaksAgainst(each);
-            case REFUSED -> !each.contacted()
-                    && each.sinceRefusing(now) >= limits.refusalGrace().toNanos()
-                    && paths.isProven(registered);
-            case SILENT -> limits.fences()
-                    && !registered.fenced()
-                    && each.unansweredProbes() >= UNANSWERED_MIN
-                    && each.silence(now)
-                            >= limits.fenceAfter().minus(limits.queryTimeout()).toNanos()
-                    && paths.path(registered) != ProbePath.NONE;
-        };
-    }
-
-    /**
-     * Of one that hung up longer ago the last leader may have had an answer, and told nobody: a silence of now is no
-     * part of that end, only a host that refuses is.
-     */
-    private boolean speaksAgainst(BrokerHeartbeatState hungUp) {
-        if (!hungUp.disconnectedRecently()) {
-            return paths.isProven(hungUp.registered()) && hungUp.refusing();
-        }
-        return !paths.isProven(hungUp.registered()) || hungUp.unansweredSinceDisconnect() > 0;
+        drainContacts();
     }
 
     @Override
     public boolean isStillDue(PendingEviction pending) {
-        takeIn(); // a report may have come in since the last tick
-        BrokerDirectory.Registered judged = pending.registered();
-        BrokerHeartbeatState known = vitals.get(judged.broker());
-        if (known == null
-                || !known.registered().epoch().equals(judged.epoch())
-                || !isDue(known, pending.cause(), now())) {
-            return false;
-        }
-        return switch (pending.cause()) {
-            case EXPIRED -> true;
-                // a member that nobody could ask may have a channel, unless the host itself says that nobody is there
-            case HUNG_UP, REFUSED -> !pending.isConnected()
-                    && !pending.answers()
-                    && channels.open(judged.broker(), judged.epoch()) == 0
-                    && (!pending.isReplyMissing() || known.refusing())
-                    && !isHeldBack(judged.broker(), pending.cause());
-                // it may have gone on since the questions that it did not answer
-            case SILENT -> !pending.answers()
-                    && !guard.protects(judged.broker())
-                    && !ports.lag().wasBehindSince(known.evictionStartedNanos() + originNanos);
-        };
-    }
-
-    @Override
-    public Duration remainingDelay(PendingEviction pending) {
-        BrokerHeartbeatState known = vitals.get(pending.broker());
-        return pending.cause() != EvictionCause.SILENT || known == null
-                ? Duration.ZERO
-                : limits.fenceAfter().minusNanos(known.silence(now()));
-    }
-
-    @Override
-    public FenceCause fenceCause(PendingEviction pending) {
-        return paths.isProven(pending.registered()) ? FenceCause.ADDRESS_SILENT : FenceCause.CHANNEL_SILENT;
+        drainContacts(); // a report may have come in since the last tick
+        return policy.isStillDue(pending);
     }
 
     @Override
     public void onRemoved(PendingEviction decided) {
-        BrokerHeartbeatState shown = vitals.get(decided.broker());
-        if (shown != null
-                && shown.registered().epoch().equals(decided.registered().epoch())) {
-            removed.add(shown.registered().epoch());
-            unknown.remove(shown.registered().epoch()); // of an earlier try
+        BrokerHeartbeatState state =
+                brokers.get(decided.broker(), decided.registered().epoch());
+        if (state != null) {
+            state.onRemoved();
         }
     }
 
     @Override
     public void onOutcomeUnknown(PendingEviction pending) {
-        BrokerHeartbeatState shown = vitals.get(pending.broker());
-        if (shown != null
-                && shown.registered().epoch().equals(pending.registered().epoch())) {
-            if (pending.cause() == EvictionCause.SILENT) {
-                unknownFences.add(pending.registered().epoch());
-            } else {
-                unknown.put(pending.registered().epoch(), pending.cause());
-                inDoubt.add(pending.registered().epoch());
-            }
-        }
-    }
-
-    /** Would go within ten seconds, as far as its silence says, not its own closed port. */
-    private boolean isEndangered(BrokerHeartbeatState each, long now) {
-        Optional<Lease> lease = leases.find(each.registered().broker());
-        boolean leaseEnds = lease.isPresent()
-                && lease.get().deadlineNanos() - now
-                        <= Math.min(ENDANGERED.toNanos(), lease.get().timeoutNanos() / ENDANGERED_PART);
-        boolean silent = limits.fences()
-                && each.unansweredProbes() >= UNANSWERED_MIN
-                && !each.registered().fenced()
-                && paths.path(each.registered()) != ProbePath.NONE;
-        boolean spared =
-                lease.isPresent() && lease.get().spared(); // else the guard would drop those that end a little later
-        return leaseEnds || spared || ((silent || each.disconnectedRecently()) && !each.refusing());
-    }
-
-    private boolean isHeldBack(BrokerKey broker, EvictionCause cause) {
-        if (!guard.protects(broker)) {
-            return false;
-        }
-        return switch (cause) {
-            case EXPIRED -> leases.spare(broker);
-            case HUNG_UP -> !vitals.get(broker).refusing();
-            case REFUSED -> false;
-            case SILENT -> true;
-        };
-    }
-
-    /** A fenced broker that was heard, or answered, since it fell silent. */
-    private void liftIfAlive(BrokerHeartbeatState each) {
-        BrokerDirectory.Registered registered = each.registered();
-        if (!registered.fenced() || !each.contacted()) {
-            return;
-        }
-        Duration silenceMin = limits.fences() ? limits.fenceAfter().minus(limits.queryTimeout()) : limits.probeAfter();
-        if (each.silence(now()) < silenceMin.toNanos()) {
-            // since the view was followed last the fence may have been lifted
-            ports.directory()
-                    .find(registered.broker())
-                    .filter(now -> now.epoch().equals(registered.epoch()))
-                    .ifPresent(now -> {
-                        shows(each, now);
-                        if (now.fenced()) {
-                            lift(now, outcome -> {});
-                        }
-                    });
-        }
-    }
-
-    /** @param next hears what became of it */
-    private void lift(BrokerDirectory.Registered registered, Consumer<Outcome> next) {
-        List<Consumer<Outcome>> waiting = lifting.get(registered.broker());
-        if (waiting != null) {
-            waiting.add(next);
-            return;
-        }
-        lifting.put(registered.broker(), new ArrayList<>(List.of(next)));
-        GuardedCall.make(
-                () -> ports.proposer().propose(new UnfenceBroker(registered.broker(), registered.epoch(), term), term),
-                new Outcome.Unknown("a fault while proposing"),
-                owner,
-                outcome -> lifted(registered, outcome));
-    }
-
-    private void lifted(BrokerDirectory.Registered registered, Outcome outcome) {
-        BrokerHeartbeatState known = vitals.get(registered.broker());
-        if (outcome.isSuccess()) {
-            inDoubt.remove(registered.epoch()); // the verdict would have come first
-            if (known != null && known.registered().epoch().equals(registered.epoch())) {
-                ports.directory()
-                        .find(registered.broker())
-                        .filter(now -> now.epoch().equals(registered.epoch()))
-                        .ifPresent(now -> shows(known, now));
-            }
-        } else {
-            LOG.warn(
-                    "event=unfence-failed broker={} epoch={} outcome={}",
-                    registered.broker(),
-                    registered.epoch(),
-                    outcome);
-        }
-        lifting.remove(registered.broker()).forEach(next -> next.accept(outcome));
-    }
-
-    /**
-     * This node led when the question came, and shows what was committed then; the sign of life is taken in. What is not
-     * committed yet it cannot see: where a verdict may still come, something is written behind it, and says whether it has.
-     */
-    private void answer(BrokerKey broker, Epoch epoch, CompletableFuture<Outcome> word) {
-        Optional<PendingEviction> logged = evictions.proposed(broker);
-        if (logged.isPresent() && logged.get().registered().epoch().equals(epoch)) {
-            logged.get().whenFinished(() -> confirm(broker, epoch, word));
-            return;
-        }
-        Optional<BrokerDirectory.Registered> found =
-                ports.directory().find(broker).filter(each -> each.epoch().equals(epoch));
-        if (found.isEmpty()) {
-            word.complete(new Outcome.Refused(Refusal.UNKNOWN_BROKER, broker + " is not registered at epoch " + epoch));
-        } else if (found.get().fenced() || inDoubt.contains(epoch)) {
-            lift(
-                    found.get(),
-                    outcome -> word.complete(
-                            outcome.isSuccess()
-                                    ? new Outcome.Unchanged(ports.directory().at())
-                                    : outcome));
-        } else {
-            word.complete(new Outcome.Unchanged(ports.directory().at()));
+        BrokerHeartbeatState state =
+                brokers.get(pending.broker(), pending.registered().epoch());
+        if (state != null) {
+            state.onOutcomeUnknown(pending.cause());
         }
     }
 }

@@ -1,34 +1,62 @@
 package io.github.raftns.namesrv.liveness;
 
 import io.github.raftns.namesrv.probe.ProbeResult;
+import io.github.raftns.rpc.model.BrokerKey;
+import java.util.Optional;
 
 /**
- * What one leader has seen of one registration in its term. Times are nanoseconds since the office's origin, so that
- * they compare as numbers. Owner of the leases only.
+ * Holds what the leader knows of one registration in its term: heartbeats, probes, disconnects and evictions. Only the
+ * lease is kept apart, in {@link LeaseTable}. The state is dropped when the registration leaves the route view.
+ *
+ * <pre>
+ * condition           begins with                          ends with
+ * unanswered probes   a probe that gets no answer          a later heartbeat, an answer, a pause of this node
+ * refusing            a refused connection                 a later heartbeat, any other probe result
+ * disconnected        the last channel to a node closing   a later heartbeat, answer or reported channel
+ * removal may commit  a removal with an unknown outcome    an unfence that is applied behind it
+ * removed             a removal that is applied            -
+ * </pre>
+ *
+ * <p>Times are term times of the {@link BrokerStateTable}. Liveness thread only.
  */
 final class BrokerHeartbeatState {
+    /** One probe may be lost, so silence means something only from the second on. */
+    private static final int UNANSWERED_MIN = 2;
+
     private BrokerDirectory.Registered registered;
-    private long contactNanos;
+
+    // Contact.
     private boolean contacted;
+    private long contactNanos;
     private long answerNanos;
+
+    // Probes.
+    private boolean probeInFlight;
+    private long probedNanos;
     private int unansweredProbes;
     private long firstUnansweredNanos;
-    private long probedNanos;
-    private boolean probeInFlight;
     private boolean refusing;
     private long refusingNanos;
+
+    // Disconnects.
     private boolean disconnected;
     private boolean disconnectedRecently;
-    private long disconnectKnownNanos; // since when this leader knows of the first one
-    private long evictionStartedNanos = Long.MIN_VALUE;
+    private long disconnectKnownNanos; // when this leader learned of the first one
+    private int unansweredSinceDisconnect;
 
-    // what came before what: never postponed
+    // These times only order events, so a pause does not postpone them.
     private long probeSentNanos;
     private long lastDisconnectNanos = Long.MIN_VALUE;
     private long aliveNanos = Long.MIN_VALUE;
-    private int unansweredSinceDisconnect;
 
-    /** Known from now on; nothing is held against it. */
+    // Evictions.
+    private long evictionStartedNanos = Long.MIN_VALUE;
+    private boolean removed;
+    private boolean removalMayCommit;
+    private EvictionCause unreportedRemoval; // null if none
+    private boolean unreportedFence;
+
+    /** Starts tracking a broker; its silence counts from now. */
     BrokerHeartbeatState(BrokerDirectory.Registered registered, long nowNanos) {
         this.registered = registered;
         this.contactNanos = nowNanos;
@@ -36,33 +64,38 @@ final class BrokerHeartbeatState {
         this.probedNanos = nowNanos;
     }
 
+    BrokerKey broker() {
+        return registered.broker();
+    }
+
     BrokerDirectory.Registered registered() {
         return registered;
     }
 
-    /** The same registration as the state shows it now. */
+    /** Stores the current version of the same registration. */
     void update(BrokerDirectory.Registered now) {
         registered = now;
     }
 
     /**
-     * It was heard, by any node.
+     * Some node received a heartbeat.
      *
-     * @param atNanos the latest time it can have been
-     * @param earliestNanos the earliest: a sign from before its channels closed is none of a life after that
+     * @param atNanos the latest time at which it can have arrived
+     * @param earliestNanos the earliest; only a heartbeat that certainly follows a disconnect cancels it
      */
     void onContact(long atNanos, long earliestNanos) {
         contacted = true;
+        unreportedRemoval = null;
         if (atNanos > contactNanos) {
             contactNanos = atNanos;
             if (atNanos >= firstUnansweredNanos) {
-                endSilence(); // ages are told roughly: an older sign may look a little younger each time it is told
+                endSilence(); // reported ages are rough: an old heartbeat may look younger each time
             }
         }
         aliveAfter(earliestNanos);
     }
 
-    /** It lived at some time after that one, which speaks for it only if no channel has closed since. */
+    /** The broker was alive at some point after that time. This cancels only disconnects from before it. */
     private void aliveAfter(long afterNanos) {
         aliveNanos = Math.max(aliveNanos, afterNanos);
         if (afterNanos > lastDisconnectNanos) {
@@ -77,22 +110,64 @@ final class BrokerHeartbeatState {
         probeSentNanos = atNanos;
     }
 
-    /** A case is brought against it. */
+    /** An eviction of the broker has started. */
     void onEvictionStarted(long atNanos) {
         evictionStartedNanos = atNanos;
     }
 
-    /** When the last one was; the least there is before the first. */
+    /** When the last eviction started; {@code Long.MIN_VALUE} before the first. */
     long evictionStartedNanos() {
         return evictionStartedNanos;
     }
 
-    /** The question could not be put, or its answer not be heard. */
+    /** A removal was applied and reported. The state lives on until the leader next reads the view. */
+    void onRemoved() {
+        removed = true;
+        unreportedRemoval = null; // of an earlier attempt
+    }
+
+    /** An eviction was proposed, and nobody knows whether it will be applied. */
+    void onOutcomeUnknown(EvictionCause cause) {
+        if (cause == EvictionCause.SILENT) {
+            unreportedFence = true;
+        } else {
+            unreportedRemoval = cause;
+            removalMayCommit = true;
+        }
+    }
+
+    /** An unfence was applied. A removal proposed earlier would have been applied before it, so there is none. */
+    void onUnfenceApplied() {
+        removalMayCommit = false;
+    }
+
+    boolean removed() {
+        return removed;
+    }
+
+    /** Whether a removal with an unknown outcome may still take effect. A heartbeat does not change that. */
+    boolean removalMayCommit() {
+        return removalMayCommit;
+    }
+
+    /** The cause to report if the broker leaves the view: that of a removal with an unknown outcome, until a heartbeat. */
+    Optional<EvictionCause> unreportedRemoval() {
+        return Optional.ofNullable(unreportedRemoval);
+    }
+
+    /** Returns, once, whether a fence with an unknown outcome has yet to be reported. */
+    boolean takeUnreportedFence() {
+        boolean unreported = unreportedFence;
+        unreportedFence = false;
+        return unreported;
+    }
+
+    /** The probe could not be sent, or this node lagged and may have missed the answer. */
     void onProbeInconclusive() {
         probeInFlight = false;
     }
 
-    /** A question has come to its end. */
+    /** A probe has ended. */
     void onProbeResult(ProbeResult result, long atNanos) {
         probeInFlight = false;
         if (result == ProbeResult.ANSWERED) {
@@ -100,8 +175,8 @@ final class BrokerHeartbeatState {
             return;
         }
         unansweredSinceDisconnect++;
-        // one put before the last sign of life is no part of the silence after it: did it count, then that sign, told
-        // again a little younger, would end the silence once more
+        // A probe sent before the last heartbeat is not part of the silence after it. If it counted, the same
+        // heartbeat, reported again with a slightly younger age, would end the silence a second time.
         if (probedNanos > contactNanos) {
             if (unansweredProbes == 0) {
                 firstUnansweredNanos = probedNanos;
@@ -117,30 +192,30 @@ final class BrokerHeartbeatState {
     }
 
     /**
-     * It answered, to whoever asked: alive, but that renews no lease. A broker may answer and die, and its channels be
-     * seen to close before its answer is.
+     * The broker answered a probe of some node. That shows it alive but renews no lease. A broker may answer and then
+     * die, and the disconnect may be seen before the answer.
      *
-     * @param toNanos when the question was put
+     * @param sentNanos when the probe was sent
      */
-    void onAnswer(long toNanos, long atNanos) {
+    void onAnswer(long sentNanos, long atNanos) {
         answerNanos = Math.max(answerNanos, atNanos);
-        aliveAfter(toNanos);
+        aliveAfter(sentNanos);
         contacted = true;
         endSilence();
     }
 
     /**
-     * Its peers closed the last channel on some node. Says nothing when it is known to have lived since.
+     * The broker closed its last channel to some node. Ignored if it is known to have been alive since.
      *
-     * @param atNanos the latest time it can have been
-     * @param lately whether that is so new that the grace alone may decide
+     * @param atNanos the latest time at which the channel can have closed
+     * @param recent whether that was in this term or just before, so that the grace period alone may decide
      */
-    void onDisconnect(long atNanos, long nowNanos, boolean lately) {
+    void onDisconnect(long atNanos, long nowNanos, boolean recent) {
         if (aliveNanos > atNanos) {
             return;
         }
         lastDisconnectNanos = Math.max(lastDisconnectNanos, atNanos);
-        disconnectedRecently |= lately;
+        disconnectedRecently |= recent;
         if (!disconnected) {
             disconnected = true;
             disconnectKnownNanos = nowNanos;
@@ -149,17 +224,17 @@ final class BrokerHeartbeatState {
     }
 
     /**
-     * A member says that it has a channel there.
+     * A member reported an open channel of the broker.
      *
-     * @param toNanos when the member was asked
+     * @param sentNanos when the query was sent to the member
      */
-    void onChannelReported(long toNanos) {
-        aliveAfter(toNanos);
+    void onChannelReported(long sentNanos) {
+        aliveAfter(sentNanos);
     }
 
-    /** This node did not run for so long: what it did not see proves nothing. */
+    /** This node paused for so long, and that time must not count against the broker. */
     void postpone(long nanos, long nowNanos) {
-        contactNanos = Math.min(contactNanos + nanos, nowNanos); // one of a moment ago is as new as it can be
+        contactNanos = Math.min(contactNanos + nanos, nowNanos); // never into the future
         answerNanos += nanos;
         probedNanos += nanos;
         firstUnansweredNanos += nanos;
@@ -169,12 +244,12 @@ final class BrokerHeartbeatState {
         unansweredSinceDisconnect = 0;
     }
 
-    /** Whether a sign of life or an answer came in this term. */
+    /** Whether a heartbeat or an answer to a probe arrived in this term. */
     boolean contacted() {
         return contacted;
     }
 
-    /** Whether anything speaks against it, its lease aside. Of nearly all, nearly always, nothing does. */
+    /** Whether the broker is disconnected or fails probes. Lets the tick skip healthy brokers cheaply. */
     boolean isFailing() {
         return disconnected || refusing || unansweredProbes > 0;
     }
@@ -187,13 +262,18 @@ final class BrokerHeartbeatState {
         return disconnected;
     }
 
-    /** Whether one end of it is that new; else another leader may have found that it lives. */
+    /** Whether a disconnect is recent. After an older one, a previous leader may have found the broker alive. */
     boolean disconnectedRecently() {
         return disconnectedRecently;
     }
 
     boolean refusing() {
         return refusing;
+    }
+
+    /** Whether enough probes in a row went unanswered to mean something. */
+    boolean ignoresProbes() {
+        return unansweredProbes >= UNANSWERED_MIN;
     }
 
     int unansweredProbes() {
@@ -216,7 +296,7 @@ final class BrokerHeartbeatState {
         return refusing ? nowNanos - refusingNanos : 0;
     }
 
-    /** Since the last sign or answer, or since it is known. */
+    /** The time since the last heartbeat or answer, or since tracking began. */
     long silence(long nowNanos) {
         return nowNanos - Math.max(contactNanos, answerNanos);
     }

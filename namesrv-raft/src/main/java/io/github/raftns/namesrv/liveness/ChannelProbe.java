@@ -3,19 +3,19 @@ package io.github.raftns.namesrv.liveness;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
-/** Port: asks whoever is at the other end of one connection of this node whether it lives. Any thread; never blocks. */
+/** Probes a broker over a connection that the broker opened to this node. Any thread; never blocks. */
 @FunctionalInterface
 public interface ChannelProbe {
-    /** What came of a question. */
+    /** The result of one probe. */
     enum Result {
-        /** It answered, whatever it said. */
+        /** The broker answered; the content does not matter. */
         ANSWERED,
-        /** It was asked and said nothing in time. */
+        /** The probe was sent and timed out. */
         SILENT,
-        /** It could not be asked: says nothing of it. */
+        /** The probe could not be sent, or this node lagged. Says nothing about the broker. */
         UNKNOWN
     }
 
-    /** Asks once; never completes exceptionally. A broker of stock logs a line for each question. */
+    /** Sends one probe; never completes exceptionally. A stock broker logs a line for each. */
     CompletionStage<Result> ask(Duration timeout);
 }

@@ -9,9 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * The inbox of liveness: the latest sighting of each broker. Lock-free: event loops and the Raft port's threads put in,
- * the owner of the leases takes out. A sighting put in is taken out exactly once, unless a later one of the same broker
- * replaced it; so memory is bounded by the number of brokers.
+ * Buffers the latest heartbeat of each broker for the liveness thread. It is lock-free: event loops and the threads of
+ * the Raft port add, and the liveness thread drains. Each heartbeat is drained exactly once unless a later one of the
+ * same broker replaces it, so the number of brokers bounds the memory.
  */
 final class ContactBuffer {
     private final ConcurrentMap<BrokerKey, LastContact> pending = new ConcurrentHashMap<>();
@@ -40,7 +40,7 @@ final class ContactBuffer {
         }
     }
 
-    /** The last sighting, whether drained or not. */
+    /** The latest heartbeat, whether drained or not. */
     Optional<LastContact> latest(BrokerKey broker) {
         return Optional.ofNullable(latest.get(broker));
     }

@@ -4,8 +4,8 @@ import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 
 /**
- * That a registration lost its last channel on some node, closed by its peer (design D11).
+ * Records that a broker closed its last channel to some node.
  *
- * @param atNanos on this node's monotonic clock; where another node told its age, the latest time it can have been
+ * @param atNanos on this node's monotonic clock; if another node reported it, the latest possible time
  */
 record Disconnect(BrokerKey broker, Epoch epoch, long atNanos) {}

@@ -2,15 +2,15 @@ package io.github.raftns.namesrv.liveness;
 
 import io.github.raftns.namesrv.metrics.Transition;
 
-/** What a verdict is based on. */
+/** Names the reason why a broker is removed or fenced. The names appear in log events. */
 enum EvictionCause {
-    /** The lease ran out on the leader's clock and no node heard from the broker (L1 b). */
+    /** Removal: the lease ran out on the leader's clock, and no node received a heartbeat. */
     EXPIRED(Transition.EXPIRED),
-    /** No channel on any node, closed by the peers, and the address was silent through the grace (L1 c). */
+    /** Removal: the broker closed its channels to all nodes and answered no probe during the grace period. */
     HUNG_UP(Transition.HUNG_UP),
-    /** No channel on any node after a restart, no sign in this term, and the proven address refuses (L1 c). */
+    /** Removal: no node has a channel, as after a restart; no contact in this term; the proven address refuses. */
     REFUSED(Transition.REFUSED),
-    /** Nothing answers on a path that answered before: a fence, no removal (design D12). */
+    /** Fence: the broker answers no probe on a path on which it answered before. */
     SILENT(Transition.FENCED);
 
     private final Transition transition;
@@ -23,7 +23,7 @@ enum EvictionCause {
         return transition;
     }
 
-    /** Whether members are to dial the broker themselves before they testify. */
+    /** Whether members must probe the broker themselves before they reply to the leader's query. */
     boolean needsProbe() {
         return this != EXPIRED;
     }

@@ -3,7 +3,6 @@ package io.github.raftns.namesrv.liveness;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ExpireBroker;
 import io.github.raftns.namesrv.command.FenceBroker;
-import io.github.raftns.namesrv.command.FenceCause;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
@@ -21,52 +20,42 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Verdicts on their way, one a broker.
+ * Takes a due removal or fence through its checks and into the Raft log, at most one for each broker at a time.
  *
  * <pre>
- * due --> every member is asked -----> still holds? --> read index: this --> still holds? --> proposed with the term --> outcome
- *         (design D13)                 no: dropped      node still leads     no: dropped      that it was reached in
+ * due --> query every --> still due? --> read index: does this --> still due? --> propose with --> outcome
+ *         member          no: drop       node still lead?          no: drop       this term
  * </pre>
  *
- * <p>It removes nothing itself: the machine judges epoch, term and data version again, since a registration may come into
- * the log just before the verdict, and the lease goes when the broker has left the view. A verdict
- * without word of its fate is reached anew by the next tick, if it still holds then.
+ * <p>It removes nothing itself. The state machine checks epoch, term and data version again, since a registration may
+ * enter the log just ahead of the eviction, and the lease goes when the broker has left the route view. An eviction
+ * that was dropped, or whose outcome is unknown, starts again at the next tick if it is still due.
  *
- * <p>Owner of the leases only; whatever completes elsewhere comes back to it.
+ * <p>Liveness thread only; results from other threads come back to it as tasks.
  */
 final class EvictionCoordinator {
-    private static final Logger LOG = LoggerFactory.getLogger(EvictionCoordinator.class);
-
-    /** Members dial each broker in question: after the loss of a site they must not dial thousands at once. */
+    /** Members probe each queried broker, and after the loss of a site they must not probe thousands at once. */
     private static final int IN_FLIGHT_MAX = 256;
 
-    /** What the docket asks of the office that it serves. */
+    /** Keeps the state of the brokers in step with their evictions. */
     interface Listener {
         /**
-         * Takes in what was heard since, a testimony's included.
+         * Applies a member's reply, and all heartbeats received so far.
          *
-         * @param askedNanos when the member was asked: its answer is no older
+         * @param askedNanos when the query was sent; the reply is no older
          */
         void onReply(Member from, LivenessReply reply, long askedNanos);
 
-        /** Whether the case would be brought again now, with all that is known by now. */
+        /** Whether the eviction is still due, given everything received by now. */
         boolean isStillDue(PendingEviction pending);
 
-        /** The verdict stands: its broker has been removed. */
+        /** The removal was applied. */
         void onRemoved(PendingEviction decided);
 
-        /** Nobody can say whether the verdict has come true; the state will show it. */
+        /** The outcome of the proposal is unknown; the route view will show it. */
         void onOutcomeUnknown(PendingEviction pending);
-
-        /** Which path of a silent broker's it is that does not answer. */
-        FenceCause fenceCause(PendingEviction pending);
-
-        /** How long the case must wait before it may be decided; zero or less: not at all. */
-        Duration remainingDelay(PendingEviction pending);
     }
 
     private final Term term;
@@ -75,6 +64,8 @@ final class EvictionCoordinator {
     private final Duration queryTimeout;
     private final Executor owner;
     private final LeadershipConfirmations confirmations;
+    private final EvictionPolicy policy;
+    private final TransitionLog transitions;
     private final Listener listener;
     private final Map<BrokerKey, PendingEviction> inFlight = new HashMap<>();
     private boolean closed;
@@ -83,24 +74,28 @@ final class EvictionCoordinator {
             Term term,
             LivenessService.Ports ports,
             LivenessQueryHandler queryHandler,
-            Duration hearing,
+            Duration queryTimeout,
             Executor owner,
             LeadershipConfirmations confirmations,
-            Listener bench) {
+            EvictionPolicy policy,
+            TransitionLog transitions,
+            Listener listener) {
         this.term = term;
         this.ports = ports;
         this.queryHandler = queryHandler;
-        this.queryTimeout = hearing;
+        this.queryTimeout = queryTimeout;
         this.owner = owner;
         this.confirmations = confirmations;
-        this.listener = bench;
+        this.policy = policy;
+        this.transitions = transitions;
+        this.listener = listener;
     }
 
     boolean has(BrokerKey broker) {
         return inFlight.containsKey(broker);
     }
 
-    /** The broker's verdict, if one may be in the log. */
+    /** The broker's eviction, if it has been proposed and so may be in the log. */
     Optional<PendingEviction> proposed(BrokerKey broker) {
         return Optional.ofNullable(inFlight.get(broker)).filter(PendingEviction::isProposed);
     }
@@ -109,12 +104,12 @@ final class EvictionCoordinator {
         return Optional.ofNullable(inFlight.get(broker)).map(PendingEviction::cause);
     }
 
-    /** How many more may be brought now. */
+    /** How many more evictions may start now. */
     int capacity() {
         return IN_FLIGHT_MAX - inFlight.size();
     }
 
-    /** Brings cases, no more than there is room for; none of these brokers has one. */
+    /** Starts evictions, at most {@link #capacity} of them, for brokers that have none in flight. */
     void start(List<PendingEviction> due) {
         if (due.isEmpty()) {
             return;
@@ -126,24 +121,24 @@ final class EvictionCoordinator {
                 .toList();
         LivenessQuery query = new LivenessQuery(ports.self(), term, suspects);
         List<Member> members = ports.members().get();
-        QueryRound held = new QueryRound(due, members.size());
+        QueryRound round = new QueryRound(due, members.size());
         for (Member member : members) {
             GuardedCall.make(
                     () -> ask(member, query),
                     Optional.<LivenessReply>empty(),
                     owner,
-                    testimony -> held.onReply(member, testimony));
+                    reply -> round.onReply(member, reply));
         }
     }
 
-    /** This node is a witness like the others: it may have channels that nobody has asked on yet. */
+    /** The leader queries itself too: it may have channels that it has not probed yet. */
     private CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query) {
         return member.id().equals(ports.self())
                 ? queryHandler.handleQuery(query).thenApply(Optional::of)
                 : ports.forwarder().ask(member, query, queryTimeout);
     }
 
-    /** The office ends: nothing is proposed any more, and whoever waits for a verdict's fate goes on. */
+    /** Called when the term ends. Nothing more is proposed, and whoever waits for an eviction is resumed. */
     void close() {
         closed = true;
         List<PendingEviction> left = List.copyOf(inFlight.values());
@@ -158,7 +153,7 @@ final class EvictionCoordinator {
         }
     }
 
-    /** Those that hold; the others are dropped. */
+    /** Returns those that are still due, and drops the others. */
     private List<PendingEviction> stillDue(List<PendingEviction> pending) {
         Map<Boolean, List<PendingEviction>> parts =
                 pending.stream().collect(Collectors.partitioningBy(listener::isStillDue));
@@ -166,14 +161,14 @@ final class EvictionCoordinator {
         return parts.get(true);
     }
 
-    /** When the last of them may be decided. */
-    private void afterQuery(List<PendingEviction> heard) {
+    /** Called when all members have replied or timed out. Waits until the last of the evictions may be proposed. */
+    private void afterQuery(List<PendingEviction> replied) {
         if (closed) {
             return;
         }
-        List<PendingEviction> pending = stillDue(heard);
+        List<PendingEviction> pending = stillDue(replied);
         Duration wait = pending.stream()
-                .map(listener::remainingDelay)
+                .map(policy::remainingDelay)
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
         if (wait.isZero() || wait.isNegative()) {
@@ -197,31 +192,31 @@ final class EvictionCoordinator {
         if (leads) {
             stillDue(pending).forEach(this::propose);
         } else {
-            finish(pending); // a node that may have been replaced judges nobody; the next tick tries again
+            finish(pending); // this node may have been deposed; the next tick tries again
         }
     }
 
     private void propose(PendingEviction pending) {
         pending.markProposed();
-        Command verdict = command(pending);
+        Command command = command(pending);
         GuardedCall.make(
-                () -> ports.proposer().propose(verdict, term),
+                () -> ports.proposer().propose(command, term),
                 new Outcome.Unknown("a fault while proposing"),
                 owner,
                 outcome -> decided(pending, outcome));
     }
 
     private Command command(PendingEviction pending) {
-        BrokerDirectory.Registered judged = pending.registered();
+        BrokerDirectory.Registered registered = pending.registered();
         return pending.cause() == EvictionCause.SILENT
                 ? new FenceBroker(
-                        judged.broker(),
-                        judged.epoch(),
+                        registered.broker(),
+                        registered.epoch(),
                         term,
-                        listener.fenceCause(pending),
+                        policy.fenceCause(pending),
                         ports.wallClock().millis(),
-                        judged.version())
-                : new ExpireBroker(judged.broker(), judged.epoch(), term, judged.version());
+                        registered.version())
+                : new ExpireBroker(registered.broker(), registered.epoch(), term, registered.version());
     }
 
     private void decided(PendingEviction pending, Outcome outcome) {
@@ -233,26 +228,16 @@ final class EvictionCoordinator {
         } else {
             transition = Transition.VERDICT_UNDECIDED;
         }
-        ports.metrics().transition(transition);
+        transitions.evictionFinished(pending, transition, outcome);
         if (transition == Transition.VERDICT_UNDECIDED) {
             listener.onOutcomeUnknown(pending);
         } else if (outcome.isSuccess() && pending.cause() != EvictionCause.SILENT) {
             listener.onRemoved(pending);
         }
-        LOG.info(
-                "event={} broker={} address={} epoch={} term={} cause={} result={} outcome={}",
-                pending.cause() == EvictionCause.SILENT ? "fence" : "expiry",
-                pending.broker(),
-                pending.registered().address(),
-                pending.registered().epoch(),
-                term,
-                pending.cause(),
-                transition,
-                outcome);
         finish(List.of(pending));
     }
 
-    /** One round of questions to every member. */
+    /** Collects the replies of all members to one query. */
     private final class QueryRound {
         private final List<PendingEviction> pending;
         private final long askedNanos = ports.clock().nanoTime();
@@ -263,18 +248,18 @@ final class EvictionCoordinator {
             this.awaited = members;
         }
 
-        void onReply(Member member, Optional<LivenessReply> testimony) {
+        void onReply(Member member, Optional<LivenessReply> reply) {
             if (closed) {
                 return;
             }
-            testimony.ifPresent(given -> listener.onReply(member, given, askedNanos));
-            Map<BrokerKey, LivenessReply.Observation> statements = new HashMap<>();
-            testimony.ifPresent(given -> given.observations().forEach(each -> statements.put(each.broker(), each)));
+            reply.ifPresent(given -> listener.onReply(member, given, askedNanos));
+            Map<BrokerKey, LivenessReply.Observation> observations = new HashMap<>();
+            reply.ifPresent(given -> given.observations().forEach(each -> observations.put(each.broker(), each)));
             for (PendingEviction each : pending) {
-                LivenessReply.Observation statement = statements.get(each.broker());
-                if (statement != null
-                        && statement.epoch().equals(each.registered().epoch())) {
-                    each.add(statement);
+                LivenessReply.Observation observation = observations.get(each.broker());
+                if (observation != null
+                        && observation.epoch().equals(each.registered().epoch())) {
+                    each.add(observation);
                 } else {
                     each.markReplyMissing();
                 }

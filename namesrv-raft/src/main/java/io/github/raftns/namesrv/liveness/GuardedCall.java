@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls a port whose promise is never to fail, and goes on when it breaks that: what waits for its word must not wait
- * for ever, or a broker could never be judged again. Stateless.
+ * Makes an asynchronous call that should never fail, and continues with a fallback if it fails anyway. Otherwise the
+ * caller would wait for ever, and a broker could never be evicted again. Stateless.
  */
 final class GuardedCall {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedCall.class);
@@ -18,19 +18,21 @@ final class GuardedCall {
     private GuardedCall() {}
 
     /**
-     * @param otherwise the word when there is none
-     * @param next hears the word on the owner, exactly once
+     * @param otherwise the result if the call fails
+     * @param next receives the result on {@code owner}, exactly once
      */
     static <T> void make(Supplier<CompletionStage<T>> call, T otherwise, Executor owner, Consumer<T> next) {
         CompletableFuture.<Void>completedFuture(null)
                 .thenCompose(none -> call.get())
                 .minimalCompletionStage()
-                .whenComplete((word, fault) -> {
+                .whenComplete((result, fault) -> {
                     if (fault != null) {
-                        LOG.error("a port broke its promise never to fail", fault);
+                        LOG.error(
+                                "a liveness call failed with an unexpected exception; continuing without its result",
+                                fault);
                     }
-                    // a task of its own: what fails there is the owner's to report
-                    owner.execute(() -> next.accept(fault == null ? word : otherwise));
+                    // A task of its own, so that the executor reports an exception from it.
+                    owner.execute(() -> next.accept(fault == null ? result : otherwise));
                 });
     }
 }

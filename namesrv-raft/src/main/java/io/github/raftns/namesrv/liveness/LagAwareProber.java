@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Every question to a broker goes through here. One without an answer is held against the broker only if this node was
- * listening all the while (decision 64); an answer or a refusal is what it is, however late. Any thread.
+ * Wraps every probe so that a timeout counts against the broker only if this node's event loops kept up while it
+ * waited. An answer or a refused connection counts however late it is read. Any thread.
  */
 final class LagAwareProber implements Prober {
     private final Prober prober;
@@ -37,14 +37,14 @@ final class LagAwareProber implements Prober {
         prober.keepOnly(addresses);
     }
 
-    /** The same for questions on a broker's own connection. */
-    ChannelProbe on(ChannelProbe line) {
+    /** Applies the same rule to probes over a broker's own connection. */
+    ChannelProbe on(ChannelProbe probe) {
         return timeout -> {
             long askedNanos = clock.nanoTime();
-            return line.ask(timeout)
-                    .thenApply(word -> word == ChannelProbe.Result.SILENT && lag.wasBehindSince(askedNanos)
+            return probe.ask(timeout)
+                    .thenApply(result -> result == ChannelProbe.Result.SILENT && lag.wasBehindSince(askedNanos)
                             ? ChannelProbe.Result.UNKNOWN
-                            : word);
+                            : result);
         };
     }
 }

@@ -6,30 +6,30 @@ import io.github.raftns.rpc.model.Epoch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * That a broker was heard.
+ * Records when a broker's latest heartbeat arrived.
  *
- * @param epoch the registration it was heard under
- * @param atNanos on this node's monotonic clock; where another node told its age, the latest time it can have been
- * @param earliestNanos the earliest time it can have been
- * @param by the node that heard it
+ * @param epoch the registration that it renews
+ * @param atNanos on this node's monotonic clock; if another node reported it, the latest possible time
+ * @param earliestNanos the earliest possible time
+ * @param by the node that received it
  */
 record LastContact(BrokerKey broker, Epoch epoch, long atNanos, long earliestNanos, NodeId by) {
-    /** At a known time. */
+    /** For a heartbeat whose time is known exactly. */
     LastContact(BrokerKey broker, Epoch epoch, long atNanos, NodeId by) {
         this(broker, epoch, atNanos, atNanos, by);
     }
 
-    /** How long before that time; a sighting of the future, by a clock read a little later, is new. */
+    /** The least possible age; 0 if another thread read the clock later than the caller. */
     long ageMillis(long nowNanos) {
         return TimeUnit.NANOSECONDS.toMillis(Math.max(0, nowNanos - atNanos));
     }
 
-    /** The same at most. */
+    /** The greatest possible age. */
     long maxAgeMillis(long nowNanos) {
         return TimeUnit.NANOSECONDS.toMillis(Math.max(0, nowNanos - earliestNanos));
     }
 
-    /** Of two sightings of one broker the one that says more: the later registration, then the later time. */
+    /** Merges two contacts of one broker: the later registration wins, then the later time. */
     static LastContact laterOf(LastContact one, LastContact other) {
         int byEpoch = one.epoch.compareTo(other.epoch);
         if (byEpoch != 0) {
@@ -38,7 +38,7 @@ record LastContact(BrokerKey broker, Epoch epoch, long atNanos, long earliestNan
         boolean inOrder = one.atNanos - other.atNanos <= 0;
         LastContact earlier = inOrder ? one : other;
         LastContact later = inOrder ? other : one;
-        // told by somebody else, the later one may be less sure of its time
+        // If another node reported the later one, its time may be less certain.
         return earlier.earliestNanos - later.earliestNanos > 0
                 ? new LastContact(later.broker, later.epoch, later.atNanos, earlier.earliestNanos, later.by)
                 : later;

@@ -7,26 +7,24 @@ import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.concurrent.CompletionStage;
 
-/** The leader's side of liveness, for what comes from members. Any thread; never blocks. */
+/** Receives, on the leader, the liveness information and requests that members send. Any thread; never blocks. */
 public interface LeaderLiveness {
-    /** Takes a member's report in; accepted only while this node leads. */
+    /** Applies a member's report; accepted only while this node leads. */
     HeartbeatReportResult handleReport(HeartbeatReport report);
 
     /**
-     * A sign of life: a registration of the broker reached this leader and was written, whatever becomes of the report
-     * that tells of it.
+     * Counts a registration that this leader wrote as a heartbeat, even if the member's report of it is lost.
      *
-     * @param atNanos when it came, on this node's monotonic clock; its broker may have said it some time before
+     * @param atNanos when it arrived, on this node's monotonic clock; the broker may have sent it some time before
      */
     void registered(BrokerKey broker, Epoch epoch, long atNanos);
 
     /**
-     * A sign of life now, and whether the registration stands after it (design D8): waits for a verdict that is already
-     * on its way.
+     * Records a heartbeat, and finds out whether the broker is still registered after it. Waits for an eviction that
+     * has already been proposed.
      *
-     * @return {@code Unchanged}: it stands, with a full lease. {@code Refused}: it has gone. {@code NotLeader}: ask
-     *     elsewhere. {@code
-     *     Unknown}: nobody can say. Never completes exceptionally
+     * @return {@code Unchanged} if it is registered, with a full lease; {@code Refused} if it has gone;
+     *     {@code NotLeader}; or {@code Unknown}. Never completes exceptionally
      */
     CompletionStage<Outcome> confirm(BrokerKey broker, Epoch epoch);
 }

@@ -9,8 +9,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Lets questions and verdicts wait until this node is known to lead still, and shows what was committed before they came: one read
- * index for all that came meanwhile. Owner of the leases only.
+ * Confirms by a read index that this node still leads and has applied everything committed before the call. All callers
+ * that arrive while one read index is in flight share the next. Liveness thread only.
  */
 final class LeadershipConfirmations {
     private static final Duration READ_INDEX_TIMEOUT = Duration.ofSeconds(1);
@@ -25,7 +25,7 @@ final class LeadershipConfirmations {
         this.owner = owner;
     }
 
-    /** @param next hears whether the read index was had; called later, always */
+    /** @param next receives whether the read index succeeded; always called, and never from within this call */
     void await(Consumer<Boolean> next) {
         waiting.add(next);
         if (!inFlight) {
@@ -48,7 +48,7 @@ final class LeadershipConfirmations {
     private void answered(List<Consumer<Boolean>> askedFor, boolean leads) {
         inFlight = false;
         if (!waiting.isEmpty()) {
-            requestReadIndex(); // who came meanwhile may wait for what was committed after the question
+            requestReadIndex(); // later callers need what was committed after this read index began
         }
         askedFor.forEach(next -> next.accept(leads));
     }

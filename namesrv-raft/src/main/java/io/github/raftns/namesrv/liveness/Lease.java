@@ -5,11 +5,11 @@ import io.github.raftns.rpc.model.Epoch;
 import java.util.Comparator;
 
 /**
- * The time that one registration has left without a sign of life.
+ * Says how long one registration may go without a heartbeat.
  *
  * @param fromNanos when it was granted or last renewed, since the table's origin
  * @param timeoutNanos how long it runs
- * @param spared whether the guard has let it run once more already (design D13)
+ * @param spared whether {@link SelfPreservation} has already extended it
  */
 record Lease(BrokerKey broker, Epoch epoch, long fromNanos, long timeoutNanos, boolean spared) {
     static final Comparator<Lease> BY_DEADLINE =
@@ -19,18 +19,18 @@ record Lease(BrokerKey broker, Epoch epoch, long fromNanos, long timeoutNanos, b
         return fromNanos + timeoutNanos;
     }
 
-    /** A full one from that time. */
+    /** A full lease from that time. */
     Lease renewed(long nanos) {
         return new Lease(broker, epoch, nanos, timeoutNanos, false);
     }
 
-    /** Begins later by as much, but none begins in the future that did not. */
+    /** Starts later by that much, but not in the future unless it already did. */
     Lease postponed(long nanos, long nowNanos) {
         long later = fromNanos + nanos;
         return new Lease(broker, epoch, fromNanos > nowNanos ? later : Math.min(later, nowNanos), timeoutNanos, spared);
     }
 
-    /** Once more the same time, and never again unless it is renewed. */
+    /** Extends the lease by one more timeout, which is allowed once between renewals. */
     Lease spare() {
         return new Lease(broker, epoch, fromNanos + timeoutNanos, timeoutNanos, true);
     }

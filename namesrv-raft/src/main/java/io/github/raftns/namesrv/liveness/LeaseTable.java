@@ -10,18 +10,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The leader's leases. They are renewed more often than searched, and so kept in no order. Owned by one thread, the timer
- * thread that runs {@link LivenessService}'s tick; nobody else sees it.
+ * Holds the leader's lease of each registered broker. Leases are renewed more often than searched, so they are not
+ * sorted. Liveness thread only.
  *
  * <pre>
- * event                            lease
- * a registration (epoch) appears   a full one
- * a sign of life of its epoch      a full one from when it was heard, never shortened
- * a sign of life of another epoch  untouched: it speaks for a registration that is gone, or not here yet
- * its timeout changes              keeps its start
- * this node paused                 every lease is pushed back by as much
- * the guard spares it              runs once more, once until it is renewed
- * the registration goes            none
+ * event                           lease
+ * a registration (epoch) appears  a full one
+ * a heartbeat of its epoch        a full one from when it arrived, never shortened
+ * a heartbeat of another epoch    untouched: that registration is gone, or not applied here yet
+ * its timeout changes             keeps its start
+ * this node paused                every lease is extended by the pause
+ * self-preservation spares it     runs a second time, once between renewals
+ * the registration goes           none
  * </pre>
  */
 final class LeaseTable {
@@ -36,16 +36,17 @@ final class LeaseTable {
      * @param originNanos any reading of the clock that all times given here come from, so that they compare as numbers
      * @param defaultTimeout for brokers that announce none
      */
-    LeaseTable(long originNanos, Duration ownTimeout) {
+    LeaseTable(long originNanos, Duration defaultTimeout) {
         this.originNanos = originNanos;
-        this.defaultTimeout = ownTimeout;
+        this.defaultTimeout = defaultTimeout;
     }
 
     /** Grants leases to new registrations, drops those of gone ones, leaves the others running. */
-    void follow(List<BrokerDirectory.Registered> roll, long nowNanos) {
+    void follow(List<BrokerDirectory.Registered> brokers, long nowNanos) {
         leases.keySet()
-                .retainAll(roll.stream().map(BrokerDirectory.Registered::broker).collect(Collectors.toSet()));
-        for (BrokerDirectory.Registered each : roll) {
+                .retainAll(
+                        brokers.stream().map(BrokerDirectory.Registered::broker).collect(Collectors.toSet()));
+        for (BrokerDirectory.Registered each : brokers) {
             long timeoutNanos = timeoutNanos(each.timeoutMillis());
             Lease known = leases.get(each.broker());
             if (known == null || !known.epoch().equals(each.epoch())) {
@@ -69,7 +70,7 @@ final class LeaseTable {
         leases.replaceAll((broker, lease) -> lease.postponed(nanos, nowNanos - originNanos));
     }
 
-    /** The guard lets this one run once more; false when it has done so before, since the last sign of life. */
+    /** Lets the lease run a second time. Returns false if it has already been spared since the last heartbeat. */
     boolean spare(BrokerKey broker) {
         Lease lease = leases.get(broker);
         if (lease == null || lease.spared()) {

@@ -3,18 +3,18 @@ package io.github.raftns.namesrv.liveness;
 import java.time.Duration;
 
 /**
- * The times of liveness.
+ * Holds the timeouts and intervals of broker liveness.
  *
- * @param timeout how long a broker that announces no timeout may be silent
- * @param tick how often leases are judged and reports sent
- * @param queryTimeout how long members' answers are awaited before a verdict (design D13); two ticks, so that every
+ * @param timeout the lease of a broker that announces no heartbeat timeout
+ * @param tick how often leases are checked and heartbeat reports are sent
+ * @param queryTimeout how long the leader waits for members' replies before an eviction; two ticks, so that every
  *     reachable member has reported in between
- * @param pauseMin a tick later than this counts as a pause of this node (design A7)
- * @param reportTimeout how long the leader's answer to a report is awaited
- * @param probeAfter a broker silent for this long is asked whether it lives
- * @param fenceAfter a broker silent for this long that does not answer either is fenced; zero: nobody is
- * @param disconnectGrace how long a broker that lost its channels has to come back or to answer
- * @param refusalGrace how long the address of a broker not heard since the leadership began must refuse connections
+ * @param pauseMin a tick that is later than this counts as a pause of this node
+ * @param reportTimeout how long a follower waits for the leader's response to a report
+ * @param probeAfter a broker that is silent for this long is probed
+ * @param fenceAfter a broker that is silent for this long and answers no probe is fenced; zero turns fencing off
+ * @param disconnectGrace how long a broker that closed its channels has to reconnect or to answer a probe
+ * @param refusalGrace how long the address of a broker without contact in this term must refuse connections
  */
 public record LivenessLimits(
         Duration timeout,
@@ -47,12 +47,12 @@ public record LivenessLimits(
         positive(disconnectGrace, "disconnectGrace");
         positive(refusalGrace, "refusalGrace");
         if (!fenceAfter.isZero() && fenceAfter.compareTo(probeAfter.plus(queryTimeout)) <= 0) {
-            throw new IllegalArgumentException("fenceAfter " + fenceAfter + " leaves no time for asking after "
-                    + probeAfter + " and a hearing of " + queryTimeout);
+            throw new IllegalArgumentException("fenceAfter " + fenceAfter + " is too short: it must exceed probeAfter "
+                    + probeAfter + " plus the query timeout " + queryTimeout);
         }
     }
 
-    /** The same with other times for reports, and what follows from them. */
+    /** A copy with another tick, and the query timeout that follows from it. */
     public LivenessLimits reportingEvery(Duration interval) {
         return new LivenessLimits(
                 timeout,
@@ -66,13 +66,13 @@ public record LivenessLimits(
                 refusalGrace);
     }
 
-    /** The same with other times for probes and closed channels. */
+    /** A copy with other times for probes, fences and disconnects. */
     public LivenessLimits probing(Duration after, Duration fence, Duration grace) {
         return new LivenessLimits(
                 timeout, tick, queryTimeout, pauseMin, reportTimeout, after, fence, grace, refusalGrace);
     }
 
-    /** What a member gives a broker to answer: its word must be back within the hearing. */
+    /** How long a member waits for a probe, so that its reply reaches the leader within the query timeout. */
     Duration memberProbeTimeout() {
         return queryTimeout.multipliedBy(4).dividedBy(5);
     }

@@ -44,25 +44,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where signs of life and closed channels come in, on every node, and where they go: into the leader's {@link BrokerHeartbeatManager} when this node
- * leads, to the leader in one report a tick when it follows (design D2), a lost broker at once (D11). It also answers
- * what a leader asks before a verdict (D13), says which renewals are doubtful (D8), and finds out which brokers' own
- * addresses answer this node (D12). Nothing here enters the log but verdicts.
+ * Receives the heartbeats and disconnects of brokers on every node, and passes them to the leader. On the leader they
+ * go to the {@link BrokerHeartbeatManager}. A follower sends one report each tick, and a disconnect at once. The
+ * service also answers the leader's query before an eviction, tells handlers which renewals are suspect, and finds out
+ * which brokers answer this node's probes. Only removals, fences and unfences enter the log.
  *
- * <p>Threads: the public methods on any thread, none blocks; everything else, the office above all, belongs to one
- * owner, the timer thread that runs the tick. Event loops reach it through {@link ContactBuffer} and a queue, so a
- * heartbeat waits for nobody; whatever completes elsewhere comes back to the owner as a task.
+ * <p>The public methods may be called on any thread and never block. Everything else belongs to the liveness thread,
+ * the timer thread that runs the tick. Event loops reach it through {@link ContactBuffer} and a queue, so a heartbeat
+ * never waits. Results from other threads come back to it as tasks.
  *
- * <p>Whenever the owner runs it looks how long it did not: a node that was paused heard nobody (design A7), so all
- * leases are pushed back before anything is judged. Nor does one hear that is behind with its sockets ({@link EventLoopLag}).
+ * <p>Before each task the liveness thread checks how long it did not run. A paused node received no heartbeats, so it
+ * extends all leases by the pause before it decides anything. For a node that only lags, see {@link EventLoopLag}.
  */
 public final class LivenessService implements BrokerActivity, LeaderLiveness, LivenessQueryHandler {
     private static final Logger LOG = LoggerFactory.getLogger(LivenessService.class);
 
     /**
-     * The rooms and ports that liveness stands on.
+     * The dependencies of the service.
      *
-     * @param members of the cluster as it is now, this node too
+     * @param members the current members of the cluster, this node included
      */
     public record Ports(
             NodeId self,
@@ -80,16 +80,17 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             Timers timers,
             NodeMetrics metrics) {}
 
-    /** A member was told that it will not have to say so again in that term. */
+    /** A disconnect that was accepted from a member, which will not report it again in that term. */
     private record ReportedDisconnect(Term term, Disconnect disconnect) {}
 
-    /** Longer than a node holds a registration, or a question about one, until a leader takes it. */
+    /** An upper bound on how long a node holds a registration or a confirmation until a leader takes it. */
     private static final Duration FORWARDING_DELAY_MAX = Duration.ofSeconds(10);
 
     private final Ports ports;
     private final LivenessLimits limits;
     private final Executor owner;
     private final LagAwareProber prober;
+    private final ThreadPauseDetector pauses;
     private final BrokerChannels channels = new BrokerChannels();
     private final ContactBuffer buffer = new ContactBuffer();
     private final SuspectSet suspects = new SuspectSet();
@@ -99,23 +100,18 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     private final AtomicBoolean reporting = new AtomicBoolean();
     private final AtomicInteger queryProbes = new AtomicInteger();
 
-    // owner only
+    // Liveness thread only.
     private final ReachabilityTracker reachability;
-    private BrokerHeartbeatManager
-            heartbeatManager; // null while this node does not lead, nor may lead again in the same term
+    private BrokerHeartbeatManager heartbeatManager; // null unless this node leads, or may lead again in this term
     private boolean suspended;
     private long suspendedNanos;
     private LogIndex followed = LogIndex.NONE;
 
-    // written by the owner, read by any
-    private volatile long lastRunNanos;
-    private volatile long awakeNanos;
-
-    // written by the owner, read by any: what describe() shows
+    // Written by the liveness thread and read by any, for operators.
     private volatile Map<BrokerKey, LivenessSnapshot> snapshots = Map.of();
     private volatile boolean selfPreservationOn;
 
-    /** Reads what paths were kept. */
+    /** Loads the stored reachable addresses. */
     public LivenessService(Ports ports, LivenessLimits limits) {
         this.ports = ports;
         this.limits = limits;
@@ -127,11 +123,11 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
                 ports.reachabilityStore(),
                 owner,
                 ports.clock().nanoTime());
-        this.lastRunNanos = ports.clock().nanoTime();
-        this.awakeNanos = lastRunNanos - limits.tick().toNanos();
+        this.pauses = new ThreadPauseDetector(
+                limits.tick(), limits.pauseMin(), ports.clock().nanoTime());
     }
 
-    /** Starts ticking; the handle ends it. Called once, by the composition root, when the view stands. */
+    /** Starts the tick; the handle stops it. Called once, when the route view is available. */
     public Timers.Timer start() {
         return ports.timers().every(limits.tick(), () -> run(this::tick));
     }
@@ -151,14 +147,17 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         recordDelayedContact(broker, epoch, atNanos, FORWARDING_DELAY_MAX.toNanos(), ports.self());
     }
 
-    /** What the broker said up to that long before it came here: none of a life after a channel closed meanwhile. */
+    /**
+     * Records a heartbeat that may be up to {@code agoNanos} older than its arrival, and so cancels no disconnect
+     * within that time.
+     */
     private void recordDelayedContact(BrokerKey broker, Epoch epoch, long atNanos, long agoNanos, NodeId by) {
         buffer.add(new LastContact(broker, epoch, atNanos, atNanos - agoNanos, by));
     }
 
     @Override
-    public void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe line) {
-        channels.opened(broker, epoch, connection, prober.on(line));
+    public void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe probe) {
+        channels.opened(broker, epoch, connection, prober.on(probe));
     }
 
     @Override
@@ -169,13 +168,13 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         }
         long now = ports.clock().nanoTime();
         orphans.forEach((broker, epoch) -> {
-            suspects.add(broker, epoch, now + BrokerHeartbeatManager.DOUBT.toNanos());
+            suspects.add(broker, epoch, now + SuspectSet.PERIOD.toNanos());
             disconnects.add(broker, epoch, now);
         });
         scheduleDisconnectFlush();
     }
 
-    /** Once for all that close together. */
+    /** Schedules one flush for all connections that close together. */
     private void scheduleDisconnectFlush() {
         if (flushScheduled.compareAndSet(false, true)) {
             owner.execute(() -> {
@@ -185,17 +184,17 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         }
     }
 
-    /** Doubtful: a close or a verdict is known, or it was not heard for more than half its timeout. */
+    /** Suspect means a recent disconnect or eviction attempt, or no heartbeat for more than half the timeout. */
     @Override
     public boolean isSuspect(BrokerKey broker, Epoch epoch, long timeoutMillis) {
         long now = ports.clock().nanoTime();
         if (suspects.contains(broker, epoch, now)) {
             return true;
         }
-        long patience = timeoutMillis > 0 ? timeoutMillis : limits.timeout().toMillis();
+        long leaseMillis = timeoutMillis > 0 ? timeoutMillis : limits.timeout().toMillis();
         return buffer.latest(broker)
                 .filter(contact -> contact.epoch().equals(epoch))
-                .map(contact -> contact.ageMillis(now) > patience / 2)
+                .map(contact -> contact.ageMillis(now) > leaseMillis / 2)
                 .orElse(true);
     }
 
@@ -205,17 +204,17 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             return CompletableFuture.completedStage(notLeader());
         }
         recordDelayedContact(broker, epoch, ports.clock().nanoTime(), FORWARDING_DELAY_MAX.toNanos(), ports.self());
-        CompletableFuture<Outcome> word = new CompletableFuture<>();
+        CompletableFuture<Outcome> result = new CompletableFuture<>();
         owner.execute(() -> {
             Leadership leadership = ports.leadership().current();
             if (leadership.isLeader()) {
                 startLeading(leadership.term());
-                heartbeatManager.confirm(broker, epoch, word);
+                heartbeatManager.confirm(broker, epoch, result);
             } else {
-                word.complete(notLeader());
+                result.complete(notLeader());
             }
         });
-        return word;
+        return result;
     }
 
     @Override
@@ -223,19 +222,19 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         long now = ports.clock().nanoTime();
         Map<LivenessQuery.Suspect, CompletableFuture<ProbeResult>> answers = new LinkedHashMap<>();
         for (LivenessQuery.Suspect suspect : query.suspects()) {
-            suspects.add(suspect.broker(), suspect.epoch(), now + BrokerHeartbeatManager.DOUBT.toNanos());
+            suspects.add(suspect.broker(), suspect.epoch(), now + SuspectSet.PERIOD.toNanos());
             Optional<BrokerDirectory.Registered> known = ports.directory()
                     .find(suspect.broker())
                     .filter(found -> found.epoch().equals(suspect.epoch()));
             if (suspect.dial() && known.isEmpty()) {
-                continue; // not applied here yet, or no more: this node can say nothing of it
+                continue; // not applied here yet, or already removed: this node cannot tell
             }
             CompletionStage<ProbeResult> answer = suspect.dial()
                     ? probeOnAllPaths(known.get())
                     : CompletableFuture.completedStage(ProbeResult.SILENT);
             answers.put(suspect, answer.toCompletableFuture());
         }
-        // all are made when the last broker has answered or not: an age told before that would have grown meanwhile
+        // Build all observations when the last probe has ended, or the ages in the earlier ones would be out of date.
         return CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new))
                 .thenApply(all -> new LivenessReply(
                         ports.self(),
@@ -246,7 +245,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
                                 .toList()));
     }
 
-    /** What came of a dial, unless the broker answers on a channel of its own. */
+    /** Probes the broker's address and its channels. An answer on a channel overrides the result at the address. */
     private CompletionStage<ProbeResult> probeOnAllPaths(BrokerDirectory.Registered broker) {
         Duration within = limits.memberProbeTimeout();
         return dial(broker.address(), within)
@@ -255,7 +254,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
                         (dialled, asked) -> asked == ChannelProbe.Result.ANSWERED ? ProbeResult.ANSWERED : dialled);
     }
 
-    /** For a testimony; no line is hung up on meanwhile, or a broker that lives would be said not to answer. */
+    /** Probes for a query. No probe connection is closed meanwhile, or a live broker would be reported as silent. */
     private CompletionStage<ProbeResult> dial(BrokerAddress address, Duration within) {
         queryProbes.incrementAndGet();
         return CompletableFuture.completedStage(address)
@@ -264,8 +263,8 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     }
 
     /**
-     * As it is when the testimony is given, not when it was asked for. None where it would say that the broker has
-     * neither a channel nor an answer, and this node may have missed the answer.
+     * What this node knows at the time of its reply. Empty if that would be "no channel and no answer" while this node
+     * lagged and may have missed the answer.
      */
     private Optional<LivenessReply.Observation> observation(LivenessQuery.Suspect suspect, ProbeResult asked) {
         int open = channels.open(suspect.broker(), suspect.epoch());
@@ -291,9 +290,8 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             return HeartbeatReportResult.NOT_ACCEPTED;
         }
         long now = ports.clock().nanoTime();
-        if (isPause(now - lastRunNanos) || now - awakeNanos < limits.tick().toNanos()) {
-            // it may have waited for as long as this node stood still, and what it tells be that much older; its sender
-            // tells it again
+        if (pauses.nanosSincePause(now) < limits.tick().toNanos()) {
+            // The report may have waited through the pause, which would make its ages too young. The sender repeats it.
             return HeartbeatReportResult.NOT_ACCEPTED;
         }
         for (HeartbeatReport.Contact heard : report.contacts()) {
@@ -335,32 +333,25 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
                 known.map(LivenessSnapshot::notes).orElse(""));
     }
 
-    /** Whether this node leads and holds verdicts back, since too many brokers would go at once (design D13). Any thread. */
+    /** Whether this node leads and holds evictions back because too many are due at once. Any thread. */
     public boolean selfPreservationOn() {
         return selfPreservationOn;
     }
 
-    /** The one door of the owner's thread: looks first how long it did not run. */
+    /** Runs every task of the liveness thread, so that none decides anything before a pause is accounted for. */
     private void run(Runnable task) {
-        long now = ports.clock().nanoTime();
-        long gap = now - lastRunNanos;
-        if (isPause(gap)) {
-            awakeNanos = now;
-            disconnects.postpone(gap);
-            if (heartbeatManager != null) {
-                suspendedNanos += gap;
-                heartbeatManager.postpone(gap);
-                ports.metrics().leasesPostponed();
-                LOG.warn("event=pause millis={} leases=postponed", TimeUnit.NANOSECONDS.toMillis(gap));
-            }
-        }
-        lastRunNanos = now; // last: until then a report sees the pause
+        pauses.onRun(ports.clock().nanoTime(), this::onPause);
         task.run();
     }
 
-    /** Whether the owner ran so much later than it should. */
-    private boolean isPause(long gapNanos) {
-        return gapNanos > limits.tick().plus(limits.pauseMin()).toNanos();
+    private void onPause(long gapNanos) {
+        disconnects.postpone(gapNanos);
+        if (heartbeatManager != null) {
+            suspendedNanos += gapNanos;
+            heartbeatManager.postpone(gapNanos);
+            ports.metrics().leasesPostponed();
+            LOG.warn("event=pause millis={} leases=postponed", TimeUnit.NANOSECONDS.toMillis(gapNanos));
+        }
     }
 
     private void tick() {
@@ -382,7 +373,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         selfPreservationOn = heartbeatManager.selfPreservationOn();
     }
 
-    /** Unless it is in office in that term already. */
+    /** Creates the heartbeat manager of this term, or resumes the one that exists. */
     private void startLeading(Term term) {
         if (heartbeatManager != null && heartbeatManager.term().equals(term)) {
             resume();
@@ -404,7 +395,9 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         heartbeatManager.follow(ports.directory().take());
     }
 
-    /** After a hand-over that nobody took: nobody was heard meanwhile, and nobody judged. */
+    /**
+     * Resumes after a leadership transfer that failed. No heartbeat was processed meanwhile, so leases are extended.
+     */
     private void resume() {
         if (suspended) {
             suspended = false;
@@ -417,17 +410,17 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         if (heartbeatManager != null
                 && heartbeatManager.term().equals(leadership.term())
                 && leadership.leader().isEmpty()) {
-            suspend(); // members have told what they know in this term, and would not tell it again
+            suspend(); // keep the state: members do not repeat in this term what they have reported
         } else {
             stopLeading();
-            reportedDisconnects.removeIf(
-                    each -> each.term().compareTo(leadership.term()) <= 0); // members tell the next one
+            // Members report these again to the next leader.
+            reportedDisconnects.removeIf(each -> each.term().compareTo(leadership.term()) <= 0);
         }
         if (!reachability.isDialling() && queryProbes.get() == 0) {
             prober.keepOnly(Set.of());
         }
-        // without a leader the buffer keeps: whoever leads next hears of it, and grants full leases anyway
-        // (elected but not yet in office, this node is its own leader: then it waits for the office)
+        // Without a leader the heartbeats stay buffered for the next one, which grants full leases anyway. A node that
+        // is elected but has not begun to lead is its own leader, and waits.
         leader(leadership).ifPresent(to -> report(to, leadership.term()));
     }
 
@@ -454,29 +447,29 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         return leadership.leader().filter(leader -> !leader.id().equals(ports.self()));
     }
 
-    /** The roll, when it is another than at the last tick. */
+    /** If the route view has changed since the last tick, forgets brokers that have gone and returns the new list. */
     private Optional<BrokerDirectory.Snapshot> refreshBrokers() {
         if (ports.directory().at().equals(followed)) {
             return Optional.empty();
         }
-        BrokerDirectory.Snapshot cut = ports.directory().take();
-        followed = cut.at();
+        BrokerDirectory.Snapshot snapshot = ports.directory().take();
+        followed = snapshot.at();
         Map<BrokerKey, BrokerDirectory.Registered> registered = new HashMap<>();
-        cut.brokers().forEach(each -> registered.put(each.broker(), each));
+        snapshot.brokers().forEach(each -> registered.put(each.broker(), each));
         buffer.keepOnly(registered.keySet());
         suspects.keepOnly(registered.keySet());
-        disconnects.keepOnly(registered, cut.at());
-        channels.keepOnly(registered, cut.at());
+        disconnects.keepOnly(registered, snapshot.at());
+        channels.keepOnly(registered, snapshot.at());
         reachability.follow(registered, ports.clock().nanoTime());
-        return Optional.of(cut);
+        return Optional.of(snapshot);
     }
 
-    /** Brokers that lost their last channel: to the office, or in a report at once. */
+    /** Passes disconnects to the heartbeat manager on the leader, and reports them at once on a follower. */
     private void flushDisconnects() {
         Leadership leadership = ports.leadership().current();
         List<Disconnect> own = disconnects.unreported(leadership.term());
         if (leadership.isLeader()) {
-            startLeading(leadership.term()); // of a former one nothing would come
+            startLeading(leadership.term()); // the manager of an earlier term would lose them
             own.forEach(heartbeatManager::onDisconnect);
             disconnects.markReported(own, leadership.term(), ports.clock().nanoTime());
             for (ReportedDisconnect each = reportedDisconnects.poll();
@@ -495,7 +488,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         }
         long now = ports.clock().nanoTime();
         List<Disconnect> gone = disconnects.unreported(term);
-        List<HeartbeatReport.Disconnected> hungUp = gone.stream()
+        List<HeartbeatReport.Disconnected> disconnected = gone.stream()
                 .map(each -> new HeartbeatReport.Disconnected(
                         each.broker(), each.epoch(), TimeUnit.NANOSECONDS.toMillis(now - each.atNanos())))
                 .toList();
@@ -507,26 +500,25 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         boolean handedOver = false;
         try {
             ports.forwarder()
-                    .report(leader, new HeartbeatReport(ports.self(), heard, hungUp), limits.reportTimeout())
+                    .report(leader, new HeartbeatReport(ports.self(), heard, disconnected), limits.reportTimeout())
                     .whenComplete((reply, fault) -> {
                         if (fault != null) {
-                            LOG.error("the forwarder broke its promise never to complete exceptionally", fault);
+                            LOG.error(
+                                    "sending a heartbeat report failed with an unexpected exception; it will be sent again",
+                                    fault);
                         }
                         reported(drained, gone, term, fault == null ? reply : HeartbeatReportResult.NOT_ACCEPTED);
                     });
             handedOver = true;
         } finally {
             if (!handedOver) {
-                reported(
-                        drained,
-                        gone,
-                        term,
-                        HeartbeatReportResult.NOT_ACCEPTED); // or this node would never report again
+                // Otherwise this node would never report again.
+                reported(drained, gone, term, HeartbeatReportResult.NOT_ACCEPTED);
             }
         }
     }
 
-    /** @param term that this node follows; a leader that has not heard of its own end may answer for an older one */
+    /** @param term the term that this node follows; a deposed leader may still respond with an older one */
     private void reported(List<LastContact> drained, List<Disconnect> gone, Term term, HeartbeatReportResult reply) {
         if (reply.accepted()) {
             disconnects.markReported(gone, reply.term(), ports.clock().nanoTime());
@@ -536,7 +528,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         }
         reporting.set(false);
         if (reply.accepted() && reply.term().compareTo(term) >= 0) {
-            scheduleDisconnectFlush(); // there may be some from while this report was under way
+            scheduleDisconnectFlush(); // more may have come while this report was in flight
         }
     }
 

@@ -7,12 +7,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What an office knew of one registration at its last tick, for people. Taken for everybody at each tick, so it is
- * told in words only when somebody asks. Immutable; any thread.
+ * Holds what the leader knew of one registration at its last tick, for operators. One is made for every broker at each
+ * tick, so the text is built only on request. Immutable.
  *
- * @param deadlineNanos when its lease runs out, on the clock of this node
- * @param eviction the cause of one that is on its way
- * @param unanswered questions in a row without an answer
+ * @param deadlineNanos when its lease runs out, on this node's clock
+ * @param eviction the cause of the eviction in flight
+ * @param unanswered consecutive probes without an answer
  */
 record LivenessSnapshot(
         Epoch epoch,
@@ -24,7 +24,7 @@ record LivenessSnapshot(
         boolean refusing,
         boolean contacted,
         boolean spared) {
-    /** What is held against it; empty when nothing is. */
+    /** What is wrong with the broker; empty if nothing. This text is a value in the JSON of {@code ns brokers}. */
     String notes() {
         List<String> notes = new ArrayList<>();
         eviction.ifPresent(cause -> notes.add("verdict " + cause.name().toLowerCase(Locale.ROOT)));

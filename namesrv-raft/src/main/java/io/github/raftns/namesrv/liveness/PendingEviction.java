@@ -5,7 +5,9 @@ import io.github.raftns.rpc.model.BrokerKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One verdict on its way, and what members said meanwhile. Owner of the leases only. */
+/**
+ * Holds one removal or fence that is in flight, and what the members replied about its broker. Liveness thread only.
+ */
 final class PendingEviction {
     private final BrokerDirectory.Registered registered;
     private final EvictionCause cause;
@@ -32,12 +34,12 @@ final class PendingEviction {
         return cause;
     }
 
-    void add(LivenessReply.Observation statement) {
-        connected |= statement.channels() > 0;
-        answers |= statement.answers();
+    void add(LivenessReply.Observation observation) {
+        connected |= observation.channels() > 0;
+        answers |= observation.answers();
     }
 
-    /** Some member could not be asked, or said nothing of this broker. */
+    /** Some member did not reply, or its reply left this broker out. */
     void markReplyMissing() {
         replyMissing = true;
     }
@@ -47,7 +49,7 @@ final class PendingEviction {
         return connected;
     }
 
-    /** The broker answered some member. */
+    /** The broker answered some member's probe. */
     boolean answers() {
         return answers;
     }
@@ -60,12 +62,12 @@ final class PendingEviction {
         proposed = true;
     }
 
-    /** Whether it may be in the log: from now on a sign of life comes too late. */
+    /** Whether it may be in the log, so that a heartbeat can no longer stop it. */
     boolean isProposed() {
         return proposed;
     }
 
-    /** Runs once the verdict's fate is known or given up. */
+    /** Runs the task when the eviction has an outcome or is dropped. */
     void whenFinished(Runnable task) {
         waiting.add(task);
     }

@@ -1,10 +1,13 @@
 package io.github.raftns.namesrv.liveness;
 
-/** On which way a broker has answered this node: on no other is it asked, and on none it is never fenced (design D12). */
+/**
+ * Says where a broker has answered this node's probes. Its silence counts only there, so a broker that has never
+ * answered is never fenced.
+ */
 public enum ProbePath {
     NONE,
-    /** Its own listening address: costs it no log line. */
+    /** Its own listening address, where a probe costs it no log line. */
     ADDRESS,
-    /** A channel of its own to this node, where its address does not answer. */
+    /** A connection that it opened to this node; used only when its address does not answer. */
     CHANNEL
 }

@@ -11,31 +11,31 @@ import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
 /**
- * Asks silent brokers whether they live, on the leader alone, on the path that has answered before (design D12).
+ * Probes silent brokers on the leader, on the path on which they have answered before.
  *
  * <pre>
- * broker                                         asked
- * heard or answered within probeAfter            not at all
- * silent for longer, on a proven path            once; an answer gives it that time again
- * did not answer                                 every second
- * fenced                                         every second, proven or not
- * lost its channels                              every tick, at its address, proven or not: an answer clears it
+ * broker                                  probed
+ * heartbeat or answer within probeAfter   not at all
+ * silent for longer, on a proven path     once; an answer gives it that time again
+ * did not answer                          every second
+ * fenced                                  every second, proven or not
+ * disconnected                            every tick, at its address, proven or not; an answer clears it
  * </pre>
  *
- * <p>Owner of the leases only; results come back to it.
+ * <p>Liveness thread only; results come back to it as tasks.
  */
 final class ProbeScheduler {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
-    /** A little less, so that the next one is due when a question ends without an answer. */
+    /** A little less than the timeout, so that the next probe is due when one times out. */
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(900);
 
-    /** Connections to brokers that are heard all the time are not kept: they would idle until the broker closes them, and log it. */
+    /** Unused probe connections are closed after this time; otherwise the broker closes them and logs that. */
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(60);
 
-    /** Hears what came of each question, after the broker's vitals know it. */
+    /** Receives the result of each conclusive probe. */
     interface Results {
-        void onResult(BrokerHeartbeatState asked, ProbePath path, ProbeResult result);
+        void onResult(BrokerHeartbeatState state, ProbePath path, ProbeResult result);
     }
 
     private final Prober prober;
@@ -50,13 +50,13 @@ final class ProbeScheduler {
     ProbeScheduler(
             Prober prober,
             BrokerChannels channels,
-            ReachabilityTracker paths,
+            ReachabilityTracker reachability,
             LivenessLimits limits,
             Executor owner,
             Results results) {
         this.prober = prober;
         this.channels = channels;
-        this.reachability = paths;
+        this.reachability = reachability;
         this.limits = limits;
         this.owner = owner;
         this.results = results;
@@ -70,14 +70,14 @@ final class ProbeScheduler {
         }
     }
 
-    /** Asks if it is due. */
+    /** Probes the broker if that is due. */
     void probeIfDue(BrokerHeartbeatState state, long nowNanos) {
         if (!state.probeInFlight() && isDue(state, nowNanos)) {
             probe(state, nowNanos);
         }
     }
 
-    /** Asks now, whenever it was asked last. */
+    /** Probes the broker regardless of the interval, unless a probe is in flight. */
     void probeNow(BrokerHeartbeatState state, long nowNanos) {
         if (!state.probeInFlight()) {
             probe(state, nowNanos);
@@ -94,7 +94,7 @@ final class ProbeScheduler {
                 && state.sinceProbed(nowNanos) >= RETRY_INTERVAL.toNanos();
     }
 
-    /** A silent address may refuse, which speaks against its broker; a silent channel only ever leads to a fence. */
+    /** An address may refuse, which can lead to a removal. A silent channel can only lead to a fence. */
     private boolean isWorthProbing(ProbePath path) {
         return switch (path) {
             case NONE -> false;
@@ -133,8 +133,8 @@ final class ProbeScheduler {
                         state.registered().broker(), state.registered().epoch(), PROBE_TIMEOUT),
                 ChannelProbe.Result.UNKNOWN,
                 owner,
-                word -> {
-                    switch (word) {
+                result -> {
+                    switch (result) {
                         case ANSWERED -> results.onResult(state, ProbePath.CHANNEL, ProbeResult.ANSWERED);
                         case SILENT -> results.onResult(state, ProbePath.CHANNEL, ProbeResult.SILENT);
                         case UNKNOWN -> state.onProbeInconclusive();

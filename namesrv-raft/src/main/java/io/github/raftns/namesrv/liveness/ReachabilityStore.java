@@ -2,11 +2,14 @@ package io.github.raftns.namesrv.liveness;
 
 import java.util.Collection;
 
-/** Port: keeps what paths were proven over restarts of this node. */
+/** Stores, across restarts of this node, which broker addresses have answered its probes. */
 public interface ReachabilityStore {
-    /** What was kept last; empty when nothing was, or when it cannot be read. Called once, before the first {@link #keep}. */
+    /** What was stored last; empty if nothing was or it cannot be read. Called once, before the first {@link #keep}. */
     Collection<ReachableAddress> read();
 
-    /** Keeps these and no others, soon; a fault is reported by the keeper and costs one dial for each broker after a restart. Never blocks. */
+    /**
+     * Replaces the stored addresses asynchronously; never blocks. The implementation logs a failure, which costs one
+     * probe for each broker after a restart.
+     */
     void keep(Collection<ReachableAddress> paths);
 }

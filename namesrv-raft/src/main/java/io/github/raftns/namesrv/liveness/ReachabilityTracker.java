@@ -14,34 +14,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * On which path brokers have answered this node (design D11, D12). Each registration's own address is dialled when it is
- * first seen here; one that does not answer yet, since its broker just starts or a switch is being set up, again and
- * again. Where a dial has failed the broker is asked on its channels to this node, until it answers once; what is known of
- * channels is not kept, for they end with the process.
+ * Tracks on which path each broker answers this node's probes, so that a firewall is not mistaken for a dead broker. An
+ * address that has answered is called proven.
  *
- * <p>A proof ends when the way does: an address that is silent while its broker is heard says nothing about the broker,
- * and would have it removed at the next restart of all nodes.
+ * <p>Each registration's address is probed when this node first sees it, and again with backoff while it does not
+ * answer, since the broker or the network may still be starting. After a failed probe the broker is also probed on its
+ * channels, until it answers once. Proven addresses are stored; channels are not, as they end with the process.
  *
- * <p>Owner of the leases only; results of dials come back to it.
+ * <p>An address that stops answering while its broker sends heartbeats is no longer proven. Otherwise the broker would
+ * be removed at the next restart of all nodes.
+ *
+ * <p>Liveness thread only; probe results come back to it as tasks.
  */
 final class ReachabilityTracker {
     private static final Logger LOG = LoggerFactory.getLogger(ReachabilityTracker.class);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
-    /** How long after a dial without an answer the next one comes; the last of them for ever. */
+    /** The delays after consecutive failed probes; the last one repeats for ever. */
     private static final List<Duration> BACKOFF =
             List.of(Duration.ofSeconds(3), Duration.ofSeconds(10), Duration.ofSeconds(60), Duration.ofMinutes(5));
 
-    /** How old a proof may be before it is tried again. */
+    /** How long an address stays proven before it is probed again. */
     private static final Duration RECHECK_AFTER = Duration.ofMinutes(10);
 
-    /** A broker heard so lately should answer now. */
+    /** A broker whose heartbeat is this recent should answer a probe. */
     private static final Duration RECENT_CONTACT = Duration.ofSeconds(2);
 
-    /** How long a lost way casts doubt on those to other brokers: twice the time between registrations. */
+    /** How long a lost path suggests that paths to other brokers are lost too: two registration intervals. */
     private static final Duration RECENT_LOSS = Duration.ofSeconds(60);
 
-    /** A restarted node has all brokers to dial. */
+    /** Bounds concurrent probes, since a restarted node has all brokers to probe. */
     private static final int DIALS_MAX = 32;
 
     private final Prober prober;
@@ -54,19 +56,19 @@ final class ReachabilityTracker {
     private Map<BrokerKey, BrokerDirectory.Registered> brokers = Map.of();
     private int dialling;
 
-    /** What was kept is tried again when its broker is heard first: much may have changed since. */
+    /** A stored address is probed again at its broker's first heartbeat, since the network may have changed. */
     ReachabilityTracker(
-            Prober prober, BrokerChannels channels, ReachabilityStore keeper, Executor owner, long nowNanos) {
+            Prober prober, BrokerChannels channels, ReachabilityStore store, Executor owner, long nowNanos) {
         this.prober = prober;
         this.channels = channels;
-        this.store = keeper;
+        this.store = store;
         this.owner = owner;
-        for (ReachableAddress path : keeper.read()) {
+        for (ReachableAddress path : store.read()) {
             proven.put(path.broker(), new Proof(path, nowNanos - RECHECK_AFTER.toNanos()));
         }
     }
 
-    /** Forgets who has gone, and has everybody else dialled who is not proven under this registration. */
+    /** Forgets brokers that have gone, and schedules a probe for each registration that is not proven. */
     void follow(Map<BrokerKey, BrokerDirectory.Registered> now, long nowNanos) {
         brokers = now;
         boolean changed = proven.values().removeIf(proof -> !isOf(proof.path, brokers.get(proof.path.broker())));
@@ -89,10 +91,10 @@ final class ReachabilityTracker {
     }
 
     /**
-     * A broker was heard. If that is a moment ago, an address that leads to it answers now; one that does not, twice in a
-     * row, is proven no more.
+     * Checks a proven address again when a fresh heartbeat shows that the broker should answer there. If it fails twice
+     * in a row, the address is no longer proven.
      *
-     * @param silent whether its address has left questions unanswered until then
+     * @param silent whether the broker has left probes unanswered until this heartbeat
      */
     void onContact(LastContact contact, boolean silent, long nowNanos) {
         BrokerDirectory.Registered registered = brokers.get(contact.broker());
@@ -110,7 +112,7 @@ final class ReachabilityTracker {
         }
     }
 
-    /** Dials whoever is due, the longest first. */
+    /** Starts the probes that are due, the most overdue first. */
     void tick(long nowNanos) {
         List<Attempt> due = attempts.values().stream()
                 .filter(attempt -> attempt.isDue(nowNanos))
@@ -140,8 +142,8 @@ final class ReachabilityTracker {
     }
 
     /**
-     * Whether it lives and lost its proof a moment ago. Where many do, the way is at fault, and whoever has not been heard
-     * since lost it as well.
+     * Whether the broker is alive but its address recently stopped answering. If that is true of many, the network is
+     * at fault, and brokers without a heartbeat since have probably lost their path too.
      */
     boolean hasLostItsPath(BrokerDirectory.Registered registered, long nowNanos) {
         Attempt attempt = attempts.get(registered.broker());
@@ -163,7 +165,7 @@ final class ReachabilityTracker {
         }
     }
 
-    /** Whether a dial is under way. */
+    /** Whether a probe is in flight. */
     boolean isDialling() {
         return dialling > 0;
     }
@@ -192,7 +194,7 @@ final class ReachabilityTracker {
             prove(attempt.registered, attempt.dueNanos);
         } else if (isProven(attempt.registered) && !proven.get(attempt.registered.broker()).contradicted) {
             attempts.remove(attempt.registered.broker());
-            proven.get(attempt.registered.broker()).contradicted = true; // the broker may have died just after its word
+            proven.get(attempt.registered.broker()).contradicted = true; // it may just have died
         } else {
             attempt.lost |= withdraw(attempt.registered);
             attempt.failed();
@@ -221,8 +223,8 @@ final class ReachabilityTracker {
                 () -> channels.ask(asked.broker(), asked.epoch(), PROBE_TIMEOUT),
                 ChannelProbe.Result.UNKNOWN,
                 owner,
-                word -> {
-                    if (word == ChannelProbe.Result.ANSWERED && attempts.get(asked.broker()) == attempt) {
+                result -> {
+                    if (result == ChannelProbe.Result.ANSWERED && attempts.get(asked.broker()) == attempt) {
                         answeringOnChannels.put(asked.broker(), asked);
                     }
                 });
@@ -246,7 +248,7 @@ final class ReachabilityTracker {
     private static final class Proof {
         private final ReachableAddress path;
         private long checkedNanos;
-        private boolean contradicted; // the last time its broker was heard
+        private boolean contradicted; // the probe after its broker's last heartbeat failed
 
         Proof(ReachableAddress path, long checkedNanos) {
             this.path = path;
@@ -254,14 +256,14 @@ final class ReachabilityTracker {
         }
     }
 
-    /** One registration that is not proven yet, or is tried again. */
+    /** The probing of one registration that is not proven yet, or is being checked again. */
     private static final class Attempt {
         private final BrokerDirectory.Registered registered;
         private final long beganNanos;
         private long dueNanos;
         private int failures;
         private boolean pending;
-        private boolean lost; // a proof
+        private boolean lost; // it was proven before
 
         Attempt(BrokerDirectory.Registered registered, long nowNanos) {
             this.registered = registered;

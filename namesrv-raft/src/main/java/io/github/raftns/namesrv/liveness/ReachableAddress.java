@@ -6,8 +6,8 @@ import io.github.raftns.rpc.model.Epoch;
 import java.util.Objects;
 
 /**
- * That a broker's own address has once answered this very node: only then does its silence say anything (design D11,
- * D12). A fact of this node and no other, so it is kept beside the log, not in it.
+ * Records that a broker's address has answered this node's probe; only then does its silence mean anything. This holds
+ * for one node only, so it is stored in a local file and not in the log.
  */
 public record ReachableAddress(BrokerKey broker, Epoch epoch, BrokerAddress address) {
     public ReachableAddress {

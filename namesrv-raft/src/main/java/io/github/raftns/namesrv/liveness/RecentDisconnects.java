@@ -12,16 +12,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * What hung up on this node, kept until one leader has had the time to judge it. A leader knows nothing from before its
- * term (design A7), so the next one must be told again, or whoever died while the leadership changed would stay until
+ * Keeps the disconnects seen on this node until one leader has had time to act on them. A leader knows nothing from
+ * before its term, so each new leader is told again. Otherwise a broker that died during an election would stay until
  * its lease ends.
  *
- * <p>Thread-safe: event loops put in; the owner of the leases, and whoever hears what became of a report, take out.
+ * <p>Thread-safe: event loops add; the liveness thread and the thread that completes a report remove.
  */
 final class RecentDisconnects {
     /**
-     * A leader that has known of it for so long has asked the broker and all members, also when a thousand hung up at
-     * once. What stands after that was alive, or is left to its lease, and the next leader need not hear of it.
+     * Within this time a leader has probed the broker and queried all members, even if a thousand brokers disconnected
+     * at once. A broker that is still registered then was alive, or is left to its lease.
      */
     private static final Duration RETENTION = Duration.ofSeconds(30);
 
@@ -43,7 +43,7 @@ final class RecentDisconnects {
                 (before, now) -> before.disconnect.epoch().compareTo(now.disconnect.epoch()) > 0 ? before : now);
     }
 
-    /** What the leader of that term is to be told: not what has come back, or was heard here since. */
+    /** The disconnects to report to the leader of that term, except of brokers that have come back to this node. */
     List<Disconnect> unreported(Term term) {
         List<Disconnect> untold = new ArrayList<>();
         for (Entry each : entries.values()) {
@@ -58,12 +58,12 @@ final class RecentDisconnects {
         return untold;
     }
 
-    /** The leader of that term has taken them in, and has what it was told before in that term. */
+    /** The leader of that term has accepted these. Drops those that it accepted more than the retention time ago. */
     void markReported(List<Disconnect> all, Term term, long nowNanos) {
         entries.values()
                 .removeIf(each -> each.reportedIn.equals(term) && nowNanos - each.reportedNanos > RETENTION.toNanos());
         for (Disconnect each : all) {
-            // one that came after it on the same broker is still to be told
+            // A newer disconnect of the same broker is still to be reported.
             entries.computeIfPresent(
                     each.broker(),
                     (broker, present) -> present.disconnect.equals(each) ? new Entry(each, term, nowNanos) : present);
@@ -73,7 +73,7 @@ final class RecentDisconnects {
     /**
      * Forgets registrations that have gone.
      *
-     * @param at what that roll shows; of later registrations it says nothing
+     * @param at the log index of {@code registered}; registrations with a later epoch are kept
      */
     void keepOnly(Map<BrokerKey, BrokerDirectory.Registered> registered, LogIndex at) {
         entries.values().removeIf(each -> {
@@ -84,7 +84,7 @@ final class RecentDisconnects {
         });
     }
 
-    /** Nothing was judged here for so long. */
+    /** Extends the retention by a pause of this node. */
     void postpone(long nanos) {
         entries.replaceAll((broker, each) -> new Entry(each.disconnect, each.reportedIn, each.reportedNanos + nanos));
     }

@@ -16,18 +16,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds verdicts back when so many brokers would go at once that the fault is more likely on our side (design D13):
- * more than half of at least four, or all of a cluster of two or more. While it is on none of these is fenced or taken
- * for hung up, and each of their leases runs once more. It ends by itself, when they are heard again or have gone.
+ * Holds evictions back when so many brokers are at risk at once that the fault is more likely on the NameServer's side:
+ * more than half of at least four, or all of a broker cluster of two or more. While it is on, none of these is fenced
+ * or removed for a disconnect alone, and each of their leases runs a second time. It ends by itself when they send
+ * heartbeats again or have gone.
  *
- * <p>Owner of the leases only.
+ * <p>Liveness thread only.
  */
 final class SelfPreservation {
     private static final Logger LOG = LoggerFactory.getLogger(SelfPreservation.class);
     private static final int ALL_MIN = 4;
     private static final int CLUSTER_MIN = 2;
 
-    /** Silence that comes in pulses is one silence. */
+    /** It stays on for this long after it was last needed, so that intermittent silence counts as one episode. */
     private static final Duration LINGER = Duration.ofSeconds(10);
 
     private final NodeMetrics metrics;
@@ -40,12 +41,12 @@ final class SelfPreservation {
     }
 
     /**
-     * Looks at the whole picture.
+     * Decides which brokers are protected until the next tick.
      *
-     * @param endangered would go within ten seconds, or would have gone but for the guard
+     * @param atRisk brokers that would be evicted within ten seconds, or would have been without self-preservation
      */
-    void update(Collection<BrokerDirectory.Registered> all, Set<BrokerKey> endangered, long nowNanos) {
-        scope = scope(all, endangered);
+    void update(Collection<BrokerDirectory.Registered> all, Set<BrokerKey> atRisk, long nowNanos) {
+        scope = scope(all, atRisk);
         if (!scope.isEmpty()) {
             lastNeededNanos = nowNanos;
             if (!on) {
@@ -61,7 +62,7 @@ final class SelfPreservation {
         }
     }
 
-    /** The leadership ends, and with it the guard: the next leader begins with full leases, and looks for itself. */
+    /** Called when the term ends. The next leader starts with full leases and decides for itself. */
     void close() {
         if (on) {
             off("this node does not lead any more");
@@ -78,17 +79,17 @@ final class SelfPreservation {
         return on;
     }
 
-    /** Whether verdicts about this broker are held back. */
+    /** Whether evictions of this broker are held back. */
     boolean protects(BrokerKey broker) {
         return scope.contains(broker);
     }
 
-    private static Set<BrokerKey> scope(Collection<BrokerDirectory.Registered> all, Set<BrokerKey> endangered) {
-        if (endangered.isEmpty()) {
+    private static Set<BrokerKey> scope(Collection<BrokerDirectory.Registered> all, Set<BrokerKey> atRisk) {
+        if (atRisk.isEmpty()) {
             return Set.of();
         }
-        if (all.size() >= ALL_MIN && endangered.size() * 2 > all.size()) {
-            return Set.copyOf(endangered);
+        if (all.size() >= ALL_MIN && atRisk.size() * 2 > all.size()) {
+            return Set.copyOf(atRisk);
         }
         Map<ClusterName, List<BrokerKey>> clusters = new TreeMap<>();
         for (BrokerDirectory.Registered each : all) {
@@ -96,7 +97,7 @@ final class SelfPreservation {
         }
         Set<BrokerKey> whole = new HashSet<>();
         for (List<BrokerKey> cluster : clusters.values()) {
-            if (cluster.size() >= CLUSTER_MIN && endangered.containsAll(cluster)) {
+            if (cluster.size() >= CLUSTER_MIN && atRisk.containsAll(cluster)) {
                 whole.addAll(cluster);
             }
         }

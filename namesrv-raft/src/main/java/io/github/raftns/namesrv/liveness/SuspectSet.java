@@ -2,15 +2,19 @@ package io.github.raftns.namesrv.liveness;
 
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Registrations that this node must not renew on its own word for a while, since it knows of a close or of a verdict
- * that is being considered (design D8). Any thread.
+ * Holds the registrations whose renewals the leader must confirm for a while, because this node knows of a disconnect
+ * or of an eviction being considered. Any thread.
  */
 final class SuspectSet {
+    /** How long a broker stays suspect after a disconnect or the start of an eviction. */
+    static final Duration PERIOD = Duration.ofSeconds(10);
+
     private record Entry(Epoch epoch, long untilNanos) {}
 
     private final ConcurrentMap<BrokerKey, Entry> entries = new ConcurrentHashMap<>();
@@ -23,15 +27,15 @@ final class SuspectSet {
     }
 
     boolean contains(BrokerKey broker, Epoch epoch, long nowNanos) {
-        Entry doubt = entries.get(broker);
-        if (doubt == null) {
+        Entry entry = entries.get(broker);
+        if (entry == null) {
             return false;
         }
-        if (nowNanos - doubt.untilNanos >= 0) {
-            entries.remove(broker, doubt);
+        if (nowNanos - entry.untilNanos >= 0) {
+            entries.remove(broker, entry);
             return false;
         }
-        return doubt.epoch.equals(epoch);
+        return entry.epoch.equals(epoch);
     }
 
     /** Forgets brokers that have gone. */

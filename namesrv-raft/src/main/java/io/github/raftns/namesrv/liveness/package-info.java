@@ -1,21 +1,29 @@
 /**
- * Who is alive: leases held by the leader, what followers heard, whose channels were closed, who answers at its own
- * address, and the verdicts that follow: expiry and fence.
+ * This package decides which registered brokers are alive, and removes or fences those that are not. Heartbeats, leases
+ * and probe results stay in memory; only removals, fences and unfences enter the Raft log. See docs/design/liveness.md.
  *
- * <p>Owns all of that; nothing of it enters the log but verdicts. One owner, the timer thread of {@link
- * io.github.raftns.namesrv.liveness.LivenessService}, alone touches it; event loops and the Raft port reach it through
- * lock-free inboxes and tasks. May know {@code command}, {@code leadership}, {@code probe}, {@code read}, {@code
- * observe}, {@code rpc.model} and {@code rpc.time}.
+ * <p>A heartbeat meets these classes in this order:
  *
  * <pre>
- * LivenessService    every node: what comes in, reports, testimonies, doubts (D8), paths (D12)
- *   LagAwareProber silence counts only if this node was listening
- *   Office        a leader in one term: judges
- *     LeaseTable    how long each may be silent (L1 b)
- *     Vitals        what was seen of each
- *     Examiner      asks the silent (D12)
- *     SelfPreservation     holds back when too many would go at once (D13)
- *     Docket        brings a verdict: members are asked, leadership is confirmed, then it is proposed
+ * LivenessService              every node: receives heartbeats and disconnects, reports them to the leader
+ *   ContactBuffer              the latest heartbeat of each broker
+ *   ReachabilityTracker        which brokers answer this node's probes
+ *   BrokerHeartbeatManager     the leader, for one term
+ *     LeaseTable               how long each broker may stay silent
+ *     BrokerHeartbeatState     everything else that is known of one broker
+ *     ProbeScheduler           probes silent brokers
+ *     EvictionPolicy           decides which removal or fence is due
+ *     SelfPreservation         holds evictions back when too many are due at once
+ *     EvictionCoordinator      queries all members, confirms leadership, proposes
+ *     Unfencer                 unfences brokers that are alive again
+ *     RenewalConfirmer         tells nodes whether a suspect renewal is valid
+ *     TransitionLog            log events and metrics
  * </pre>
+ *
+ * <p>A channel is a connection on which a broker's registration was acknowledged. An eviction is a removal or a fence.
+ *
+ * <p>One timer thread, the liveness thread ({@code owner} in the code), owns the state. Event loops and the threads of
+ * the Raft port reach it through thread-safe buffers and tasks. The package may depend on {@code command},
+ * {@code leadership}, {@code metrics}, {@code probe}, {@code read}, {@code rpc.model} and {@code rpc.time}.
  */
 package io.github.raftns.namesrv.liveness;

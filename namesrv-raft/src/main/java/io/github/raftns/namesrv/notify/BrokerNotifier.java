@@ -19,12 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends 905 to brokers: on the leader alone, after the change is applied and published, and never in the way of
- * applying. An entry is applied by at most one node that leads, so nobody is told twice; one applied while the
- * leadership changes may be told by nobody, as any oneway request may be lost. A broker that relies on it asks for its
- * group (901, 105) as well, every second.
+ * Sends {@code NOTIFY_MIN_BROKER_ID_CHANGE} (code 905) to brokers. Only the leader sends, after the change is applied
+ * and published, and without delaying the apply thread. At most one node leads when it applies an entry, so no broker
+ * is notified twice. An entry applied during a change of leader may go unannounced, as any oneway request may be lost.
+ * A broker that relies on it also polls its group every second ({@code GET_BROKER_MEMBER_GROUP}, code 901, or
+ * {@code GET_ROUTEINFO_BY_TOPIC}, code 105).
  *
- * <p>{@link #applied} is called on the apply thread; the sending starts on a thread of its own.
+ * <p>{@link #applied} is called on the apply thread; sending starts on a thread of its own.
  */
 public final class BrokerNotifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerNotifier.class);
@@ -74,10 +75,10 @@ public final class BrokerNotifier implements AutoCloseable {
         }
         long deadline = clock.nanoTime() + limits.ageMax().toNanos();
         for (MinimumIdChange change : found) {
-            int told = change.recipients().size();
-            if (unsent.addAndGet(told) > limits.unsentMax() || !handedOver(change, deadline)) {
-                unsent.addAndGet(-told);
-                metrics.notices(NoticeResult.DROPPED, told);
+            int recipients = change.recipients().size();
+            if (unsent.addAndGet(recipients) > limits.unsentMax() || !handedOver(change, deadline)) {
+                unsent.addAndGet(-recipients);
+                metrics.notices(NoticeResult.DROPPED, recipients);
             }
         }
     }
@@ -115,7 +116,7 @@ public final class BrokerNotifier implements AutoCloseable {
         }
     }
 
-    /** Tells nobody any more; returns at once. */
+    /** Stops sending; returns at once. */
     @Override
     public void close() {
         thread.shutdownNow();

@@ -13,12 +13,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A group has another smallest id, and these members are to be told.
+ * Describes a change of a broker group's smallest id, and the members to notify.
  *
  * @param minimum the smallest id now, held by the broker at {@code address}
- * @param offline whose leaving changed it; null when a registration did
- * @param haServer where the one that came replicates from; null when it said nothing, or when a leaving changed the
- *     minimum
+ * @param offline the broker whose departure changed it; null if a registration did
+ * @param haServer the replication address of the broker that joined; null if it gave none, or after a departure
  * @param recipients unmodifiable, by id
  */
 record MinimumIdChange(

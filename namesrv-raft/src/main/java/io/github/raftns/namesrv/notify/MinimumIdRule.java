@@ -18,27 +18,27 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Who must be told what of a batch of changes: a function of the state before it and of the changes alone. Stock's
- * rules, one entry of the log after the other:
+ * Works out which brokers to notify of a batch of route changes. It is a pure function of the changes and the state
+ * before them, and applies stock's rules to one log entry after the other:
  *
  * <pre>
- * what an entry does to a group          told               with                 only if
- * ------------------------------------   ----------------   ------------------   -------------------------------------
- * a member comes whose id is smaller     all but that       haBrokerAddr, its    -
- *   than all before; in an empty group   member; itself     own, if it said
- *   smaller than 0                       when it is alone   one
- * the member of the smallest id leaves   all that are left  offlineBrokerAddr    members are left, and the group has
- *   (goodbye or expiry)                                                          the acting master enabled
- * a member changes its id or address     as a coming, if it is one                -
- * a member is fenced                     as its leaving
- * a fenced member is let in again        as its coming
+ * what an entry does to a group          notified            with                only if
+ * ------------------------------------   -----------------   -----------------   ---------------------------------
+ * a member joins whose id is smaller     all the others;     its haBrokerAddr,   -
+ *   than all before; in an empty group   itself when it is   if it gave one
+ *   smaller than 0                       alone
+ * the member of the smallest id leaves   all that are left   offlineBrokerAddr   members are left, and the group
+ *   (unregisters or expires)                                                     has the acting master enabled
+ * a member changes its id or address     as if it joined, if that rule applies
+ * a member is fenced                     as if it left
+ * a member is unfenced                   as if it joined
  * a fenced member leaves                 nobody
  * </pre>
  *
- * <p>Whether a group has the acting master enabled, its member of the smallest id says (decision 0002).
+ * <p>The member with the smallest id decides whether its group has the acting master enabled.
  *
- * <p>How the changes of one group fall into entries: an entry that leaves the group with a row begins with that row.
- * One that does not leaves nobody to be told.
+ * <p>Entry boundaries are found from the changes: an entry after which the group still exists begins with the group's
+ * row. After any other entry there is nobody to notify.
  */
 final class MinimumIdRule {
     private final RouteView before;
@@ -52,11 +52,11 @@ final class MinimumIdRule {
     }
 
     /**
-     * Costs a look at each change, and the members of the groups whose members change.
+     * Takes time for each change, and for each member of a group whose members change.
      *
      * @param before the state that the changes were made to
      * @param changes of whole entries, in order
-     * @return of one group in the order of the entries
+     * @return for each group in the order of the entries
      */
     static List<MinimumIdChange> changes(RouteView before, List<RouteChange> changes) {
         MinimumIdRule rule = new MinimumIdRule(before);
@@ -68,7 +68,7 @@ final class MinimumIdRule {
     private void take(RouteChange change) {
         if (change instanceof RouteChange.SettingPut put) {
             if (put.setting() == ClusterSetting.NOTIFY_MIN_BROKER_ID_CHANGED) {
-                groups.values().forEach(this::endEntry); // what came before is judged by what held then
+                groups.values().forEach(this::endEntry); // earlier entries fall under the earlier setting
                 enabled = put.on();
             }
         } else if (change instanceof RouteChange.GroupPut put) {

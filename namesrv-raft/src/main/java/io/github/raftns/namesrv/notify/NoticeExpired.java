@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.notify;
 
-/** A notice was given up before anything was tried. */
+/** Signals that a notification timed out before it could be sent. */
 final class NoticeExpired extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -3,11 +3,11 @@ package io.github.raftns.namesrv.notify;
 import java.time.Duration;
 
 /**
- * How much telling brokers may cost.
+ * Bounds the resources that notifications to brokers may use.
  *
- * @param unsentMax notices waiting or under way; one more is dropped
- * @param addressesMax brokers' addresses that a connection is kept or being made to; a notice for one more is dropped
- * @param ageMax a notice not sent so long after its change is given up; connecting is part of it
+ * @param unsentMax notifications queued or in flight; further ones are dropped
+ * @param addressesMax broker addresses with an open or pending connection; a notification to a further one is dropped
+ * @param ageMax a notification not sent this long after its change is given up; connecting counts towards it
  */
 public record NoticeLimits(int unsentMax, int addressesMax, Duration ageMax) {
     /** Stock connects for up to 3 s. */

@@ -15,9 +15,9 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
 
 /**
- * One connection to each broker that is told something, made when first needed, used again while it is open, and closed
- * by either side when idle. What is sent to one address goes in the order of the calls, so that the last word a broker
- * hears is the latest; a failure ends one request and the next one connects anew. No address waits for another.
+ * Keeps one connection to each broker that is notified. It is opened when first needed, reused while open, and closed
+ * by either side when idle. Requests to one address are sent in the order of the calls, so the last that a broker
+ * receives is the latest. A failure ends one request, and the next one reconnects. No address waits for another.
  *
  * <p>{@link #send} is called by one thread; the rest happens on event loops.
  */
@@ -25,7 +25,7 @@ final class NotifierConnections {
     private final RpcClient client;
     private final MonotonicClock clock;
     private final int addressesMax;
-    /** The end of what was asked for last, with the connection it used; gone when that has failed or is closed. */
+    /** The last send to each address, with the connection that it used; removed when that fails or closes. */
     private final ConcurrentMap<BrokerAddress, CompletableFuture<RpcConnection>> lastSends = new ConcurrentHashMap<>();
 
     NotifierConnections(RpcClient client, MonotonicClock clock, int addressesMax) {
@@ -42,10 +42,9 @@ final class NotifierConnections {
     /**
      * Returns at once.
      *
-     * @param deadline of the clock; a request that is not sent by then is given up
-     * @return {@code SENT} once the socket has taken it, or {@code DROPPED} for one address too many; fails with the
-     *     reason when
-     *     the address is none, cannot be reached in time or ends the connection
+     * @param deadline on the monotonic clock; a request that is not sent by then is given up
+     * @return {@code SENT} once the socket has taken it, or {@code DROPPED} for one address too many; fails if the
+     *     address is invalid, cannot be reached in time or closes the connection
      */
     CompletionStage<NoticeResult> send(BrokerAddress to, OutgoingRequest request, long deadline) {
         HostPort address;
@@ -80,7 +79,7 @@ final class NotifierConnections {
         long nanosLeft = deadline - clock.nanoTime();
         if (nanosLeft <= 0) {
             return CompletableFuture.failedStage(
-                    new NoticeExpired("the time for it passed while earlier ones to " + to + " were tried"));
+                    new NoticeExpired("the notification timed out behind earlier ones to " + to));
         }
         return client.connect(address, Duration.ofNanos(nanosLeft)).thenApply(connection -> {
             connection
@@ -91,7 +90,7 @@ final class NotifierConnections {
         });
     }
 
-    /** One still under way finds the connection closed and ends or replaces it by itself. */
+    /** A send still in flight finds the connection closed, and fails or reconnects by itself. */
     private static boolean isOver(CompletableFuture<RpcConnection> last) {
         return last.isDone() && (last.isCompletedExceptionally() || !last.join().isOpen());
     }

@@ -1,9 +1,11 @@
 /**
- * Tells the members of a broker group that its smallest id has changed (request 905), as a stock NameServer does: off
- * by default, oneway, a hint that may be lost.
+ * This package notifies the members of a broker group that its smallest broker id has changed
+ * ({@code NOTIFY_MIN_BROKER_ID_CHANGE}, code 905), as a stock NameServer does. The request is off by default, oneway,
+ * and may be lost.
  *
- * <p>Owns the connections to brokers' own addresses and one thread that writes to them. The apply thread only works out
- * who is to be told, and puts it into a bounded queue. May know {@code command}, {@code leadership}, {@code observe},
- * {@code view}, {@code rpc.client}, {@code rpc.message}, {@code rpc.model} and {@code rpc.time}.
+ * <p>On the apply thread, {@code BrokerNotifier} has {@code MinimumIdRule} find each {@code MinimumIdChange} and puts
+ * it into a bounded queue. The notifier's own thread sends it through {@code NotifierConnections}. The package may
+ * depend on {@code command}, {@code leadership}, {@code metrics}, {@code view}, {@code rpc.client},
+ * {@code rpc.message}, {@code rpc.model} and {@code rpc.time}.
  */
 package io.github.raftns.namesrv.notify;

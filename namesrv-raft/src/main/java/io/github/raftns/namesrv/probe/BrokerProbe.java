@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Asks brokers on their own addresses, over one kept connection to each. Any thread; results complete on event loops
- * and the timer thread.
+ * Probes brokers at their listening addresses, over one reused connection to each. Any thread; results complete on
+ * event loops and the timer thread.
  */
 public final class BrokerProbe implements Prober, AutoCloseable {
     private final Ports ports;
@@ -27,8 +27,8 @@ public final class BrokerProbe implements Prober, AutoCloseable {
 
     /**
      * @param client borrowed, and best not shared: its limits are those of the connections
-     * @param redialAfter a silent connection older than this is replaced at the next question, and the next only after
-     *     twice the time
+     * @param redialAfter a silent connection older than this is replaced at the next probe, and its successor only
+     *     after twice the time
      */
     public BrokerProbe(RpcClient client, MonotonicClock clock, Timers timers, Duration redialAfter) {
         this.ports = new Ports(client, clock, timers);
@@ -36,8 +36,8 @@ public final class BrokerProbe implements Prober, AutoCloseable {
     }
 
     /**
-     * Asks over the kept connection or a new one. Of two questions to one address at a time nothing follows for the
-     * order of their results; where there is no connection they share one dial.
+     * Probes over the existing connection or a new one. Concurrent probes of one address complete in any order, and
+     * share one connection attempt.
      */
     @Override
     public CompletionStage<ProbeResult> ask(BrokerAddress address, Duration timeout) {
@@ -47,12 +47,12 @@ public final class BrokerProbe implements Prober, AutoCloseable {
         } catch (IllegalArgumentException notAnAddress) {
             return CompletableFuture.completedStage(ProbeResult.UNREACHABLE);
         }
-        ProbeConnection line =
+        ProbeConnection connection =
                 connections.computeIfAbsent(address, unused -> new ProbeConnection(ports, target, redialAfter));
         if (closed) {
             disconnect(address);
         }
-        return line.ask(timeout);
+        return connection.ask(timeout);
     }
 
     @Override
@@ -70,7 +70,7 @@ public final class BrokerProbe implements Prober, AutoCloseable {
                 connections.values().stream().filter(ProbeConnection::isOpen).count();
     }
 
-    /** Hangs up on all; whoever is asked later is unreachable. */
+    /** Closes all connections; later probes return {@code UNREACHABLE}. */
     @Override
     public void close() {
         closed = true;
@@ -78,9 +78,9 @@ public final class BrokerProbe implements Prober, AutoCloseable {
     }
 
     private void disconnect(BrokerAddress address) {
-        ProbeConnection line = connections.remove(address);
-        if (line != null) {
-            line.close();
+        ProbeConnection connection = connections.remove(address);
+        if (connection != null) {
+            connection.close();
         }
     }
 }

@@ -11,20 +11,20 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The one connection to a broker's address, and what is asked over it.
+ * Keeps the one connection to a broker's address and sends probes over it.
  *
- * <p>A connection that brings no answer is no proof of a hang: something on the way may have forgotten it, or its host
- * was cut off, and TCP then repeats at ever longer intervals what it could not deliver. So a silent connection is
- * replaced. But a stopped process has every new connection waiting at its door, and goes through all of them when it
- * goes on; so each one that stayed silent doubles the time to the next, until there is an answer or a refusal.
+ * <p>A silent connection does not prove that the broker hangs. A firewall may have dropped it, or the host was cut off
+ * and TCP now retransmits at ever longer intervals. So a silent connection is replaced. But a stopped process finds
+ * every new connection in its accept queue when it resumes, so each one that stays silent doubles the time to the next,
+ * until there is an answer or a refusal.
  *
  * <p>Any thread.
  */
 final class ProbeConnection {
     /**
-     * A dial goes on for so long, also when whoever began it waits no longer: the next question finds it. Then another
-     * begins, as long as somebody waits. TCP itself would repeat what it sent after a second, and at ever longer
-     * intervals: so a host that was cut off is found within this time of its return.
+     * The connect timeout. An attempt continues when its probe has timed out, so that the next probe can use it, and is
+     * repeated while some probe waits. TCP itself would retransmit after a second and then ever more slowly; this way a
+     * host that was cut off is found within this time of its return.
      */
     static final Duration DIAL = Duration.ofMillis(500);
 
@@ -41,9 +41,9 @@ final class ProbeConnection {
     private boolean closed;
 
     /**
-     * A dial that all may wait for who ask meanwhile.
+     * A connection attempt, which concurrent probes share.
      *
-     * @param end once its connection is kept
+     * @param end completes once the connection is stored
      */
     private record Dialled(CompletableFuture<RpcConnection> end, long begunNanos) {}
 
@@ -70,7 +70,7 @@ final class ProbeConnection {
         return kept() != null;
     }
 
-    /** Hangs up for good. */
+    /** Closes the connection for good. */
     void close() {
         CompletableFuture<RpcConnection> unfinished;
         synchronized (this) {
@@ -117,7 +117,7 @@ final class ProbeConnection {
         return !closed && ports.clock().nanoTime() - ended.begunNanos() >= DIAL.toNanos();
     }
 
-    /** The dial that is under way, or a new one. */
+    /** The connection attempt in flight, or a new one. */
     private synchronized Dialled dialled() {
         long now = ports.clock().nanoTime();
         RpcConnection kept = kept();
@@ -182,7 +182,7 @@ final class ProbeConnection {
         return Duration.ofNanos(deadline - ports.clock().nanoTime());
     }
 
-    /** What is not taken any more is not answered either; every other end is that of the connection. */
+    /** A full send queue counts as silence, like a timeout. Any other failure means that the connection ended. */
     private static ProbeResult noAnswer(Throwable fault) {
         return reason(fault) instanceof RpcException rpc
                         && (rpc.kind() == RpcException.Kind.TIMED_OUT || rpc.kind() == RpcException.Kind.BACKLOGGED)

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-/** Port: asks brokers whether they live. Any thread; never blocks. */
+/** Probes whether a broker answers at its listening address. Any thread; never blocks. */
 public interface Prober {
     /**
      * Asks once.
@@ -15,6 +15,6 @@ public interface Prober {
      */
     CompletionStage<ProbeResult> ask(BrokerAddress address, Duration timeout);
 
-    /** Hangs up on all others: the connections of these are kept. */
+    /** Closes the connections to all other addresses. */
     void keepOnly(Set<BrokerAddress> addresses);
 }

@@ -1,8 +1,10 @@
 /**
- * Asks a broker whether it lives, on the address where it listens (design D12): a harmless request that brokers of
- * every release answer there without a line in their log.
+ * This package probes a broker at its listening address, with a harmless request that brokers of every release answer
+ * without logging it. It draws no conclusions; {@code liveness} decides what silence means.
  *
- * <p>Owns one connection to each address that is asked, and concludes nothing: what silence means is for {@code
- * liveness} to say. May know {@code rpc.client}, {@code rpc.message}, {@code rpc.model} and {@code rpc.time}.
+ * <p>{@code BrokerProbe} implements {@code Prober} with one {@code ProbeConnection} for each address, and returns a
+ * {@code ProbeResult}. Any thread may call; each connection guards its own state, and results complete on event loops
+ * and the timer thread. The package may depend on {@code rpc.client}, {@code rpc.message}, {@code rpc.model} and
+ * {@code rpc.time}.
  */
 package io.github.raftns.namesrv.probe;

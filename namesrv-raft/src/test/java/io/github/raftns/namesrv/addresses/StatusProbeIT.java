@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Which connection a question takes, over real sockets. */
+/** Tests which connection a status request uses, over real sockets. */
 @Timeout(60)
 class StatusProbeIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -98,7 +98,7 @@ class StatusProbeIT {
     }
 
     @Test
-    void ofTwoQuestionsAtOnceOneConnectionStays() throws Exception {
+    void ofTwoRequestsAtOnceOneConnectionStays() throws Exception {
         Future<Optional<MemberStatus>> one = ask();
         Future<Optional<MemberStatus>> other = ask();
         answerAs(member);

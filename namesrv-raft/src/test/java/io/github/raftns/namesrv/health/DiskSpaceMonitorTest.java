@@ -93,7 +93,7 @@ class DiskSpaceMonitorTest {
     }
 
     @Test
-    void leadershipThatCameBackSoonIsNotPassedOnAtOnceSoThatShortNodesDoNotPlayBall() {
+    void leadershipThatCameBackSoonIsNotPassedOnAtOnceSoThatItDoesNotBounceBetweenNodes() {
         leading = true;
         check(0);
         leading = false;
@@ -124,7 +124,7 @@ class DiskSpaceMonitorTest {
     }
 
     @Test
-    void theWarningComesFirstAndKeepsTheLeaderInOffice() {
+    void theWarningComesFirstAndKeepsTheLeader() {
         leading = true;
         check(LEAST * 4 - 1);
         assertThat(watch.level()).isEqualTo(SpaceLevel.LOW);
@@ -133,7 +133,7 @@ class DiskSpaceMonitorTest {
     }
 
     @Test
-    void aDiskThatDoesNotSayLeavesTheJudgementAsItIs() {
+    void aDiskThatDoesNotSayLeavesTheLevelAsItIs() {
         check(0);
         unreadable = true;
         check(LEAST * 100);

@@ -30,7 +30,7 @@ class EventLoopLagMonitorTest {
         assertThat(delays.isLong()).isFalse();
     }
 
-    /** As within one long turn, in which thousands of requests are answered before the task's turn comes. */
+    /** As within one long loop iteration, in which thousands of requests are answered before the task runs. */
     @Test
     void aTaskThatStillWaitsCountsAsFarAsItHas() {
         delays.sample();
@@ -90,7 +90,7 @@ class EventLoopLagMonitorTest {
 
     /** As in a collection: no task waits, for none was given. */
     @Test
-    void aProcessThatStoodStillWasBehindWhetherALookHasFollowedOrNot() {
+    void aProcessThatPausedWasBehindWhetherASampleHasFollowedOrNot() {
         delays.sample();
         long begun = time.nanoTime();
 

@@ -52,7 +52,7 @@ class IsolationMonitorTest {
     }
 
     @Test
-    void itEndsWithTheFirstWordOfALeaderAndTheNextOneClosesAgain() {
+    void itEndsWithTheFirstContactWithALeaderAndTheNextOneClosesAgain() {
         isolate();
         TestPeer back = new TestPeer(4);
         node.router.opened(back);
@@ -75,9 +75,9 @@ class IsolationMonitorTest {
     }
 
     @Test
-    void aNodeThatStoodStillIsNotIsolatedIfItsLeaderIsHeardAtOnce() {
+    void aNodeThatPausedIsNotIsolatedIfItsLeaderIsHeardAtOnce() {
         node.leaderAgeMillis = 60_000;
-        node.time.freeze(Duration.ofMinutes(1)); // one look, late
+        node.time.freeze(Duration.ofMinutes(1)); // one check, late
         node.leaderAgeMillis = 40;
         node.time.advance(Duration.ofSeconds(5));
 

@@ -21,7 +21,7 @@ class SystemdNotifierTest {
     private final SystemdNotifier notice = new SystemdNotifier(sent::add, () -> status, time, Optional.of(INTERVAL));
 
     @Test
-    void aLivingNodeGivesASignAtEachInterval() {
+    void aLivingNodePingsAtEachInterval() {
         notice.onCheck(Health.LIVE);
         assertThat(sent).containsExactly("WATCHDOG=1", "STATUS=not ready: starting");
         sent.clear();
@@ -34,7 +34,7 @@ class SystemdNotifierTest {
     }
 
     @Test
-    void aNodeWithAStuckPartGivesNoneAndGivesOneAgainAtOnceWhenItMoves() {
+    void aNodeWithAStuckPartDoesNotPingAndPingsAgainAtOnceWhenItMoves() {
         notice.onCheck(Health.LIVE);
         sent.clear();
         for (int i = 0; i < 10; i++) {
@@ -65,7 +65,7 @@ class SystemdNotifierTest {
     }
 
     @Test
-    void aManagerThatWantsNoSignsGetsNone() {
+    void aManagerThatWantsNoPingsGetsNone() {
         SystemdNotifier quiet = new SystemdNotifier(sent::add, () -> status, time, Optional.empty());
         quiet.onCheck(Health.LIVE);
         assertThat(sent).containsExactly("STATUS=not ready: starting");

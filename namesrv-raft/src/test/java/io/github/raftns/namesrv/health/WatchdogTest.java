@@ -21,35 +21,35 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 class WatchdogTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final Duration TICK = PATIENCE.dividedBy(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TICK = TIMEOUT.dividedBy(10);
 
     private final ManualTime time = new ManualTime();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final Watchdog watchdog = new Watchdog(time, new NodeMetrics(meters), PATIENCE);
+    private final Watchdog watchdog = new Watchdog(time, new NodeMetrics(meters), TIMEOUT);
     private final WatchedSection section = new WatchedSection();
     private final Deque<Runnable> loop = new ArrayDeque<>(); // tasks that the event loop has not run yet
-    private final List<Health> looks = new ArrayList<>();
+    private final List<Health> checks = new ArrayList<>();
 
     @BeforeEach
     void start() {
         watchdog.watch("apply", HealthCheck.of(section));
-        watchdog.onCheck(looks::add);
+        watchdog.onCheck(checks::add);
         watchdog.start(time);
     }
 
     @Test
-    void workThatDoesNotEndIsStuckAfterThePatienceAndUntilItEnds() {
+    void workThatDoesNotEndIsStuckAfterTheTimeoutAndUntilItEnds() {
         section.enter();
-        time.advance(PATIENCE);
-        assertThat(watchdog.health().live()).isTrue(); // at its first look the work may have just begun
+        time.advance(TIMEOUT);
+        assertThat(watchdog.health().live()).isTrue(); // at the first check the work may have just begun
 
         time.advance(TICK);
-        assertThat(watchdog.health().stuck()).containsExactly(new Health.Stuck("apply", PATIENCE.toMillis()));
+        assertThat(watchdog.health().stuck()).containsExactly(new Health.Stuck("apply", TIMEOUT.toMillis()));
         time.advance(TICK.multipliedBy(4));
         assertThat(watchdog.health().stuck())
                 .containsExactly(
-                        new Health.Stuck("apply", PATIENCE.plusSeconds(2).toMillis()));
+                        new Health.Stuck("apply", TIMEOUT.plusSeconds(2).toMillis()));
 
         section.leave();
         time.advance(TICK);
@@ -72,7 +72,7 @@ class WatchdogTest {
         logger.addAppender(blocked);
         try {
             section.enter();
-            time.advance(PATIENCE.plus(TICK));
+            time.advance(TIMEOUT.plus(TICK));
         } finally {
             logger.detachAppender(blocked);
         }
@@ -80,29 +80,29 @@ class WatchdogTest {
     }
 
     @Test
-    void nothingToDoIsNoStandstill() {
+    void nothingToDoIsNoStall() {
         section.enter();
         section.leave();
-        time.advance(PATIENCE.multipliedBy(10));
-        assertThat(looks).isNotEmpty().allMatch(Health::live);
+        time.advance(TIMEOUT.multipliedBy(10));
+        assertThat(checks).isNotEmpty().allMatch(Health::live);
     }
 
     @Test
-    void workThatGoesOnPieceByPieceIsNoStandstillThoughEachLookFindsItBusy() {
+    void workThatGoesOnPieceByPieceIsNoStallThoughEachCheckFindsItBusy() {
         section.enter();
         for (int i = 0; i < 50; i++) {
             time.advance(TICK);
             section.leave();
             section.enter();
         }
-        assertThat(looks).hasSize(50).allMatch(Health::live);
+        assertThat(checks).hasSize(50).allMatch(Health::live);
     }
 
     @Test
     void anEventLoopThatTakesNoTaskIsStuckAndOneTaskWaitsThere() {
         watchdog.watch("event loop 1", HealthCheck.echo(loop::add));
-        time.advance(PATIENCE.plus(TICK));
-        assertThat(watchdog.health().stuck()).containsExactly(new Health.Stuck("event loop 1", PATIENCE.toMillis()));
+        time.advance(TIMEOUT.plus(TICK));
+        assertThat(watchdog.health().stuck()).containsExactly(new Health.Stuck("event loop 1", TIMEOUT.toMillis()));
         assertThat(loop).hasSize(1);
 
         loop.remove().run();
@@ -117,7 +117,7 @@ class WatchdogTest {
             time.advance(TICK.multipliedBy(5));
             loop.remove().run();
         }
-        assertThat(looks).hasSize(100).allMatch(Health::live);
+        assertThat(checks).hasSize(100).allMatch(Health::live);
     }
 
     @Test
@@ -125,12 +125,12 @@ class WatchdogTest {
         watchdog.watch("event loop 1", HealthCheck.echo(task -> {
             throw new RejectedExecutionException("closed");
         }));
-        time.advance(PATIENCE.multipliedBy(3));
-        assertThat(looks).allMatch(Health::live);
+        time.advance(TIMEOUT.multipliedBy(3));
+        assertThat(checks).allMatch(Health::live);
     }
 
     @Test
-    void aFreezeOfTheWholeProcessIsNobodysStandstill() {
+    void aFreezeOfTheWholeProcessIsNoStall() {
         watchdog.watch("event loop 1", HealthCheck.echo(loop::add));
         for (int i = 0; i < 5; i++) {
             section.enter();
@@ -141,7 +141,7 @@ class WatchdogTest {
             loop.clear();
             time.advance(TICK);
         }
-        assertThat(looks).isNotEmpty().allMatch(Health::live);
+        assertThat(checks).isNotEmpty().allMatch(Health::live);
     }
 
     @Test

@@ -18,7 +18,7 @@ class BrokerChannelsTest {
     private final BrokerChannels channels = new BrokerChannels();
 
     @Test
-    void whatHasGoneFromTheRollIsForgottenWhileItsConnectionLives() {
+    void whatHasGoneFromTheDirectoryIsForgottenWhileItsConnectionLives() {
         channels.opened(A, new Epoch(3), 1, LivenessWorld.UNUSABLE_CHANNEL);
 
         channels.keepOnly(Map.of(), new LogIndex(4));
@@ -28,7 +28,7 @@ class BrokerChannelsTest {
     }
 
     @Test
-    void whatTheRollDoesNotShowYetIsKept() {
+    void whatTheDirectoryDoesNotShowYetIsKept() {
         channels.opened(A, new Epoch(5), 1, LivenessWorld.UNUSABLE_CHANNEL);
 
         channels.keepOnly(Map.of(), new LogIndex(4));

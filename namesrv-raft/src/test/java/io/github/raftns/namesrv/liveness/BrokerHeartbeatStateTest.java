@@ -25,7 +25,7 @@ class BrokerHeartbeatStateTest {
             0);
 
     @Test
-    void questionsWithoutAnAnswerAreCounted() {
+    void probesWithoutAnAnswerAreCounted() {
         state.onProbeSent(100);
         state.onProbeResult(ProbeResult.SILENT, 200);
         state.onProbeSent(200);
@@ -35,7 +35,7 @@ class BrokerHeartbeatStateTest {
     }
 
     @Test
-    void aQuestionPutBeforeTheLastSignOfLifeProvesNoSilenceAfterIt() {
+    void aProbeSentBeforeTheLastHeartbeatProvesNoSilenceAfterIt() {
         state.onProbeSent(100);
         state.onContact(150, 150);
         state.onProbeResult(ProbeResult.SILENT, 200);
@@ -44,7 +44,7 @@ class BrokerHeartbeatStateTest {
     }
 
     @Test
-    void aSignThatIsToldAgainALittleYoungerDoesNotEndTheSilenceAfterIt() {
+    void aHeartbeatThatIsReportedAgainALittleYoungerDoesNotEndTheSilenceAfterIt() {
         state.onProbeSent(100);
         state.onContact(150, 150);
         state.onProbeResult(ProbeResult.SILENT, 200);
@@ -57,7 +57,7 @@ class BrokerHeartbeatStateTest {
     }
 
     @Test
-    void norDoesItWhenItFirstCameDuringALaterQuestion() {
+    void norDoesItWhenItFirstCameDuringALaterProbe() {
         state.onProbeSent(100);
         state.onProbeResult(ProbeResult.SILENT, 200);
         state.onProbeSent(300);
@@ -69,7 +69,7 @@ class BrokerHeartbeatStateTest {
     }
 
     @Test
-    void aNewSignEndsTheSilence() {
+    void aNewHeartbeatEndsTheSilence() {
         state.onProbeSent(100);
         state.onProbeResult(ProbeResult.SILENT, 200);
         state.onContact(250, 250);
@@ -77,9 +77,9 @@ class BrokerHeartbeatStateTest {
         assertThat(state.unansweredProbes()).isZero();
     }
 
-    /** It may have answered and died: its channels are seen to close at once, its answer when its turn comes. */
+    /** A broker may answer and then die, and the disconnect may be processed before the answer. */
     @Test
-    void anAnswerToAQuestionFromBeforeItHungUpIsNoLifeAfterThat() {
+    void anAnswerToAProbeFromBeforeItDisconnectedIsNoLifeAfterThat() {
         state.onProbeSent(100);
         state.onDisconnect(150, 150, true);
         state.onProbeResult(ProbeResult.ANSWERED, 200);
@@ -104,7 +104,7 @@ class BrokerHeartbeatStateTest {
     }
 
     @Test
-    void anEndThatIsToldOfLateSaysNothingOfWhoLivedSince() {
+    void aDisconnectThatIsReportedLateSaysNothingOfWhoLivedSince() {
         state.onContact(150, 140);
         state.onDisconnect(130, 200, true);
         assertThat(state.disconnected()).isFalse();

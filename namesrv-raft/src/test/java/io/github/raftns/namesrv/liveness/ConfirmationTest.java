@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Doubtful renewals on the leader, and what a member says of them (design D8, D13). */
+/** Tests how the leader confirms suspect renewals, and how a member replies to the leader's query. */
 class ConfirmationTest {
     private final LivenessWorld world = new LivenessWorld();
     private final BrokerKey a = LivenessWorld.of("a").identity().key();
@@ -29,14 +29,14 @@ class ConfirmationTest {
     }
 
     @Test
-    void whatStandsIsConfirmedAndItsLeaseIsFull() {
+    void aRegisteredBrokerIsConfirmedAndItsLeaseIsFull() {
         Epoch epoch = world.registered(LivenessWorld.of("a").timeout(20_000));
         world.pass(15_000);
 
-        CompletableFuture<Outcome> word = confirm(epoch);
+        CompletableFuture<Outcome> result = confirm(epoch);
         world.pass(0);
 
-        assertThat(word).isCompletedWithValue(new Outcome.Unchanged(new LogIndex(epoch.index())));
+        assertThat(result).isCompletedWithValue(new Outcome.Unchanged(new LogIndex(epoch.index())));
         world.pass(19_000);
         assertThat(world.livenessCommands()).isEmpty();
     }
@@ -47,54 +47,54 @@ class ConfirmationTest {
         world.pass(500);
         world.log.append(new UnregisterBroker(LivenessWorld.of("a").identity(), epoch));
 
-        CompletableFuture<Outcome> word = confirm(epoch);
+        CompletableFuture<Outcome> result = confirm(epoch);
         world.pass(0);
 
-        assertThat(word.join()).isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
+        assertThat(result.join()).isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
                 .isEqualTo(Refusal.UNKNOWN_BROKER));
     }
 
     @Test
-    void aVerdictInTheLogIsWaitedFor() {
+    void anEvictionInTheLogIsWaitedFor() {
         Epoch epoch = world.registered(LivenessWorld.of("a").timeout(10_000));
         world.log.hold();
         world.pass(12_000);
         assertThat(world.log.waiting()).isEqualTo(1);
 
-        CompletableFuture<Outcome> word = confirm(epoch);
+        CompletableFuture<Outcome> result = confirm(epoch);
         world.pass(1_000);
-        assertThat(word).isNotDone();
+        assertThat(result).isNotDone();
         world.log.release();
         world.pass(0);
 
-        assertThat(word.join()).isInstanceOf(Outcome.Refused.class);
+        assertThat(result.join()).isInstanceOf(Outcome.Refused.class);
     }
 
     @Test
-    void aVerdictThatIsStillBeingHeardFallsToASignOfLife() {
+    void aHeartbeatStopsAnEvictionThatIsNotProposedYet() {
         world.forwarder.holdInquiries(true);
         Epoch epoch = world.registered(LivenessWorld.of("a").timeout(10_000));
         world.pass(11_000);
         assertThat(world.forwarder.inquired()).isNotEmpty();
 
-        CompletableFuture<Outcome> word = confirm(epoch);
+        CompletableFuture<Outcome> result = confirm(epoch);
         world.forwarder.inquired().forEach(each -> each.word().complete(Optional.empty()));
         world.pass(5_000);
 
-        assertThat(word.join()).isInstanceOf(Outcome.Unchanged.class);
+        assertThat(result.join()).isInstanceOf(Outcome.Unchanged.class);
         assertThat(world.livenessCommands()).isEmpty();
     }
 
     @Test
-    void behindAVerdictWithoutAFateSomethingIsWrittenThatTellsIt() {
+    void behindAnEvictionWithAnUnknownOutcomeSomethingIsWrittenThatTellsIt() {
         Epoch epoch = world.registered(LivenessWorld.of("a").timeout(10_000));
-        world.log.answerNextWith(new Outcome.Unknown("no word"));
+        world.log.answerNextWith(new Outcome.Unknown("timeout"));
         world.pass(10_700);
 
-        CompletableFuture<Outcome> word = confirm(epoch);
+        CompletableFuture<Outcome> result = confirm(epoch);
         world.pass(1_000);
 
-        assertThat(word.join()).isInstanceOf(Outcome.Unchanged.class);
+        assertThat(result.join()).isInstanceOf(Outcome.Unchanged.class);
         assertThat(world.livenessCommands()).last().isInstanceOf(UnfenceBroker.class);
         int written = world.livenessCommands().size();
 
@@ -112,10 +112,10 @@ class ConfirmationTest {
         world.pass(15_000);
         assertThat(world.isFenced("a")).isTrue();
 
-        CompletableFuture<Outcome> word = confirm(epoch);
+        CompletableFuture<Outcome> result = confirm(epoch);
         world.pass(0);
 
-        assertThat(word.join()).isInstanceOf(Outcome.Unchanged.class);
+        assertThat(result.join()).isInstanceOf(Outcome.Unchanged.class);
         assertThat(world.isFenced("a")).isFalse();
     }
 
@@ -125,10 +125,10 @@ class ConfirmationTest {
         world.pass(500);
         world.barrier.loseMajority();
 
-        CompletableFuture<Outcome> word = confirm(epoch);
+        CompletableFuture<Outcome> result = confirm(epoch);
         world.pass(1_000);
 
-        assertThat(word.join()).isInstanceOf(Outcome.Unknown.class);
+        assertThat(result.join()).isInstanceOf(Outcome.Unknown.class);
     }
 
     @Test
@@ -144,30 +144,30 @@ class ConfirmationTest {
         Epoch epoch = world.registered(LivenessWorld.of("a").timeout(10_000));
         world.log.hold();
         world.pass(12_000);
-        CompletableFuture<Outcome> word = confirm(epoch);
+        CompletableFuture<Outcome> result = confirm(epoch);
         world.pass(500);
 
         world.follows();
         world.pass(1_000);
 
-        assertThat(word.join()).isInstanceOf(Outcome.NotLeader.class);
+        assertThat(result.join()).isInstanceOf(Outcome.NotLeader.class);
     }
 
     @Test
-    void aHundredQuestionsNeedFewReadIndexes() {
+    void aHundredConfirmationsNeedFewReadIndexes() {
         Epoch epoch = world.registered("a");
         world.pass(500);
         int before = world.barrier.asked();
-        List<CompletableFuture<Outcome>> words =
+        List<CompletableFuture<Outcome>> results =
                 IntStream.range(0, 100).mapToObj(i -> confirm(epoch)).toList();
         world.pass(0);
 
-        assertThat(words).allMatch(CompletableFuture::isDone);
+        assertThat(results).allMatch(CompletableFuture::isDone);
         assertThat(world.barrier.asked() - before).isLessThanOrEqualTo(2);
     }
 
     @Test
-    void aRenewalIsDoubtfulUntilTheBrokerWasHeardHereAndWhenItIsLate() {
+    void aRenewalIsSuspectUntilTheBrokerWasHeardHereAndWhenItIsLate() {
         Epoch epoch = world.registered(LivenessWorld.of("a").timeout(20_000));
         assertThat(world.service.isSuspect(a, epoch, 20_000)).isTrue();
 
@@ -184,7 +184,7 @@ class ConfirmationTest {
     }
 
     @Test
-    void aCloseAndAnInquiryMakeItDoubtfulForAWhile() {
+    void aCloseAndAQueryMakeItSuspectForAWhile() {
         Epoch epoch = world.registered("a");
         world.pass(500);
         world.heartbeat("a", epoch);
@@ -195,7 +195,7 @@ class ConfirmationTest {
         world.heartbeat("a", epoch);
         assertThat(world.service.isSuspect(a, epoch, 0)).isFalse();
 
-        world.service.handleQuery(inquiry(epoch, false));
+        world.service.handleQuery(query(epoch, false));
         assertThat(world.service.isSuspect(a, epoch, 0)).isTrue();
         world.pass(11_000);
         world.heartbeat("a", epoch);
@@ -215,7 +215,7 @@ class ConfirmationTest {
         world.behaves("a", ProbeResult.ANSWERED);
 
         LivenessReply said = world.service
-                .handleQuery(inquiry(epoch, true))
+                .handleQuery(query(epoch, true))
                 .toCompletableFuture()
                 .join();
 
@@ -225,13 +225,13 @@ class ConfirmationTest {
     }
 
     @Test
-    void aMemberHangsUpOnNobodyWhileItDialsForATestimony() {
+    void aMemberClosesNoProbeConnectionWhileItProbesForAQuery() {
         Epoch epoch = world.proven("a");
         world.follows();
         world.pass(1_000);
         world.behaves("a", ProbeResult.SILENT);
         CompletableFuture<LivenessReply> said =
-                world.service.handleQuery(inquiry(epoch, true)).toCompletableFuture();
+                world.service.handleQuery(query(epoch, true)).toCompletableFuture();
         int before = world.addresses.tidied();
 
         world.pass(600);
@@ -248,14 +248,14 @@ class ConfirmationTest {
         world.registered("a");
 
         LivenessReply said = world.service
-                .handleQuery(inquiry(new Epoch(99), true))
+                .handleQuery(query(new Epoch(99), true))
                 .toCompletableFuture()
                 .join();
 
         assertThat(said.observations()).isEmpty();
     }
 
-    private LivenessQuery inquiry(Epoch epoch, boolean dial) {
+    private LivenessQuery query(Epoch epoch, boolean dial) {
         return new LivenessQuery(Nodes.N2.id(), world.log.term(), List.of(new LivenessQuery.Suspect(a, epoch, dial)));
     }
 }

@@ -27,29 +27,29 @@ class ContactBufferTest {
 
     @Test
     void theLatestOfTheLatestEpochIsKept() {
-        buffer.add(sighting(2, 10));
-        buffer.add(sighting(2, 30));
-        buffer.add(sighting(2, 20));
-        buffer.add(sighting(1, 99));
+        buffer.add(contact(2, 10));
+        buffer.add(contact(2, 30));
+        buffer.add(contact(2, 20));
+        buffer.add(contact(1, 99));
 
-        assertThat(buffer.drain()).containsExactly(sighting(2, 30));
+        assertThat(buffer.drain()).containsExactly(contact(2, 30));
         assertThat(buffer.drain()).isEmpty();
-        assertThat(buffer.latest(A)).contains(sighting(2, 30));
+        assertThat(buffer.latest(A)).contains(contact(2, 30));
     }
 
     @Test
     void whatIsGivenBackYieldsToWhatWasHeardSince() {
-        buffer.add(sighting(2, 10));
+        buffer.add(contact(2, 10));
         List<LastContact> undelivered = buffer.drain();
-        buffer.add(sighting(2, 50));
+        buffer.add(contact(2, 50));
         buffer.requeue(undelivered);
 
-        assertThat(buffer.drain()).containsExactly(sighting(2, 50));
+        assertThat(buffer.drain()).containsExactly(contact(2, 50));
     }
 
     @Test
     void goneBrokersAreForgotten() {
-        buffer.add(sighting(2, 10));
+        buffer.add(contact(2, 10));
         buffer.keepOnly(Set.of());
 
         assertThat(buffer.drain()).isEmpty();
@@ -57,7 +57,7 @@ class ContactBufferTest {
     }
 
     @Test
-    void noLastSightingIsLostBetweenThreadsThatHearAndTheOneThatDrains() {
+    void noLastContactIsLostBetweenThreadsThatHearAndTheOneThatDrains() {
         int brokers = 50;
         int rounds = 2_000;
         ExecutorService threads = Executors.newFixedThreadPool(4);
@@ -95,7 +95,7 @@ class ContactBufferTest {
         }
     }
 
-    private static LastContact sighting(long epoch, long atNanos) {
+    private static LastContact contact(long epoch, long atNanos) {
         return new LastContact(A, new Epoch(epoch), atNanos, NODE);
     }
 }

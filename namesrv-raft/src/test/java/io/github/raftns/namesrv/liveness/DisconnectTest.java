@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Brokers whose channels were closed (design D11, L1 c). */
+/** Tests when a broker that closed its channels is removed. */
 class DisconnectTest {
     private final LivenessWorld world = new LivenessWorld();
     private final BrokerKey a = LivenessWorld.of("a").identity().key();
@@ -107,9 +107,9 @@ class DisconnectTest {
         assertThat(world.livenessCommands()).isEmpty();
     }
 
-    /** What a member heard before the end is told later, and must not look like a life after it. */
+    /** A heartbeat from before the disconnect is reported later, and must not look like one from after it. */
     @Test
-    void aTestimonyThatTakesLongDoesNotMakeTheLastSignOfLifeYoungerThanTheEnd() {
+    void aQueryReplyThatTakesLongDoesNotMakeTheLastHeartbeatYoungerThanTheDisconnect() {
         connected();
         world.behaves("a", ProbeResult.REFUSED);
         world.service.closed(1, true);
@@ -150,11 +150,11 @@ class DisconnectTest {
     }
 
     @Test
-    void aBrokerIsCountedOnceWhenTheFirstOfTwoVerdictsHadNoWordOfItsFate() {
+    void aBrokerIsCountedOnceWhenTheFirstOfTwoEvictionsHadAnUnknownOutcome() {
         Epoch epoch = world.registered("a");
         world.pass(1_000);
         world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
-        world.log.answerNextWith(new Outcome.Unknown("no word"));
+        world.log.answerNextWith(new Outcome.Unknown("timeout"));
         world.service.closed(1, true);
 
         world.pass(8_000);
@@ -262,7 +262,7 @@ class DisconnectTest {
     }
 
     @Test
-    void butNotOfWhatOneLeaderHadTheTimeToJudge() {
+    void butNotOfWhatOneLeaderHadTheTimeToActOn() {
         connected();
         world.follows();
         world.pass(500);
@@ -292,9 +292,9 @@ class DisconnectTest {
         assertThat(world.isRegistered("a")).isFalse();
     }
 
-    /** Nobody says it again: the term is the same. */
+    /** No member reports the disconnect again, since the term is the same. */
     @Test
-    void aHandOverThatNobodyTakesForgetsNobody() {
+    void aFailedLeadershipTransferForgetsNobody() {
         connected();
         world.behaves("a", ProbeResult.REFUSED);
         world.service.closed(1, true);
@@ -310,7 +310,7 @@ class DisconnectTest {
     }
 
     @Test
-    void whoHasAnsweredTheLastLeaderMayStandStillUnderTheNext() {
+    void whoHasAnsweredTheLastLeaderMayPauseUnderTheNext() {
         connected();
         world.service.closed(1, true);
         world.pass(5_000);
@@ -330,7 +330,7 @@ class DisconnectTest {
         world.pass(500);
         world.service.closed(1, true);
         reportsAreAccepted(1_000);
-        world.heartbeat("a", epoch); // on a connection that has ended since, or by another's word
+        world.heartbeat("a", epoch); // on a connection that has closed since, or reported by another node
 
         world.log.nextTerm();
         world.follows();
@@ -341,7 +341,7 @@ class DisconnectTest {
     }
 
     @Test
-    void aMembersWordCountsForALeaderThatHasJustBegunItsNextTerm() {
+    void aMembersReportCountsForALeaderThatHasJustBegunItsNextTerm() {
         Epoch epoch = connected();
         world.service.closed(1, false);
         world.behaves("a", ProbeResult.REFUSED);
@@ -356,7 +356,7 @@ class DisconnectTest {
     }
 
     @Test
-    void oneThatHungUpBeforeTheTermAndCannotBeDialledKeepsItsLease() {
+    void oneThatDisconnectedBeforeTheTermAndCannotBeDialledKeepsItsLease() {
         Epoch epoch = world.registered("a");
         world.pass(1_000);
         world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
@@ -375,7 +375,7 @@ class DisconnectTest {
     void whoCameBackBeforeTheReportIsNotReported() {
         Epoch epoch = connected();
         world.follows();
-        world.pass(500); // this report is under way
+        world.pass(500); // this report is in flight
         world.service.closed(1, true);
         world.service.opened(a, epoch, 2, LivenessWorld.UNUSABLE_CHANNEL);
         world.forwarder.reported().get(0).word().complete(accepted());
@@ -385,7 +385,7 @@ class DisconnectTest {
     }
 
     @Test
-    void theLeaderTakesAMembersWordForItAndAsksTheBroker() {
+    void theLeaderAcceptsAMembersReportAndProbesTheBroker() {
         Epoch epoch = connected();
         world.service.closed(1, false); // its channel here went before
         world.behaves("a", ProbeResult.REFUSED);
@@ -410,7 +410,7 @@ class DisconnectTest {
     }
 
     @Test
-    void aMembersWordCountsThoughTheRegistrationIsAppliedThereFirst() {
+    void aMembersReportCountsThoughTheRegistrationIsAppliedThereFirst() {
         Epoch next = new Epoch(world.log.window().view().at().index().value() + 1);
         world.service.handleReport(
                 new HeartbeatReport(Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, next, 0))));
@@ -423,7 +423,7 @@ class DisconnectTest {
     }
 
     @Test
-    void oneThatComesBackByAnotherNodeJustBeforeTheVerdictStays() {
+    void oneThatComesBackByAnotherNodeJustBeforeTheEvictionStays() {
         Epoch epoch = connected();
         world.behaves("a", ProbeResult.SILENT);
         world.membersReply(0, false, -1); // whoever has it again has not been told so yet
@@ -478,8 +478,8 @@ class DisconnectTest {
     void noMoreThanTwoHundredAndFiftySixAreAskedAboutAtATimeAndAllGo() {
         world.forwarder.holdInquiries(true);
         for (int i = 0; i < 300; i++) {
-            world.registered(
-                    LivenessWorld.of("b" + i).timeout(10_000 + i)); // one after the other, as the guard sees it
+            world.registered(LivenessWorld.of("b" + i)
+                    .timeout(10_000 + i)); // one after the other, so that self-preservation stays off
         }
         for (int i = 0; i < 700; i++) {
             world.registered(LivenessWorld.of("c" + i));
@@ -502,7 +502,7 @@ class DisconnectTest {
     }
 
     @Test
-    void whoCanBeJudgedDoesNotWaitForHundredsWhoCannot() {
+    void whoCanBeEvictedDoesNotWaitForHundredsWhoCannot() {
         for (int i = 0; i < 1_000; i++) {
             world.registered(LivenessWorld.of("b" + i));
         }

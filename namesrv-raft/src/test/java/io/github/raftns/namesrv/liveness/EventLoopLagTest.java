@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A node that is behind with its sockets takes nobody for silent, by any of the ways to a verdict (decision 64). */
+/** Tests that a node whose event loops lag takes no broker for silent, whatever the cause of the eviction. */
 class EventLoopLagTest {
     private final LivenessWorld world = new LivenessWorld();
     private final BrokerKey a = LivenessWorld.of("a").identity().key();
@@ -20,7 +20,7 @@ class EventLoopLagTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SILENT", "UNREACHABLE"})
-    void whoHungUpIsNotRemovedUntilItIsListenedFor(ProbeResult seemingly) {
+    void whoDisconnectedIsNotRemovedUntilItIsListenedFor(ProbeResult seemingly) {
         connect(world.proven("a"));
         world.lag.fallBehind();
         world.behaves("a", seemingly);
@@ -99,7 +99,7 @@ class EventLoopLagTest {
     @Test
     void aLeaseThatHadEndedByThenIsOver() {
         world.registered("a");
-        world.barrier.hold(); // no verdict yet
+        world.barrier.hold(); // no eviction yet
         world.pass(125_000);
         world.lag.fallBehind();
         world.barrier.release();
@@ -137,7 +137,7 @@ class EventLoopLagTest {
     }
 
     @Test
-    void thoseThatAreDialledAgainKeepNobodyFromItsTurn() {
+    void thoseThatAreDialledAgainStarveNoOthers() {
         world.lag.fallBehind();
         for (int i = 0; i < 100; i++) {
             world.registered(Brokers.broker("b" + i).at("10.0.0." + i + ":10911"));
@@ -149,7 +149,7 @@ class EventLoopLagTest {
     }
 
     @Test
-    void aWitnessTellsOfItsChannel() {
+    void aMemberReportsItsChannel() {
         Epoch epoch = world.registered("a");
         connect(epoch);
         world.follows();
@@ -160,7 +160,7 @@ class EventLoopLagTest {
     }
 
     @Test
-    void aWitnessTellsOfAnAnswerAndSaysNothingOfSilence() {
+    void aMemberReportsAnAnswerAndSaysNothingOfSilence() {
         Epoch epoch = world.proven("a");
         world.follows();
         world.lag.fallBehind();
@@ -175,9 +175,9 @@ class EventLoopLagTest {
 
     private void connect(Epoch epoch) {
         world.service.opened(a, epoch, 1, timeout -> {
-            CompletableFuture<ChannelProbe.Result> word = new CompletableFuture<>();
-            world.time.after(timeout, () -> word.complete(line));
-            return word;
+            CompletableFuture<ChannelProbe.Result> result = new CompletableFuture<>();
+            world.time.after(timeout, () -> result.complete(line));
+            return result;
         });
         world.heartbeat("a", epoch);
         world.pass(500);

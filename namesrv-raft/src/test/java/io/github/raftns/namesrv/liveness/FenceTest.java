@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Brokers that hang (design D12). */
+/** Tests when a broker that hangs is fenced and unfenced. */
 class FenceTest {
     private final LivenessWorld world = new LivenessWorld();
 
@@ -124,21 +124,21 @@ class FenceTest {
         world.pass(100_000);
 
         assertThat(world.livenessCommands()).isEmpty();
-        assertThat(asked).isBetween(5, 15); // before each verdict, not every second
+        assertThat(asked).isBetween(5, 15); // before each eviction attempt, not every second
     }
 
     @Test
-    void aTestimonyTellsWhoAnsweredOnAChannel() {
+    void aQueryReplyTellsWhoAnsweredOnAChannel() {
         Epoch epoch = world.registered("a");
         opened("a", epoch);
         world.pass(500);
 
-        assertThat(testimony(epoch).answers()).isTrue();
+        assertThat(observation(epoch).answers()).isTrue();
         line = ChannelProbe.Result.SILENT;
-        assertThat(testimony(epoch).answers()).isFalse();
+        assertThat(observation(epoch).answers()).isFalse();
     }
 
-    private LivenessReply.Observation testimony(Epoch epoch) {
+    private LivenessReply.Observation observation(Epoch epoch) {
         return world.observe("a", epoch).get(0);
     }
 
@@ -156,13 +156,13 @@ class FenceTest {
     private void opened(String name, Epoch epoch) {
         world.service.opened(key(name), epoch, 1, timeout -> {
             asked++;
-            CompletableFuture<ChannelProbe.Result> word = new CompletableFuture<>();
+            CompletableFuture<ChannelProbe.Result> result = new CompletableFuture<>();
             if (line == ChannelProbe.Result.SILENT) {
-                world.time.after(timeout, () -> word.complete(ChannelProbe.Result.SILENT));
+                world.time.after(timeout, () -> result.complete(ChannelProbe.Result.SILENT));
             } else {
-                word.complete(line);
+                result.complete(line);
             }
-            return word;
+            return result;
         });
     }
 
@@ -251,7 +251,7 @@ class FenceTest {
     }
 
     @Test
-    void oneReturnIsOneUnfenceHoweverManySignsFollow() {
+    void oneReturnIsOneUnfenceHoweverManyHeartbeatsFollow() {
         Epoch epoch = world.proven("a");
         world.behaves("a", ProbeResult.SILENT);
         world.pass(20_300);
@@ -272,7 +272,7 @@ class FenceTest {
     }
 
     @Test
-    void aSignOfLifeLiftsAFence() {
+    void aHeartbeatLiftsAFence() {
         Epoch epoch = world.proven("a");
         world.behaves("a", ProbeResult.SILENT);
         world.pass(20_000);
@@ -284,7 +284,7 @@ class FenceTest {
     }
 
     @Test
-    void aSignOfLifeThatArrivesWhileTheFenceIsInTheLogIsFollowedByAnUnfence() {
+    void aHeartbeatThatArrivesWhileTheFenceIsInTheLogIsFollowedByAnUnfence() {
         Epoch epoch = world.proven("a");
         world.behaves("a", ProbeResult.SILENT);
         world.log.hold();
@@ -317,7 +317,7 @@ class FenceTest {
     }
 
     @Test
-    void aNewLeaderFencesNobodyBeforeItHasBeenInOfficeForTheTime() {
+    void aNewLeaderFencesNobodyBeforeItHasLedForTheFenceTimeout() {
         world.proven("a");
         world.behaves("a", ProbeResult.SILENT);
         world.pass(8_000);
@@ -346,7 +346,7 @@ class FenceTest {
     }
 
     @Test
-    void aLeaderWithoutAMajorityJudgesNobody() {
+    void aLeaderWithoutAMajorityEvictsNobody() {
         world.proven("a");
         world.barrier.loseMajority();
         world.behaves("a", ProbeResult.SILENT);
@@ -358,7 +358,7 @@ class FenceTest {
     }
 
     @Test
-    void aFollowerJudgesAndProbesNobody() {
+    void aFollowerEvictsAndProbesNobody() {
         world.proven("a");
         world.follows();
         world.pass(1_000);
@@ -371,7 +371,7 @@ class FenceTest {
     }
 
     @Test
-    void aSignThatIsToldAgainALittleYoungerDoesNotEndASilence() {
+    void aHeartbeatThatIsReportedAgainALittleYoungerDoesNotEndASilence() {
         Epoch epoch = world.proven("a");
         world.heartbeat("a", epoch);
         world.pass(500);

@@ -46,28 +46,28 @@ class LeaseTableTest {
     }
 
     @Test
-    void aSignOfLifeRenewsFromWhenItWasHeard() {
+    void aHeartbeatRenewsFromWhenItWasHeard() {
         leases.follow(List.of(registered(A, 1, 10_000)), at(0));
-        leases.renew(sighting(A, 1, 4));
+        leases.renew(contact(A, 1, 4));
 
         assertThat(expiredAt(13)).isEmpty();
         assertThat(expiredAt(14)).containsExactly(A);
     }
 
     @Test
-    void anOlderSignOfLifeShortensNothing() {
+    void anOlderHeartbeatShortensNothing() {
         leases.follow(List.of(registered(A, 1, 10_000)), at(0));
-        leases.renew(sighting(A, 1, 8));
-        leases.renew(sighting(A, 1, 3));
+        leases.renew(contact(A, 1, 8));
+        leases.renew(contact(A, 1, 3));
 
         assertThat(expiredAt(17)).isEmpty();
     }
 
     @Test
-    void aSignOfLifeOfAnotherEpochRenewsNothing() {
+    void aHeartbeatOfAnotherEpochRenewsNothing() {
         leases.follow(List.of(registered(A, 5, 10_000)), at(0));
-        leases.renew(sighting(A, 4, 8));
-        leases.renew(sighting(A, 6, 8));
+        leases.renew(contact(A, 4, 8));
+        leases.renew(contact(A, 6, 8));
 
         assertThat(expiredAt(10)).containsExactly(A);
     }
@@ -92,7 +92,7 @@ class LeaseTableTest {
     @Test
     void aChangedTimeoutKeepsTheLeasesStart() {
         leases.follow(List.of(registered(A, 1, 10_000)), at(0));
-        leases.renew(sighting(A, 1, 5));
+        leases.renew(contact(A, 1, 5));
         leases.follow(List.of(registered(A, 1, 30_000)), at(6));
 
         assertThat(expiredAt(34)).isEmpty();
@@ -121,7 +121,7 @@ class LeaseTableTest {
     @Test
     void aLeaseThatWasRenewedAfterThePauseIsNotPushedIntoTheFuture() {
         leases.follow(List.of(registered(A, 1, 10_000)), at(0));
-        leases.renew(sighting(A, 1, 30));
+        leases.renew(contact(A, 1, 30));
         leases.postponeAll(Duration.ofSeconds(30).toNanos(), at(31));
 
         assertThat(expiredAt(40)).isEmpty();
@@ -136,7 +136,7 @@ class LeaseTableTest {
         assertThat(expiredAt(19)).isEmpty();
         assertThat(expiredAt(20)).containsExactly(A);
 
-        leases.renew(sighting(A, 1, 15));
+        leases.renew(contact(A, 1, 15));
 
         assertThat(expiredAt(24)).isEmpty();
         assertThat(leases.spare(A)).isTrue();
@@ -158,7 +158,7 @@ class LeaseTableTest {
                 false);
     }
 
-    private static LastContact sighting(BrokerKey key, long epoch, long seconds) {
+    private static LastContact contact(BrokerKey key, long epoch, long seconds) {
         return new LastContact(key, new Epoch(epoch), at(seconds), new NodeId("n1"));
     }
 

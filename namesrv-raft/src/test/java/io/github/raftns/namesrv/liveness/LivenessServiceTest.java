@@ -45,8 +45,8 @@ class LivenessServiceTest {
     private final ManualTime time = new ManualTime();
     private final LeadershipWatch leadership = new LeadershipWatch();
     private final ScriptedForwarder forwarder = new ScriptedForwarder();
-    private final Verdicts verdicts = new Verdicts();
-    private BrokerDirectory.Snapshot roll = new BrokerDirectory.Snapshot(LogIndex.NONE, List.of());
+    private final RecordingProposer proposer = new RecordingProposer();
+    private BrokerDirectory.Snapshot directory = new BrokerDirectory.Snapshot(LogIndex.NONE, List.of());
     private Duration pauseInNextRoll = Duration.ZERO;
     private Runnable afterNextRoll = () -> {};
     private LivenessService service;
@@ -58,7 +58,7 @@ class LivenessServiceTest {
             public Snapshot take() {
                 time.freeze(pauseInNextRoll);
                 pauseInNextRoll = Duration.ZERO;
-                Snapshot taken = roll;
+                Snapshot taken = directory;
                 afterNextRoll.run();
                 afterNextRoll = () -> {};
                 return taken;
@@ -66,12 +66,12 @@ class LivenessServiceTest {
 
             @Override
             public LogIndex at() {
-                return roll.at();
+                return directory.at();
             }
 
             @Override
             public Optional<Registered> find(BrokerKey broker) {
-                return roll.brokers().stream()
+                return directory.brokers().stream()
                         .filter(each -> each.broker().equals(broker))
                         .findFirst();
             }
@@ -83,7 +83,7 @@ class LivenessServiceTest {
                         current,
                         leadership,
                         forwarder,
-                        verdicts,
+                        proposer,
                         new ScriptedBarrier(),
                         new ScriptedProber(),
                         new ScriptedEventLoopLag(time),
@@ -101,13 +101,13 @@ class LivenessServiceTest {
         registered(1, broker(A, 1, 10_000));
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         advance(10_000);
-        assertThat(verdicts.proposed()).isEmpty();
+        assertThat(proposer.proposed()).isEmpty();
 
         advance(2_000);
 
-        assertThat(verdicts.proposed())
+        assertThat(proposer.proposed())
                 .containsExactly(new ExpireBroker(A, new Epoch(1), new Term(3), DataVersion.INITIAL));
-        assertThat(verdicts.expectedTerms).containsExactly(new Term(3));
+        assertThat(proposer.expectedTerms).containsExactly(new Term(3));
     }
 
     @Test
@@ -119,7 +119,7 @@ class LivenessServiceTest {
             service.recordHeartbeat(A, new Epoch(1));
         }
 
-        assertThat(verdicts.proposed()).isEmpty();
+        assertThat(proposer.proposed()).isEmpty();
     }
 
     @Test
@@ -133,7 +133,7 @@ class LivenessServiceTest {
             assertThat(reply).isEqualTo(new HeartbeatReportResult(true, new Term(3), new LogIndex(1)));
         }
 
-        assertThat(verdicts.proposed()).isEmpty();
+        assertThat(proposer.proposed()).isEmpty();
         advance(500);
         assertThat(service.describe(A, new Epoch(1)))
                 .isEqualTo(new BrokerLiveness(9_100, 900, "n2", ProbePath.NONE, ""));
@@ -153,11 +153,11 @@ class LivenessServiceTest {
         advance(2_000);
 
         assertThat(forwarder.inquired()).hasSize(2);
-        assertThat(verdicts.proposed()).isEmpty();
+        assertThat(proposer.proposed()).isEmpty();
     }
 
     @Test
-    void aSignOfLifeOfAnOldEpochDoesNotKeepTheNewOne() {
+    void aHeartbeatOfAnOldEpochDoesNotKeepTheNewOne() {
         registered(9, broker(A, 9, 10_000));
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         for (int i = 0; i < 12; i++) {
@@ -165,7 +165,7 @@ class LivenessServiceTest {
             service.recordHeartbeat(A, new Epoch(1));
         }
 
-        assertThat(verdicts.proposed())
+        assertThat(proposer.proposed())
                 .containsExactly(new ExpireBroker(A, new Epoch(9), new Term(3), DataVersion.INITIAL));
     }
 
@@ -177,10 +177,10 @@ class LivenessServiceTest {
 
         leadership.publish(Nodes.leads(Nodes.N1, 4));
         advance(10_000);
-        assertThat(verdicts.proposed()).isEmpty();
+        assertThat(proposer.proposed()).isEmpty();
 
         advance(2_000);
-        assertThat(verdicts.proposed())
+        assertThat(proposer.proposed())
                 .containsExactly(new ExpireBroker(A, new Epoch(1), new Term(4), DataVersion.INITIAL));
     }
 
@@ -194,7 +194,7 @@ class LivenessServiceTest {
         leadership.publish(Nodes.leads(Nodes.N1, 5));
         advance(10_000);
 
-        assertThat(verdicts.proposed()).isEmpty();
+        assertThat(proposer.proposed()).isEmpty();
     }
 
     @Test
@@ -203,7 +203,7 @@ class LivenessServiceTest {
         leadership.publish(Nodes.follows(Nodes.N2, 3));
         advance(300_000);
 
-        assertThat(verdicts.proposed()).isEmpty();
+        assertThat(proposer.proposed()).isEmpty();
         assertThat(service.describe(A, new Epoch(1))).isEqualTo(new BrokerLiveness(-1, -1, "", ProbePath.NONE, ""));
     }
 
@@ -214,16 +214,16 @@ class LivenessServiceTest {
         advance(5_000);
 
         time.freeze(Duration.ofSeconds(30));
-        assertThat(verdicts.proposed()).isEmpty();
+        assertThat(proposer.proposed()).isEmpty();
         advance(5_000);
-        assertThat(verdicts.proposed()).isEmpty();
+        assertThat(proposer.proposed()).isEmpty();
 
         advance(2_000);
-        assertThat(verdicts.proposed()).hasSize(1);
+        assertThat(proposer.proposed()).hasSize(1);
     }
 
     @Test
-    void aSignOfLifeFromRightBeforeThePauseIsPushedBackLikeAllOthers() {
+    void aHeartbeatFromRightBeforeThePauseIsPushedBackLikeAllOthers() {
         registered(1, broker(A, 1, 10_000));
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         advance(5_400);
@@ -231,10 +231,10 @@ class LivenessServiceTest {
 
         time.freeze(Duration.ofSeconds(30));
         advance(9_900);
-        assertThat(verdicts.proposed()).isEmpty();
+        assertThat(proposer.proposed()).isEmpty();
 
         advance(2_000);
-        assertThat(verdicts.proposed()).hasSize(1);
+        assertThat(proposer.proposed()).hasSize(1);
     }
 
     @Test
@@ -253,7 +253,7 @@ class LivenessServiceTest {
     }
 
     @Test
-    void aBrokerThatRegistersWhileItsLeaderTakesOfficeDoesNotLeaveAgain() {
+    void aBrokerThatRegistersWhileItsLeaderStartsLeadingDoesNotLeaveAgain() {
         registered(1, broker(A, 1, 10_000));
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         afterNextRoll = () -> registered(2, broker(A, 1, 10_000), broker(B, 2, 10_000));
@@ -273,10 +273,10 @@ class LivenessServiceTest {
         pauseInNextRoll = Duration.ofSeconds(30);
         advance(500);
         advance(4_500);
-        assertThat(verdicts.proposed()).isEmpty();
+        assertThat(proposer.proposed()).isEmpty();
 
         advance(3_000);
-        assertThat(verdicts.proposed()).hasSize(1);
+        assertThat(proposer.proposed()).hasSize(1);
     }
 
     @Test
@@ -284,76 +284,76 @@ class LivenessServiceTest {
         registered(1, broker(A, 1, 10_000));
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         advance(10_000);
-        verdicts.failing = true;
+        proposer.failing = true;
         advance(1_000);
-        assertThat(verdicts.proposed()).isEmpty();
-        verdicts.failing = false;
+        assertThat(proposer.proposed()).isEmpty();
+        proposer.failing = false;
         advance(1_000);
 
-        assertThat(verdicts.proposed()).hasSize(1);
+        assertThat(proposer.proposed()).hasSize(1);
     }
 
     @Test
-    void oneVerdictABrokerIsInFlightAtATime() {
+    void oneEvictionABrokerIsInFlightAtATime() {
         registered(1, broker(A, 1, 10_000), broker(B, 1, 10_000));
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         advance(30_000);
 
-        assertThat(verdicts.proposed())
+        assertThat(proposer.proposed())
                 .containsExactlyInAnyOrder(
                         new ExpireBroker(A, new Epoch(1), new Term(3), DataVersion.INITIAL),
                         new ExpireBroker(B, new Epoch(1), new Term(3), DataVersion.INITIAL));
     }
 
     @Test
-    void aVerdictOfUnknownFateIsReachedAnewWhileItHolds() {
+    void anEvictionOfUnknownOutcomeIsRetriedWhileItIsDue() {
         registered(1, broker(A, 1, 10_000));
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         advance(12_000);
 
-        verdicts.answerLast(new Outcome.Unknown("timeout"));
+        proposer.answerLast(new Outcome.Unknown("timeout"));
         advance(500);
 
-        assertThat(verdicts.proposed()).hasSize(2);
+        assertThat(proposer.proposed()).hasSize(2);
     }
 
     @Test
-    void aVerdictOfUnknownFateIsDroppedWhenTheBrokerWasHeardMeanwhile() {
+    void anEvictionOfUnknownOutcomeIsDroppedWhenTheBrokerWasHeardMeanwhile() {
         registered(1, broker(A, 1, 10_000));
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         advance(12_000);
 
         service.recordHeartbeat(A, new Epoch(1));
-        verdicts.answerLast(new Outcome.NotLeader(""));
+        proposer.answerLast(new Outcome.NotLeader(""));
         advance(5_000);
 
-        assertThat(verdicts.proposed()).hasSize(1);
+        assertThat(proposer.proposed()).hasSize(1);
     }
 
     @Test
-    void aVerdictRefusedForANewerEpochLeavesThatEpochItsFullLease() {
+    void anEvictionRefusedForANewerEpochLeavesThatEpochItsFullLease() {
         registered(1, broker(A, 1, 10_000));
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         advance(12_000);
 
         registered(20, broker(A, 20, 10_000));
-        verdicts.answerLast(new Outcome.Refused(Refusal.STALE_EPOCH, "registered at epoch 20"));
+        proposer.answerLast(new Outcome.Refused(Refusal.STALE_EPOCH, "registered at epoch 20"));
         advance(10_000);
 
-        assertThat(verdicts.proposed()).hasSize(1);
+        assertThat(proposer.proposed()).hasSize(1);
     }
 
     @Test
-    void anAppliedVerdictEndsTheMatter() {
+    void anAppliedEvictionEndsTheMatter() {
         registered(1, broker(A, 1, 10_000));
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         advance(12_000);
 
         registered(2);
-        verdicts.answerLast(new Outcome.Applied(new LogIndex(2), 0));
+        proposer.answerLast(new Outcome.Applied(new LogIndex(2), 0));
         advance(60_000);
 
-        assertThat(verdicts.proposed()).hasSize(1);
+        assertThat(proposer.proposed()).hasSize(1);
     }
 
     @Test
@@ -371,7 +371,7 @@ class LivenessServiceTest {
     }
 
     @Test
-    void aReportHoldsTheLatestSignOfEachBrokerOnceWithItsAge() {
+    void aReportHoldsTheLatestHeartbeatOfEachBrokerOnceWithItsAge() {
         registered(2, broker(A, 1, 0), broker(B, 2, 0));
         leadership.publish(Nodes.follows(Nodes.N2, 3));
         service.recordHeartbeat(A, new Epoch(1));
@@ -418,7 +418,7 @@ class LivenessServiceTest {
     }
 
     @Test
-    void oneReportIsUnderWayAtATime() {
+    void oneReportIsInFlightAtATime() {
         leadership.publish(Nodes.follows(Nodes.N2, 3));
         advance(5_000);
 
@@ -441,7 +441,7 @@ class LivenessServiceTest {
     }
 
     @Test
-    void aNodeThatWasElectedButIsNotInOfficeYetDoesNotReportToItself() {
+    void aNodeThatWasElectedButDoesNotLeadYetDoesNotReportToItself() {
         leadership.publish(Nodes.follows(Nodes.N1, 3));
         advance(2_000);
 
@@ -476,7 +476,7 @@ class LivenessServiceTest {
     }
 
     private void registered(long index, BrokerDirectory.Registered... brokers) {
-        roll = new BrokerDirectory.Snapshot(new LogIndex(index), List.of(brokers));
+        directory = new BrokerDirectory.Snapshot(new LogIndex(index), List.of(brokers));
     }
 
     private static BrokerDirectory.Registered broker(BrokerKey key, long epoch, long timeoutMillis) {
@@ -502,23 +502,23 @@ class LivenessServiceTest {
                 .complete(new HeartbeatReportResult(true, new Term(3), new LogIndex(leaderIndex)));
     }
 
-    private static final class Verdicts implements Proposer {
+    private static final class RecordingProposer implements Proposer {
         private boolean failing;
         private final List<Command> commands = new ArrayList<>();
         private final List<Term> expectedTerms = new ArrayList<>();
-        private final List<CompletableFuture<Outcome>> words = new ArrayList<>();
+        private final List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
 
         List<Command> proposed() {
             return commands;
         }
 
         void answerLast(Outcome outcome) {
-            words.get(words.size() - 1).complete(outcome);
+            outcomes.get(outcomes.size() - 1).complete(outcome);
         }
 
         @Override
         public CompletionStage<Outcome> propose(Command command) {
-            throw new AssertionError("a verdict without its term: " + command);
+            throw new AssertionError("an eviction without its term: " + command);
         }
 
         @Override
@@ -528,9 +528,9 @@ class LivenessServiceTest {
             }
             commands.add(command);
             expectedTerms.add(expectedTerm);
-            CompletableFuture<Outcome> word = new CompletableFuture<>();
-            words.add(word);
-            return word;
+            CompletableFuture<Outcome> result = new CompletableFuture<>();
+            outcomes.add(result);
+            return result;
         }
     }
 }

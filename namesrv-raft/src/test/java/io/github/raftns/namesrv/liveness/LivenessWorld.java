@@ -33,8 +33,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The desk of node 1, which leads in the log's term, with a real machine under it and brokers whose addresses behave as
- * told. Time passes when the test says so. For one thread.
+ * Runs the liveness service of node 1, which leads in the log's term, over a real state machine and scripted broker
+ * addresses. Time passes when the test says so. For one thread.
  */
 final class LivenessWorld {
     /** A channel on which nothing can be asked. */

@@ -10,7 +10,7 @@ import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
 import org.junit.jupiter.api.Test;
 
-/** Which brokers' addresses answer this node. */
+/** Tests how a node finds out which brokers' addresses answer its probes. */
 class ReachabilityTrackerTest {
     private final LivenessWorld world = new LivenessWorld();
 
@@ -46,7 +46,7 @@ class ReachabilityTrackerTest {
         world.pass(10_000);
         world.heartbeat("a", epoch);
         world.pass(1_000);
-        assertThat(world.paths.read()).hasSize(1); // it may have died just after its word
+        assertThat(world.paths.read()).hasSize(1); // it may have died just after its heartbeat
 
         world.pass(10_000);
         world.heartbeat("a", epoch);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The guard against mass expiry (design D13). */
+/** Tests the protection against mass expiry. */
 class SelfPreservationTest {
     private final LivenessWorld world = new LivenessWorld();
 
@@ -130,7 +130,7 @@ class SelfPreservationTest {
     }
 
     @Test
-    void oneBrokerAloneInItsClusterIsNoMass() {
+    void oneBrokerAloneInItsClusterIsNotProtected() {
         world.proven("a");
         world.behaves("a", ProbeResult.SILENT);
 
@@ -174,7 +174,7 @@ class SelfPreservationTest {
     }
 
     @Test
-    void brokersWhoseAddressesRefuseAreNoRiddle() {
+    void brokersWhoseAddressesRefuseAreNotProtected() {
         for (String name : List.of("a", "b", "c", "d")) {
             Epoch epoch = world.proven(name);
             world.service.opened(

@@ -13,7 +13,7 @@ class SuspectSetTest {
     private final SuspectSet suspects = new SuspectSet();
 
     @Test
-    void theLongerDoubtCounts() {
+    void theLongerSuspicionCounts() {
         suspects.add(A, new Epoch(1), 100);
         suspects.add(A, new Epoch(1), 50);
 

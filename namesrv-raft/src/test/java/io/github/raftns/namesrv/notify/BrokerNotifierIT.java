@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Real sockets: brokers that listen, hang up, or are not there. */
+/** Tests notifications over real sockets, to brokers that listen, disconnect, or are not there. */
 @Timeout(60)
 class BrokerNotifierIT {
     private final MemoryStore store = new MemoryStore();
@@ -80,7 +80,7 @@ class BrokerNotifierIT {
     }
 
     @Test
-    void aBrokerThatHangsUpIsDialledAnew() throws IOException {
+    void aBrokerThatDisconnectsIsDialledAnew() throws IOException {
         try (ListeningBroker broker = new ListeningBroker()) {
             come(9, broker.address());
             come(8, "127.0.0.1:1");
@@ -120,7 +120,7 @@ class BrokerNotifierIT {
     }
 
     @Test
-    void whatFindsNoRoomIsDroppedAndCounted() {
+    void whatFindsTheQueueFullIsDroppedAndCounted() {
         notifier.close();
         notifier = notifier(new NoticeLimits(1, 10, Duration.ofSeconds(3)));
         come(9, "127.0.0.1:1");

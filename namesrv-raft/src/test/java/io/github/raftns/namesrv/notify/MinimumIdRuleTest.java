@@ -135,7 +135,7 @@ class MinimumIdRuleTest {
     }
 
     @Test
-    void aRefusedGoodbyeIsToldToNobody() {
+    void aRefusedUnregisterIsToldToNobody() {
         applied(comes(broker(0)), comes(broker(1)));
         assertThat(applied(new UnregisterBroker(broker(0).identity(), new Epoch(1))))
                 .isEmpty();

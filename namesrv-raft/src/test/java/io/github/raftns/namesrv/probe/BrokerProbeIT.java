@@ -79,7 +79,7 @@ class BrokerProbeIT {
         return asked.orTimeout(30, TimeUnit.SECONDS).join();
     }
 
-    /** Asks, and lets the time for it pass once the question has arrived. */
+    /** Asks, and lets the time for it pass once the probe has arrived. */
     private void askInVain() {
         CompletableFuture<ProbeResult> asked = ask();
         broker.next();
@@ -88,7 +88,7 @@ class BrokerProbeIT {
     }
 
     @Test
-    void anAnswerIsAnAnswerThoughItSaysThatTheQuestionIsUnknown() {
+    void anAnswerIsAnAnswerThoughItSaysThatTheProbeIsUnknown() {
         broker.answering(true);
         for (int i = 0; i < 5; i++) {
             assertThat(result(ask())).isEqualTo(ProbeResult.ANSWERED);
@@ -116,7 +116,7 @@ class BrokerProbeIT {
         try (ServerSocket stopped = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             CompletableFuture<ProbeResult> asked = ask("127.0.0.1:" + stopped.getLocalPort(), TIMEOUT);
             await().until(() -> probe.size() == 2); // by the host, as for a process that was stopped
-            await().until(() -> time.pending() == 1); // the dial ended, the question was asked
+            await().until(() -> time.pending() == 1); // the dial ended, the probe was asked
             time.advance(TIMEOUT);
             assertThat(result(asked)).isEqualTo(ProbeResult.SILENT);
         }
@@ -135,7 +135,7 @@ class BrokerProbeIT {
     }
 
     @Test
-    void aHostThatComesBackIsFoundByTheNextDialOfTheSameQuestion() {
+    void aHostThatComesBackIsFoundByTheNextDialOfTheSameProbe() {
         // again when the first dial came to its end by the real clock, before the test moved its own
         await().until(() -> resultOfTwoDials() == ProbeResult.SILENT);
     }
@@ -177,7 +177,7 @@ class BrokerProbeIT {
     }
 
     @Test
-    void aBrokerThatHungUpIsDialledAgain() {
+    void aBrokerThatDisconnectedIsDialledAgain() {
         broker.answering(true);
         for (int i = 1; i <= 20; i++) {
             assertThat(result(ask())).isEqualTo(ProbeResult.ANSWERED);
@@ -187,7 +187,7 @@ class BrokerProbeIT {
     }
 
     @Test
-    void aBrokerThatHangsUpOnTheQuestionIsAskedOnceMoreAndNotForEver() {
+    void aBrokerThatDisconnectsAtTheProbeIsAskedOnceMoreAndNotForEver() {
         CompletableFuture<ProbeResult> asked = ask();
         broker.next();
         broker.hangUp();
@@ -232,7 +232,7 @@ class BrokerProbeIT {
     }
 
     @Test
-    void aLateAnswerIsNoAnswerToTheNextQuestion() throws IOException {
+    void aLateAnswerIsNoAnswerToTheNextProbe() throws IOException {
         askInVain();
         CompletableFuture<ProbeResult> next = ask();
         broker.next();
@@ -263,7 +263,7 @@ class BrokerProbeIT {
     }
 
     @Test
-    void aConnectionThatTakesNoMoreQuestionsIsSilentAndIsKept() {
+    void aConnectionThatTakesNoMoreProbesIsSilentAndIsKept() {
         open(ClientLimits.defaults().withPendingMax(2));
         CompletableFuture<ProbeResult> first = ask();
         broker.next();
