@@ -22,15 +22,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Administration that changes the state: answered when this node shows it. An administrator's tool sends the same
- * command to every node in turn; the leader makes one entry of it ({@code AdminCommandProcessor}), and each node answers what the
- * command says of the state then, so all three hear the same.
+ * Submits administrative writes to the leader, and replies once this node has applied them. {@code mqadmin} sends the
+ * same command to every node in turn. The leader logs it only once ({@code AdminCommandProcessor}), and each node
+ * builds its reply from the resulting state, so all replies agree.
  *
- * <p>A command of unknown fate is answered {@code SYSTEM_BUSY} with a text that says so; its sender may ask again,
- * since each of these commands sets what holds and adds nothing up.
+ * <p>If the outcome is unknown, the reply is {@code SYSTEM_BUSY} with a remark that says so. The sender may retry,
+ * because all these commands are idempotent.
  *
- * <p>A write in a session (design D17) is an entry of its own, whatever the state says, and a repeat of it none: where
- * this node knows what became of it, it says so at once, with or without a leader. Called on event loops.
+ * <p>A write in a native client's session always gets its own log entry, even if it changes nothing, and its retries
+ * get none. If this node already knows the result, it replies at once, with or without a leader. Called on event loops.
  */
 final class AdminWrites {
     private static final Logger LOG = LoggerFactory.getLogger(AdminWrites.class);
@@ -46,9 +46,9 @@ final class AdminWrites {
     }
 
     /**
-     * In the session that the request names, if any.
+     * Submits a write, within the session that the request names, if any.
      *
-     * @param success what is answered when the write holds, given a view that shows it
+     * @param success builds the reply to a successful write from a view that includes it
      */
     void write(RequestContext context, Write write, BiFunction<RouteView, Outcome, Response> success) {
         Optional<WriteNumber> number = context.writeNumber();
@@ -63,12 +63,16 @@ final class AdminWrites {
         } else if (leadership.current().hasLeader()) {
             submit(context, sequenced, success, OutcomeReply::nativeFailure);
         } else {
-            // its sender finds a leader itself, and may know a node that hears one
+            // A native client looks for the leader itself, and may know a node that can reach it.
             context.reply(OutcomeReply.nativeFailure(new Outcome.NotLeader("")));
         }
     }
 
-    /** @param success what is answered when the command holds, given a view that shows it */
+    /**
+     * Submits a command outside any session.
+     *
+     * @param success builds the reply to a successful command from a view that includes it
+     */
     void submit(RequestContext context, Command command, BiFunction<RouteView, Outcome, Response> success) {
         submit(context, command, success, OutcomeReply::failure);
     }

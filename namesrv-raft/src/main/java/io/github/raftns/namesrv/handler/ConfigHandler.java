@@ -12,14 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * 318 and 319. What 318 may change is replicated: an administration command sends it to every node in turn, and each
- * arrival sets the same switches to the same values. One item that cannot be changed refuses the whole request. Called
- * on event loops.
+ * Handles {@code UPDATE_NAMESRV_CONFIG} (code 318) and {@code GET_NAMESRV_CONFIG} (319). Only replicated settings can
+ * be updated. {@code mqadmin} sends the update to every node in turn, and each copy sets the same settings to the same
+ * values. One key that cannot be changed fails the whole request. Called on event loops.
  */
 final class ConfigHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigHandler.class);
 
-    /** Stock's own text. */
+    /** The remark that stock RocketMQ uses. */
     static final String LOCKED = "Can not update config in black list.";
 
     private final NodeConfiguration configuration;
@@ -30,13 +30,13 @@ final class ConfigHandler {
         this.writes = writes;
     }
 
-    /** 319: what holds on this node. */
+    /** Replies with the configuration in effect on this node. */
     void read(RequestContext context) {
         context.reply(Response.ok(PropertiesBody.encode(
                 configuration.values(context.view().configuration().settings()))));
     }
 
-    /** 318: answered once the change shows here. */
+    /** Changes cluster settings, and replies once this node has applied the change. */
     void update(RequestContext context, UpdateConfigRequest request) {
         SortedMap<ClusterSetting, Boolean> switches;
         try {

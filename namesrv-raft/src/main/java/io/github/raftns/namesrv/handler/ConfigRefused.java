@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.handler;
 
-/** A change of the configuration that is not made. The message is one line for whoever asked for it. */
+/** Signals that a configuration update was rejected. The message is one line, meant for the sender of the update. */
 public final class ConfigRefused extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -11,12 +11,12 @@ public final class ConfigRefused extends Exception {
         this.locked = locked;
     }
 
-    /** The key is one that nobody may change. */
+    /** The key may never be changed remotely. */
     public static ConfigRefused locked(String key) {
         return new ConfigRefused(true, key + " is locked", null);
     }
 
-    /** Key or value are wrong. */
+    /** The key or its value is invalid. */
     public static ConfigRefused invalid(Exception problem) {
         return new ConfigRefused(false, problem.getMessage(), problem);
     }

@@ -14,7 +14,11 @@ import io.github.raftns.rpc.server.Peer;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
 
-/** CLASS */
+/**
+ * Reports what happens on client connections to the components that depend on it. Liveness learns that a broker is
+ * active or has disconnected, the isolation monitor learns which connections are open, and the watches of a closed
+ * connection are ended. Called on the connection's event loop.
+ */
 final class ConnectionTracker {
     /** The frames of a connection count as a heartbeat at most this often. Heartbeat reports are no more frequent. */
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(500);
@@ -82,10 +86,17 @@ final class ConnectionTracker {
     }
 
     /**
-     * Whether the end of the connection may mean the end of its brokers (design D11). It does not where they had reason
-     * to give this node up: no answer for too long, a late or bad one shortly before, a standstill, an event loop that
-     * is seconds behind, or a node that hears no leader and may be the one that is cut off. Nor does it ever of native
-     * brokers, which change nodes as they see fit: one that ends without a goodbye is found by its silence.
+     * Returns whether a closed connection suggests that its brokers have died. Only a close by the peer does, and not
+     * if a live broker had a reason to give up on this node:
+     *
+     * <ul>
+     *   <li>a reply is overdue, or a recent one was late or an error;
+     *   <li>this process was paused, or an event loop was seconds behind;
+     *   <li>this node has no contact with a leader, and may itself be the one that is cut off.
+     * </ul>
+     *
+     * <p>It never does for native brokers, which switch nodes freely. One that dies without unregistering is detected
+     * by its missing heartbeats.
      */
     private boolean suggestsFailure(BrokerConnection connection, Ending ending) {
         return ending.byPeer()

@@ -18,21 +18,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a read wait until this node is as fresh as its sender asks (design R4).
+ * Delays a read until this node is as up to date as the sender demands. A native client can ask for a linearizable read
+ * or for a minimum log index. Stock clients always read the local state.
  *
  * <pre>
- * not marked, local, or shown already ----> answered in this turn
- * too many wait already ------------------> SYSTEM_BUSY
- * this node catches up in time -----------> answered from a view that shows it
- * it does not, or nobody leads -----------> BEHIND
+ * stock client, local read, or index already applied ---> answered at once
+ * too many reads are waiting ---------------------------> SYSTEM_BUSY
+ * this node catches up in time -------------------------> answered from the new view
+ * it does not, or there is no leader -------------------> BEHIND
  * </pre>
  *
- * <p>On the event loop of the call's peer, before and after the wait.
+ * <p>Runs on the connection's event loop, both before and after the wait.
  */
 final class FreshReads {
     private static final Logger LOG = LoggerFactory.getLogger(FreshReads.class);
 
-    /** Whatever a sender says: a client that waits for longer had better ask another node. */
+    /** Caps the timeout that a client asks for. Beyond it, the client is better off asking another node. */
     static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
     private final ReadBarrier readBarrier;
@@ -43,14 +44,18 @@ final class FreshReads {
         this.admission = admission;
     }
 
-    /** @param read answers the exchange; runs now, later or never */
+    /**
+     * Runs the read once the view is fresh enough, or replies with an error instead.
+     *
+     * @param read replies to the request; runs now, later or never
+     */
     void whenFresh(RequestContext context, Runnable read) {
         whenFresh(context, context.header().marked() ? context.header().marks().freshness() : Freshness.LOCAL, read);
     }
 
     /**
-     * The same for a request that speaks for a registration: where that is not shown after the wait, it has gone, as an
-     * epoch never comes back.
+     * Runs the action once this node has applied the log entry that created the registration epoch named in the
+     * request, if it names one. If the view lacks that registration then, it is gone for good: epochs are never reused.
      */
     void whenEpochApplied(RequestContext context, Runnable answer) {
         Epoch named = context.namedEpoch();

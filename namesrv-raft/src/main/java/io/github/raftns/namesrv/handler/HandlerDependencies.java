@@ -22,9 +22,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * The rooms and ports that the handlers stand on; filled in by the composition root.
+ * Lists the components of a node from which {@link HandlerWiring} builds the request handlers. No other class reads it.
  *
- * @param condition of this node; any thread, cheap
+ * @param condition supplies this node's health; must be cheap and callable from any thread
  */
 public record HandlerDependencies(
         NodeInfo nodeInfo,

@@ -15,8 +15,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * 100, 101, 102 and 219: the key-value configuration. What is not there is told in stock's own words, and 102 of an
- * item that is not there succeeds, as in stock. Called on event loops.
+ * Handles the key-value configuration requests {@code PUT_KV_CONFIG} (code 100), {@code GET_KV_CONFIG} (101), {@code
+ * DELETE_KV_CONFIG} (102) and {@code GET_KVLIST_BY_NAMESPACE} (219). As in stock RocketMQ, deleting a missing item
+ * succeeds, and reading one fails with the same remark. Called on event loops.
  */
 final class KvHandler {
     private static final String NO_ITEM = "No config item, Namespace: ";

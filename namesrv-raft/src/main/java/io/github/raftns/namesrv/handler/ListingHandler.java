@@ -15,15 +15,19 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * 106, 206, 224, 304, 311, 312 and 313, which walk over the whole state. The view keeps the bodies of 106 and 206,
- * which are asked for all the time, until a change; where encoding is too long for an event loop a worker does it, in a
- * lane of its own, so that a storm of them delays neither lookups nor registrations.
+ * Handles the requests that list all brokers or topics: {@code GET_BROKER_CLUSTER_INFO} (code 106), {@code
+ * GET_ALL_TOPIC_LIST_FROM_NAMESERVER} (206), {@code GET_TOPICS_BY_CLUSTER} (224), {@code GET_SYSTEM_TOPIC_LIST_FROM_NS}
+ * (304) and the three unit topic lists (311 to 313).
+ *
+ * <p>The first two are frequent, so the view caches their bodies until the state changes. Called on event loops. A body
+ * that would take too long there is encoded by a worker, under a separate admission limit, so that a burst of listings
+ * delays neither lookups nor registrations.
  */
 final class ListingHandler {
-    /** So many entries are sorted and encoded within about a millisecond. */
+    /** The longest list that is encoded on the event loop. Sorting and encoding it takes about a millisecond. */
     static final int INLINE_MAX = 1_000;
 
-    /** Stock's own word. */
+    /** Stock RocketMQ's reply when a listing is switched off. */
     private static final Response DISABLED = Response.error(ResponseCode.SYSTEM_ERROR, "disable");
 
     private final AdmissionController admission;
@@ -56,7 +60,7 @@ final class ListingHandler {
         filteredTopics(context, view -> view.unitTopics(request.kind()));
     }
 
-    /** Stock has no switch for it. */
+    /** Lists the system topics. As in stock RocketMQ, no setting disables this listing. */
     void systemTopics(RequestContext context) {
         answer(context, context.view().brokerCount() <= INLINE_MAX, RouteView::systemTopics);
     }

@@ -16,11 +16,13 @@ import io.github.raftns.rpc.time.Timers;
 import java.util.Optional;
 
 /**
- * 105, answered inline on the event loop from the bytes of the view.
+ * Answers a stock client's route lookup ({@code GET_ROUTEINFO_BY_TOPIC}, code 105) on the event loop, with bytes that
+ * the route view has cached.
  *
- * <p>Never an error, never a "no such topic" that this node is not sure of (design R5): a stock producer without a
- * cached route takes any code as leave to create the topic elsewhere. While no leader was heard for too long, a request
- * for an unknown topic is held, looked at once more, and its connection closed, which moves its sender to another node.
+ * <p>It never replies with an error, and replies "no such topic" only if this node is up to date: a stock producer
+ * without a cached route reacts to any error code by creating the topic on default brokers. If this node has had no
+ * contact with a leader for too long, it parks a lookup of an unknown topic, retries it once, and then closes the
+ * connection, which moves the client to another node. See docs/design/read-path.md.
  */
 final class LookupRouteHandler {
     private final LeaderAge leaderAge;
@@ -66,14 +68,14 @@ final class LookupRouteHandler {
         }
     }
 
-    /** Whether there was an answer to give. */
+    /** Replies and returns true, unless the topic is unknown and this node may be out of date. */
     private boolean tryAnswer(RequestContext context, LookupRouteRequest request) {
         Optional<EncodedBody> route = route(context.view(), request);
         if (route.isEmpty()) {
             if (!hasRecentLeaderContact()) {
                 return false;
             }
-            route = route(context.refreshView(), request); // what made this node sure may have brought the topic
+            route = route(context.refreshView(), request); // the leader contact may have added the topic
         }
         if (route.isPresent()) {
             metrics.lookup(LookupResult.FOUND);

@@ -33,8 +33,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The native codes: what this node is, how far it is, and whether its state is that of the others. Reads are local; marks
- * and sessions go through the log. Status and digests are answered inline, tables and recounts on a worker.
+ * Handles the native requests for node status, state verification, sessions and watches, which only the raftns client
+ * sends. Reads are served locally. Marking the state, and opening or closing a session, go through the Raft log. Status
+ * and digests are answered on the event loop, tables and recounts on a worker.
  */
 final class NativeHandler {
     private final LeadershipWatch leadership;
@@ -45,7 +46,7 @@ final class NativeHandler {
     private final WorkerReplies workerReplies;
     private final WatchHandler watches;
 
-    /** @param sessionIdle unused for so long, a session may be evicted */
+    /** @param sessionIdle how long a session may stay unused before it can be evicted */
     NativeHandler(
             LeadershipWatch leadership,
             WriteSubmitter submitter,
@@ -69,7 +70,7 @@ final class NativeHandler {
             return;
         }
         if (request.code() == RequestCode.NODE_STATUS) {
-            // without a permit: whoever looks how a busy node is must hear from it
+            // No permit is needed: an overloaded node must still report its status.
             context.reply(Response.ok(
                     EncodedBody.owning(replies.status(context.view()).toByteArray())));
             return;
@@ -87,7 +88,10 @@ final class NativeHandler {
         }
     }
 
-    /** Without a permit: after the loss of a node its watchers come all at once, and the desk has its own bound. */
+    /**
+     * Starts a watch without a permit: when a node fails, its watchers all arrive at once, and the watch manager has
+     * its own limit.
+     */
     private void watch(RequestContext context, NativeRequest request) {
         try {
             watches.begin(context, request);
@@ -156,7 +160,7 @@ final class NativeHandler {
                 context, permit, () -> EncodedBody.owning(work.get().toByteArray()));
     }
 
-    /** Native senders find a leader themselves: without one they are told at once instead of being held. */
+    /** Submits a command to the log. Without a leader it fails at once, since native clients find one themselves. */
     private void submit(RequestContext context, Permit permit, Command command, Function<Outcome, Response> success) {
         if (!leadership.current().hasLeader()) {
             permit.close();
@@ -186,7 +190,7 @@ final class NativeHandler {
                 .build());
     }
 
-    /** Of the entry that these commands always make. */
+    /** Returns the index of the command's log entry. These commands always create one. */
     private static long index(Outcome outcome) {
         return ((Outcome.Applied) outcome).index().value();
     }

@@ -27,21 +27,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Lookups of native clients: marked 105, and many topics in one round trip. Their senders can bear what stock's cannot
- * (design R5): they are told that nothing has changed, that this node is not sure, and, by {@code SYSTEM_BUSY}, to ask
- * another one when they have waited for too long or too many are under way (O3).
+ * Answers the route lookups of native clients, for one topic ({@code GET_ROUTEINFO_BY_TOPIC}, code 105) or for many
+ * ({@code LOOKUP_TOPICS}, 29020). Unlike stock clients, they handle error codes safely. So they can be told that a
+ * route is unchanged, that this node may be out of date, or, with {@code SYSTEM_BUSY}, to try another node because the
+ * request has waited too long or too many are in flight.
  *
- * <p>An answer about many topics is one cut of the state, and holds the view's own bytes without a copy. It has at most
- * {@link #TOPICS_MAX} topics and, but for a single one, {@link #ROUTE_BYTES_MAX} of routes: it may be shorter than the
- * question, and its asker asks for the rest.
+ * <p>A reply for many topics is read from one view, and refers to the view's cached bytes without copying them. It
+ * holds at most {@link #TOPICS_MAX} topics and {@link #ROUTE_BYTES_MAX} bytes of routes, unless a single route is
+ * larger. The client requests the remaining topics again.
  *
- * <p>On the event loop of the call's peer; long questions go to a worker.
+ * <p>Runs on the connection's event loop. Large requests go to a worker.
  */
 final class NativeLookups {
     static final int TOPICS_MAX = 1_000;
     static final int ROUTE_BYTES_MAX = 1 << 20;
 
-    /** So short a question names a few dozen topics: encoding them all takes less than a millisecond. */
+    /** A request up to this size names a few dozen topics, which take less than a millisecond to encode. */
     static final int INLINE_BYTES_MAX = 2 << 10;
 
     private final IsolationMonitor isolation;
@@ -66,12 +67,12 @@ final class NativeLookups {
         this.workerReplies = workerReplies;
     }
 
-    /** 105, with a tag in request and reply. A lookup with a zone has none. */
+    /** Looks up one topic. Request and reply carry a tag, like an HTTP ETag, unless the lookup is filtered by zone. */
     void lookUpOne(RequestContext context, LookupRouteRequest request) {
         if (shedIfLagging(context)) {
             return;
         }
-        boolean upToDate = isUpToDate(context); // first: what made this node sure may have brought the topic
+        boolean upToDate = isUpToDate(context); // before the view is read: the leader contact may add the topic
         RouteView view = context.refreshView();
         Optional<EncodedBody> route = view.route(request.topic(), request.standardJson(), request.zone());
         if (route.isEmpty()) {
@@ -81,7 +82,7 @@ final class NativeLookups {
                             ? FrameworkReplies.unknownTopic(request.topic().value())
                             : Response.error(
                                     ResponseCode.BEHIND,
-                                    "this node hears no leader and cannot know whether there is a topic "
+                                    "this node has no contact with a leader and cannot know whether there is a topic "
                                             + request.topic()));
             return;
         }
@@ -99,7 +100,7 @@ final class NativeLookups {
         context.reply(Response.ok(fields, route.get()));
     }
 
-    /** {@code LOOKUP_TOPICS}. */
+    /** Looks up all the topics that a {@code LOOKUP_TOPICS} request names. */
     void lookUpMany(RequestContext context, NativeRequest request) {
         if (shedIfLagging(context)) {
             return;
@@ -111,7 +112,7 @@ final class NativeLookups {
         }
     }
 
-    /** In the lane of lists, which keep workers from registrations as well. */
+    /** Shares the admission limit of listings, since both take workers away from registrations. */
     private void onWorker(RequestContext context, NativeRequest request) {
         Optional<Permit> permit = admission.listing();
         if (permit.isEmpty()) {
@@ -163,7 +164,7 @@ final class NativeLookups {
         return Response.ok(answers.joined());
     }
 
-    /** Empty for what cannot be the name of a topic: there surely is none of it. */
+    /** Returns empty for an invalid topic name. Such a topic certainly does not exist. */
     private static Optional<TopicName> topic(TopicQuestion question) {
         try {
             return Optional.of(new TopicName(question.getTopic()));
@@ -176,14 +177,17 @@ final class NativeLookups {
         return Response.error(ResponseCode.SYSTEM_ERROR, "the body of the lookup is not readable: " + why);
     }
 
-    /** A linearizable read has just heard of a majority. */
+    /** Returns whether a topic missing here does not exist. A linearizable read has just been confirmed by a quorum. */
     private boolean isUpToDate(RequestContext context) {
         return (context.header().marked()
                         && context.header().marks().freshness().linearizable())
                 || !isolation.isLeaderSilent();
     }
 
-    /** Says so, too: the time it would take to answer is better spent on those who still wait. */
+    /**
+     * Replies {@code SYSTEM_BUSY} and returns true if the event loop lags: the time is better spent on clients that are
+     * still waiting.
+     */
     private boolean shedIfLagging(RequestContext context) {
         boolean lagging = eventLoopLag.isLong();
         if (lagging) {

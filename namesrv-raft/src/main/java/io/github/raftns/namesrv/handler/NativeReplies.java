@@ -30,7 +30,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Builds the bodies of native replies from what the rooms say. Any thread. */
+/** Builds the protobuf bodies of the replies that {@link NativeHandler} sends. Thread-safe. */
 final class NativeReplies {
     private final NodeInfo nodeInfo;
     private final LeadershipWatch leadership;

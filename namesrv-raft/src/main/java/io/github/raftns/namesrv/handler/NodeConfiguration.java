@@ -4,20 +4,19 @@ import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.namesrv.command.ClusterSettings;
 import java.util.SortedMap;
 
-/** Port: the configuration of this node, as requests 318 and 319 see it. Any thread; never blocks. */
+/** Gives {@link ConfigHandler} access to this node's configuration. Implementations are thread-safe and never block. */
 public interface NodeConfiguration {
     /**
-     * Every key that has a value, with that value, sorted; secrets are masked.
+     * Returns every key that has a value, sorted, with secrets masked.
      *
-     * @param settings the switches of the whole cluster as they stand
+     * @param settings the current cluster-wide settings
      */
     SortedMap<String, String> values(ClusterSettings settings);
 
     /**
-     * What a request to change all of these amounts to: the switches to set, for nothing else changes while a node
-     * runs.
+     * Validates an update and returns the cluster settings to set. Nothing else can change while a node runs.
      *
-     * @throws ConfigRefused when one of them cannot be changed, so that none is
+     * @throws ConfigRefused if any property cannot be changed; then none is
      */
     SortedMap<ClusterSetting, Boolean> validate(SortedMap<String, String> properties) throws ConfigRefused;
 }

@@ -12,8 +12,9 @@ import io.github.raftns.rpc.model.EncodedBody;
 import java.util.TreeMap;
 
 /**
- * 205 and 327: wipe and add write permission of a broker name (design D14). Answered with the number of its topics,
- * whether or not they stood so already, and 0 for an unknown name, as in stock. Called on event loops.
+ * Handles {@code WIPE_WRITE_PERM_OF_BROKER} (code 205) and {@code ADD_WRITE_PERM_OF_BROKER} (327), which set and clear
+ * a replicated write mask on a broker name. As in stock RocketMQ, the reply counts the name's topics whether or not
+ * their permission changed, and is 0 for an unknown name. Called on event loops.
  */
 final class PermissionHandler {
     private final AdminWrites writes;
@@ -24,7 +25,7 @@ final class PermissionHandler {
 
     void handle(RequestContext context, ChangePermissionRequest request) {
         String field = request.writable() ? "addTopicCount" : "wipeTopicCount";
-        // the desk puts the leader's time in
+        // The controller replaces the 0 with the leader's time.
         writes.write(context, new ChangePermission(request.broker(), request.writable(), 0), (view, outcome) -> {
             TreeMap<String, String> fields = new TreeMap<>();
             fields.put(field, Long.toString(count(view, outcome, request.broker())));

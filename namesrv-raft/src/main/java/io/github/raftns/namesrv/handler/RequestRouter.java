@@ -42,7 +42,24 @@ import io.github.raftns.rpc.server.RequestHandler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** CLASS */
+/**
+ * Dispatches each decoded request on the client port to its handler. {@code rpc.server} calls it on the connection's
+ * event loop. Connection events are passed on to the {@link ConnectionTracker}.
+ *
+ * <p>To add a request code:
+ *
+ * <ol>
+ *   <li>In the {@code rpc} module, add the code to {@link RequestCode}, a request record with a method in {@link
+ *       RequestVisitor}, and a case in {@code RequestDecoder}.
+ *   <li>Implement the new visitor method in {@link Dispatch}. Wrap a read in {@link FreshReads#whenFresh}, and send a
+ *       write through {@link AdminWrites}.
+ *   <li>If it needs a new handler class, add that to {@link Handlers} and build it in {@link HandlerWiring}.
+ * </ol>
+ *
+ * <p>A native request (one with a protobuf body, which only the raftns client sends) needs no record of its own. Add
+ * its code to the native codes in {@code RequestDecoder}, so that it arrives as a {@link NativeRequest}, and give it a
+ * case in {@link NativeHandler}.
+ */
 public final class RequestRouter implements RequestHandler {
     private static final Logger LOG = LoggerFactory.getLogger(RequestRouter.class);
 
@@ -93,7 +110,7 @@ public final class RequestRouter implements RequestHandler {
 
     @Override
     public boolean handleBeginning(Call call, int missingBytes) {
-        // native brokers do not repeat their tables
+        // Native brokers do not repeat their topic tables.
         return !call.header().marked()
                 && call.request() instanceof RegisterBrokerRequest request
                 && handlers.registerBroker().renewByBeginning(call, request, missingBytes);
@@ -114,7 +131,7 @@ public final class RequestRouter implements RequestHandler {
         connections.closed(peer, ending);
     }
 
-    /** Stock's own text. */
+    /** Returns the reply to an unknown request code, with stock RocketMQ's text. */
     static Response notSupported(int code) {
         return Response.error(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, " request type " + code + " not supported");
     }
@@ -140,8 +157,7 @@ public final class RequestRouter implements RequestHandler {
         }
 
         @Override
-        @SuppressWarnings(
-                "IllegalCatch") // R5: a stock producer reacts to any error code by creating the topic elsewhere
+        @SuppressWarnings("IllegalCatch") // on any error code a stock producer creates the topic on default brokers
         public Void on(LookupRouteRequest request) {
             if (context.header().marked()) {
                 reads.whenFresh(context, () -> handlers.nativeLookups().lookUpOne(context, request));
@@ -199,7 +215,7 @@ public final class RequestRouter implements RequestHandler {
                         RequestCode.RECOUNT_BUCKET,
                         RequestCode.KV_NAMESPACES -> reads.whenFresh(
                         context, () -> handlers.nativeCodes().handle(context, request));
-                    // what a node says of itself is asked to find out how fresh it is
+                    // The rest never waits. A node's status, for one, is requested to learn how up to date the node is.
                 default -> handlers.nativeCodes().handle(context, request);
             }
             return null;

@@ -8,18 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@link TopicAnswers}, written around the bytes of routes that the view keeps: protobuf's own writer would copy each
- * of them twice. For one thread.
+ * Encodes a {@link TopicAnswers} message around the route bytes that the view has cached. Protobuf's own writer would
+ * copy each route twice. Not thread-safe.
  */
 final class TopicAnswersBody {
-    /** Wire type of what begins with its length. */
+    /** Protobuf's wire type for length-delimited fields. */
     private static final int DELIMITED = 2;
 
     private final List<EncodedBody> parts = new ArrayList<>();
     private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private int routeBytes;
 
-    /** Of all routes so far. */
+    /** Returns the total size of the routes added so far. */
     int routeBytes() {
         return routeBytes;
     }

@@ -14,9 +14,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * 216, which succeeds whatever it finds, as in stock; and 217, which puts the topic on all the broker names it names or
- * on none: one that is not registered is an error that names it, where stock says success and does nothing. Called on
- * event loops.
+ * Handles {@code DELETE_TOPIC_IN_NAMESRV} (code 216) and {@code REGISTER_TOPIC_IN_NAMESRV} (217). As in stock RocketMQ,
+ * a deletion succeeds even if the topic does not exist. A topic is registered on all the given broker names or on none:
+ * an unregistered name fails the request with a remark that names it, where stock reports success and does nothing.
+ * Called on event loops.
  */
 final class TopicHandler {
     private final AdminWrites writes;

@@ -13,7 +13,10 @@ import io.github.raftns.rpc.wire.WatchRequest;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** 29030 and 29031: watches of routes begin and end. What follows is the {@link WatchManager}'s. */
+/**
+ * Decodes the native requests {@code WATCH} (code 29030) and {@code END_WATCH} (29031) and passes them to the {@link
+ * WatchManager}, which pushes route changes to the client. Called on event loops.
+ */
 final class WatchHandler {
     private final WatchManager watches;
 

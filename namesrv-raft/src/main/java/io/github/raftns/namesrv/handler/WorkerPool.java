@@ -9,8 +9,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Threads for what is too long for an event loop: decoding and comparing topic tables, recounting digests. The queue is
- * bounded; a task that finds it full is refused at once with {@link RejectedExecutionException}. Any thread.
+ * Runs work that takes too long for an event loop, such as parsing and diffing topic tables and recounting digests. The
+ * queue is bounded: when it is full, a task is rejected at once with {@link RejectedExecutionException}. Thread-safe.
  */
 public final class WorkerPool implements Executor, AutoCloseable {
     private final ThreadPoolExecutor executor;
@@ -25,18 +25,18 @@ public final class WorkerPool implements Executor, AutoCloseable {
         executor.execute(task);
     }
 
-    /** Tasks waiting for a thread. */
+    /** Returns the number of tasks that are waiting for a thread. */
     public int queued() {
         return executor.getQueue().size();
     }
 
-    /** Takes nothing more in and drops what waits; returns at once. */
+    /** Rejects new tasks and drops the queued ones, without waiting. */
     @Override
     public void close() {
         executor.shutdownNow();
     }
 
-    /** Whether everything has ended within this time after {@link #close}. */
+    /** Waits for the threads to finish after {@link #close}, and returns whether they did in time. */
     public boolean awaitEnd(Duration timeout) throws InterruptedException {
         return executor.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers whose bodies take longer than an event loop has. However the making of one ends, its request is answered and
- * its permit given back. Called on event loops.
+ * Builds a reply on a worker thread when that would take too long on an event loop. The request is answered and its
+ * permit released whether the work succeeds, throws or is rejected. Called on event loops.
  */
 final class WorkerReplies {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerReplies.class);
@@ -30,7 +30,7 @@ final class WorkerReplies {
         respond(context, permit, () -> Response.ok(work.get()));
     }
 
-    /** The same where the work may find that there is another answer. */
+    /** Like {@link #answer}, for work that also chooses the response code. */
     void respond(RequestContext context, Permit permit, Supplier<Response> work) {
         try {
             CompletableFuture.supplyAsync(work, workers)

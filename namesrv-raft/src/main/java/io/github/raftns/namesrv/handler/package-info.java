@@ -1,10 +1,24 @@
 /**
- * The door: one handler a request; outcome to response in one file; and the leader's desk, where a registration becomes
- * a difference.
+ * Receives every request that arrives on the client port and dispatches it to a handler. This package also holds the
+ * handlers for lookups, listings, administration and the native request codes. The handlers for requests from brokers
+ * are in {@code registration}.
  *
- * <p>Owns what is known of each connection and the cache of registrations known to add nothing. Handlers run on event
- * loops, big bodies on workers. May know {@code admission}, {@code command}, {@code leadership}, {@code liveness},
- * {@code read}, {@code session}, {@code view}, {@code watch}, {@code observe}, {@code rpc.message}, {@code rpc.model},
- * {@code rpc.codec}, {@code rpc.wire}, {@code rpc.server} and {@code rpc.time}.
+ * <p>A request meets these classes in order:
+ *
+ * <ol>
+ *   <li>{@code RequestRouter} is called by {@code rpc.server} with the decoded request and picks its handler. Its class
+ *       comment explains how to add a request code.
+ *   <li>{@code FreshReads} delays a read until this node is as up to date as a native client demands.
+ *   <li>A handler answers. Reads use the immutable {@code RouteView} ({@code LookupRouteHandler}, {@code
+ *       NativeLookups}, {@code ListingHandler}, {@code NativeHandler}). Writes go through {@code AdminWrites} to the
+ *       {@code WriteSubmitter} ({@code KvHandler}, {@code TopicHandler}, {@code PermissionHandler}, {@code
+ *       ConfigHandler}).
+ *   <li>{@code ConnectionTracker} reports activity and disconnects of brokers to liveness.
+ * </ol>
+ *
+ * <p>{@code HandlerWiring} builds all of them from {@code HandlerDependencies}.
+ *
+ * <p>Handlers run on the Netty event loop of the connection, never block, and keep no mutable state. Long replies are
+ * encoded on the {@code WorkerPool}.
  */
 package io.github.raftns.namesrv.handler;

@@ -24,28 +24,28 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Brings a registration to the leader, without the topics that the leader knows as well as this node does: a broker with
- * thousands changes one at a time, and tells all nodes of it.
+ * Submits a changed registration to the leader through the {@link WriteSubmitter}, as a diff where possible. A broker
+ * with thousands of topics usually changes one at a time, and reports its whole table to every node.
  *
  * <pre>
- * small difference -------> leader, whose state is the one it was made from ---> its word
- *    ^       '------------> leader, whose state is another
- *    |                         |
- *    '--- differs still ---- this node catches up and compares again --- nothing differs ---> Unchanged
+ * small diff ---> leader: the diff's base is still current ---> the leader's outcome
+ *    ^     '----> leader: the base has changed
+ *    |                |
+ *    '-- differs -- this node catches up and diffs again ---- no difference ---> Unchanged
  *
- * large difference, or the state was another each time: the whole table -------> its word
+ * large diff, or the base changed at every attempt: send the whole table ---> the leader's outcome
  * </pre>
  *
- * <p>Small differences of one broker go one after another, each compared when its turn has come: of those that are made
- * from the same state the leader can take only one (decision 66). Their order is kept as long as none has waited for
- * half of its time; when the line is full, the newcomer is {@link Outcome.Overloaded}.
+ * <p>The small diffs of one broker are sent one at a time, and each is recomputed at the head of the queue, because the
+ * leader can accept only one of several diffs with the same base. They keep their order unless one has waited for half
+ * of its timeout. If the broker's queue is full, the outcome is {@link Outcome.Overloaded}.
  *
- * <p>Any thread; compares on the workers.
+ * <p>Thread-safe. Diffs are computed on workers.
  */
 public final class BrokerWriteQueue {
     private static final int MAX_DIFF_ATTEMPTS = 3;
 
-    /** For one that was read too late: the hold is that much shorter than any broker's patience. */
+    /** The least time that a late request still gets. Brokers wait this much longer than the registration timeout. */
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
 
     private final RouteViewHolder views;
@@ -64,48 +64,48 @@ public final class BrokerWriteQueue {
         this.workers = workers;
     }
 
-    /** A registration on its way. Any thread, one at a time. */
+    /** A registration that is being submitted. Used by one thread at a time. */
     interface Write {
-        /** Without what is known to be no difference from the view that it was last compared with. */
+        /** Returns the registration without the topics that are known to match the view it was last diffed against. */
         Registration changes();
 
         /**
-         * What it would change in this view.
+         * Returns what the registration would change in this view.
          *
-         * @throws CompletionException of a {@link BodyException} when there is no memory for it now
+         * @throws CompletionException caused by a {@link BodyException} if there is no memory to parse it now
          */
         RegistrationDifference diff(RouteView view);
 
         /**
-         * All of it.
+         * Returns the registration with its whole topic table.
          *
-         * @throws CompletionException of a {@link BodyException} when there is no memory for it now
+         * @throws CompletionException caused by a {@link BodyException} if there is no memory to parse it now
          */
         Registration whole();
 
-        /** When it must have been answered, as its broker gives up soon after. */
+        /** Returns when the reply is due. The broker times out soon after. */
         long deadlineNanos();
 
-        /** Of a registration that other nodes may offer to the leader; null of any other. */
+        /** Returns the hash by which other nodes may offer this registration to the leader, or null if it has none. */
         RegistrationHash hash();
 
-        /** Whether it may still come true. */
+        /** Returns false once the broker has disconnected or unregistered, so that the write is not retried. */
         boolean isWanted();
 
-        /** Whether this node may say by itself that the registration stands. */
+        /** Returns whether this node may acknowledge an unchanged registration without the leader. */
         boolean canAnswerLocally();
 
-        /** The state has all of it since this entry, the last one that changed its broker's group. */
+        /** Records that the whole registration is applied as of this revision, the last change to its broker name. */
         void markApplied(LogIndex revision);
     }
 
     private record TimedWrite(Write write, long deadlineNanos) {}
 
     /**
-     * Completes within the hold of registrations, by {@link Write#deadlineNanos} unless that is less than a second away, and
-     * never exceptionally but by a fault.
+     * Submits the registration. The stage completes within the registration timeout, and by {@link Write#deadlineNanos}
+     * unless that is less than a second away. It fails only on an internal error.
      *
-     * @param difference of the changes from what this node shows
+     * @param difference the diff of {@link Write#changes} against this node's view
      */
     CompletionStage<Outcome> submit(Write write, RegistrationDifference difference) {
         long now = clock.nanoTime();
@@ -114,7 +114,7 @@ public final class BrokerWriteQueue {
         long deadline = now + Math.max(left, MIN_TIMEOUT.toNanos());
         TimedWrite timed = new TimedWrite(write, deadline);
         BrokerSender broker = BrokerSender.of(write.changes().broker());
-        boolean queued = difference.isSmall() || queues.any(broker); // a whole table joins those that wait
+        boolean queued = difference.isSmall() || queues.any(broker); // a whole table must not overtake queued diffs
         CompletionStage<Outcome> outcome = queued ? enqueue(broker, timed, difference) : send(timed, difference, 1);
         return outcome.exceptionally(BrokerWriteQueue::overloaded);
     }
@@ -130,13 +130,13 @@ public final class BrokerWriteQueue {
         return outcome.whenComplete((result, fault) -> queues.leave(broker, slot));
     }
 
-    /** Waits for half of its time at most: in a line that only grows, each would get its turn when it is too late. */
+    /** Waits for at most half of the time left. In a growing queue, every write would otherwise start too late. */
     private CompletionStage<Outcome> diffWhenFirst(CompletableFuture<Void> slot, TimedWrite timed) {
         Timers.Timer timer = timers.after(timeLeft(timed).dividedBy(2), () -> slot.complete(null));
         return slot.thenRun(timer::cancel).thenComposeAsync(now -> diffAndSend(timed, 1), workers);
     }
 
-    /** @param compared how often the state was another one, and once more */
+    /** @param attempt 1 at first, and one more each time the diff's base turned out to be outdated */
     private CompletionStage<Outcome> send(TimedWrite timed, RegistrationDifference difference, int attempt) {
         Write write = timed.write();
         if (attempt > MAX_DIFF_ATTEMPTS || !difference.isSmall()) {
@@ -188,7 +188,7 @@ public final class BrokerWriteQueue {
         if (cause instanceof RejectedExecutionException) {
             return new Outcome.Overloaded("workers");
         }
-        if (cause instanceof BodyException) { // its changes were readable, so all that it lacks is room
+        if (cause instanceof BodyException) { // it was parsed once, so only memory can be lacking
             return new Outcome.Overloaded("memory for registrations");
         }
         throw fault instanceof CompletionException known ? known : new CompletionException(fault);

@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where the mappings belong that a table in chunks brings with its last one: to the topics that the chunks before it
- * reported. Those were answered before a broker sends the next, by this node too, so its view shows them. A mapping of
- * a topic that it does not show, one that was deleted for instance, belongs nowhere.
+ * Attaches static topic mappings to topics that were reported in earlier chunks of a split registration. A broker sends
+ * all mappings with its last chunk. It waits for the reply to each chunk before it sends the next, so this node's view
+ * already has the earlier topics. A mapping whose topic is not in the view, for example a deleted one, is ignored.
  */
 final class ChunkMappings {
     private ChunkMappings() {}
 
-    /** The body's table, and the topics of the view that the body has mappings of. */
+    /** Returns the body's table, plus those topics of the view for which the body has only a mapping. */
     static TopicTable attach(RouteView view, BrokerName broker, RegistrationBody body) {
         if (body.strays().isEmpty()) {
             return body.table();

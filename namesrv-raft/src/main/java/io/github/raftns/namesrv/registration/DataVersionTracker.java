@@ -10,24 +10,21 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Tells data versions that say something from those that only move. Brokers from 5.1.4 to 5.3.3 that register in chunks
- * count their data version up with every chunk, whether or not a topic changed (decision 16).
+ * Detects brokers that raise their data version without changing anything, so that their repeats need no log entry.
+ * Brokers 5.1.4 to 5.3.3 that register in chunks raise it with every chunk.
  *
- * <p>Remembered is, for each content of a registration (all but counter and timestamp of its version), the version it
- * came under and how often in a row that was another than the time before. Soft state of this node: forgetting costs
- * entries in the log, never a wrong table. Any thread.
+ * <p>For each registration content (everything but the version's counter and timestamp), it remembers the last version
+ * and how many times in a row the version has changed. The state is local to this node: losing it costs log entries,
+ * but never makes a table wrong. Thread-safe.
  */
 final class DataVersionTracker {
-    /** A table that was changed and changed back moves a version once; twice in a row with nothing new is a clock. */
+    /** Changing a table and changing it back bumps the version once. Two bumps in a row mean that it just counts. */
     static final int BUMPS_TOLERATED = 1;
 
-    /**
-     * Contents of all brokers together: those of hundreds of brokers in chunks, in a few megabytes whatever their
-     * names.
-     */
+    /** The limit for all brokers together. It covers hundreds of chunking brokers in a few megabytes. */
     static final int CONTENTS_MAX = 16_384;
 
-    /** Odd, and without a pattern in its bits. */
+    /** An odd hash multiplier with well-mixed bits. */
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     private record Content(BrokerKey broker, long sum) {}
@@ -36,7 +33,7 @@ final class DataVersionTracker {
 
     private final Map<Content, Seen> seen;
 
-    /** @param contentsMax of all brokers together; the one not seen for longest goes first */
+    /** @param contentsMax the limit for all brokers together; the least recently seen content is evicted first */
     DataVersionTracker(int contentsMax) {
         this.seen = new LinkedHashMap<>(16, 0.75f, true) {
             private static final long serialVersionUID = 1L;
@@ -49,10 +46,10 @@ final class DataVersionTracker {
     }
 
     /**
-     * Notes a registration.
+     * Records a registration.
      *
-     * @return whether its content is an old one, and its version has moved with each of its last arrivals. The same
-     *     version a second time ends that: it has come to rest
+     * @return whether the same content has arrived repeatedly, each time with a new version; false again as soon as a
+     *     version is repeated
      */
     boolean recordAndCheckVersionOnly(Registration registration) {
         Content content = content(registration);
@@ -66,8 +63,8 @@ final class DataVersionTracker {
     }
 
     /**
-     * A sum of hashes: two contents that share one are told apart in the state all the same, where every topic is
-     * compared; at worst a version that says something is not stored.
+     * Hashes the content. A collision cannot corrupt the table, because the diff still compares every topic. At worst,
+     * a meaningful version is not stored.
      */
     private static Content content(Registration registration) {
         TopicTable table = registration.table();

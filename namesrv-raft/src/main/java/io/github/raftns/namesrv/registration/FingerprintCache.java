@@ -12,15 +12,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Registrations known to add nothing, by their fingerprints: found so by parsing and comparing once, recognised without
- * either from then on (design D7, accident A9).
+ * Caches the fingerprints of registrations that are known to change nothing. A broker's periodic repeat is parsed and
+ * diffed once, and from then on recognised by its fingerprint alone.
  *
- * <p>What was found holds for exactly one revision of the broker's group, since the comparison read rows of that group
- * alone; an entry of another revision answers "not known" and is dropped. A broker has up to {@link #PER_BROKER_MAX} of
- * them (a split table comes as that many chunks), the least recently used going first; all brokers together have a
- * limit too.
+ * <p>An entry is valid for exactly one revision of the broker name, since the diff read only that name's rows. At any
+ * other revision it is a miss, and an outdated entry is dropped. Each broker has up to {@link #PER_BROKER_MAX} entries,
+ * one per chunk of a split table, and there is a total limit too. The least recently used are evicted first.
  *
- * <p>Any thread: event loops ask without a lock, workers add. Losing a race costs a parse, never a wrong answer.
+ * <p>Thread-safe: event loops read without a lock, and workers add. A lost race costs a parse, never a wrong answer.
  */
 public final class FingerprintCache {
     /** One for each chunk of the largest split registration that is recognised. */
@@ -31,17 +30,16 @@ public final class FingerprintCache {
     private final AtomicInteger total = new AtomicInteger();
     private final AtomicLong uses = new AtomicLong();
 
-    /** @param totalMax fingerprints of all brokers together */
+    /** @param totalMax the limit on fingerprints for all brokers together */
     public FingerprintCache(int totalMax) {
         if (totalMax < PER_BROKER_MAX) {
-            throw new IllegalArgumentException("at least " + PER_BROKER_MAX + " must fit, not " + totalMax);
+            throw new IllegalArgumentException(
+                    "the cache must hold at least " + PER_BROKER_MAX + " fingerprints, not " + totalMax);
         }
         this.totalMax = totalMax;
     }
 
-    /**
-     * Of a registration that adds nothing: whether it was found to lack topics that the state has ({@link FullTableDetector}).
-     */
+    /** Returns whether a cached registration lacks topics that the state has. See {@link FullTableDetector}. */
     boolean lacksTopics(BrokerKey key, LogIndex revision, RegistrationFingerprint fingerprint) {
         Broker broker = brokers.get(key);
         Known known = broker == null || !broker.revision.equals(revision) ? null : broker.fingerprints.get(fingerprint);
@@ -67,7 +65,7 @@ public final class FingerprintCache {
         return true;
     }
 
-    /** @param revision the one that the comparison was made at; older than what is known already, it is ignored */
+    /** @param revision the revision that was diffed against; ignored if a newer one is already cached */
     void remember(BrokerKey key, LogIndex revision, RegistrationFingerprint fingerprint, boolean lacksTopics) {
         brokers.compute(key, (same, known) -> {
             if (known != null && known.revision.compareTo(revision) > 0) {
@@ -86,7 +84,7 @@ public final class FingerprintCache {
         }
     }
 
-    /** Fingerprints kept now. */
+    /** Returns the number of cached fingerprints. */
     int size() {
         return total.get();
     }
@@ -115,8 +113,8 @@ public final class FingerprintCache {
     private record Known(long use, boolean lacksTopics) {}
 
     /**
-     * Its fingerprints are added and dropped only inside the map's atomic step for its key; they are asked for and
-     * touched outside.
+     * Holds one broker's fingerprints. They are added and dropped only inside the outer map's atomic operation for that
+     * broker, and are read and touched outside it.
      */
     private static final class Broker {
         private final LogIndex revision;
@@ -127,7 +125,7 @@ public final class FingerprintCache {
             this.revision = revision;
         }
 
-        /** How many more there are now. */
+        /** Adds a fingerprint, and returns by how many the count has grown. */
         int add(RegistrationFingerprint fingerprint, Known known) {
             int before = fingerprints.size();
             fingerprints.put(fingerprint, known);

@@ -12,23 +12,24 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a table's own content says about whether it is whole (design D7). Every broker holds a topic named after itself
- * and one named after its cluster, so a table without them is a part. One with them may still be a chunk: that is for
- * {@code RegistrationHistory}.
+ * Decides from its content whether a registration could be a broker's full topic table. The request does not say so,
+ * and only a full table may delete the topics that it lacks. Every broker has a topic named after itself and one named
+ * after its cluster, so a table without both is partial. One with both may still be a chunk, which {@code
+ * RegistrationHistory} detects.
  *
- * <p>Never whole: a slave's table, a copy that may lag behind its master's; and one with static topics, as in stock,
- * since a split table brings all mappings with its last chunk.
+ * <p>A slave's table never counts as full, because it is a copy that may lag behind the master's. As in stock RocketMQ,
+ * neither does a table with static topics, because a split table sends all mappings with its last chunk.
  */
 final class FullTableDetector {
     private FullTableDetector() {}
 
-    /** Whether it could be whole, and the view then has topics that its broker has not. */
+    /** Returns whether the table could be full and lacks topics that the view has for its broker name. */
     static boolean lacksTopics(RouteView view, Registration registration) {
         GroupView group = view.group(registration.broker().name());
         return group != null && couldBeWhole(registration) && countInView(view, registration) < group.topicCount();
     }
 
-    /** Topics of the view that are not in the table, sorted. */
+    /** Returns the topics of the view that are not in the table, sorted. */
     static List<TopicName> missingTopics(RouteView view, Registration registration) {
         Set<TopicName> reported = new HashSet<>();
         registration.table().topics().forEach(topic -> reported.add(topic.name()));
@@ -52,7 +53,7 @@ final class FullTableDetector {
         return self && cluster && registration.broker().id().isMaster();
     }
 
-    /** Topics of the table that the view shows; a deleted one is not. */
+    /** Counts the table's topics that are in the view. Deleted topics are not. */
     private static long countInView(RouteView view, Registration registration) {
         BrokerName name = registration.broker().name();
         return registration.table().topics().stream()

@@ -11,12 +11,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * 904: a sign of life of the registration found at the address, if there is one; code 0, as in stock. Brokers send it
- * oneway, so where the leader says that the registration has gone, only the end of its connection can tell them. Where
- * the leader says nothing in time, a oneway sender is told nothing, as always: a connection closed every few seconds,
- * for every broker, would not make it register, and would be needed again at once.
+ * Handles {@code BROKER_HEARTBEAT} (code 904), which renews the lease of the broker registered at the given address. As
+ * in stock RocketMQ, it succeeds even if there is no such broker.
  *
- * <p>A native broker names the epoch it beats for, is told when that has gone, and when to beat next.
+ * <p>Stock brokers send it oneway. So if the leader reports that the registration is gone, the only way to tell the
+ * broker is to close its connection. If the leader does not reply in time, the connection stays open: closing every
+ * broker's connection every few seconds would not make them register, and they would reconnect at once.
+ *
+ * <p>A native broker names its registration epoch. It is told if that epoch is gone, and when to send the next
+ * heartbeat.
  */
 public final class HeartbeatHandler {
     private final BrokerActivity liveness;
@@ -27,7 +30,7 @@ public final class HeartbeatHandler {
         this.renewals = renewals;
     }
 
-    /** On the event loop of the call's peer. */
+    /** Call it on the connection's event loop. */
     public void handle(RequestContext context, HeartbeatRequest request) {
         MemberRecord member = context.view().memberByAddress(request.name(), request.address());
         if (member == null || !member.cluster().equals(request.cluster()) || !context.matchesEpochOf(member)) {

@@ -23,18 +23,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Whether this node may answer a renewal on its own word, and the leader's word where it may not (design D8).
+ * Decides whether a renewal is acknowledged locally or must be confirmed by the leader, and requests that confirmation.
+ * A renewal is a heartbeat, a data version query or an unchanged registration. It needs confirmation whenever the
+ * broker may have been removed without this node knowing yet:
  *
- * <pre>
- * doubtful is a renewal of a registration that                      since
- *   was not acknowledged on its connection yet                      this node may be the only one that does not know
- *   is fenced here                                                  that it has gone, and its broker has just come
- *   a goodbye is under way for, on this node
- *   {@link BrokerActivity#isSuspect liveness} doubts: closes, verdicts, long silence
- * and every one, while no leader was heard for renewalFreshness, or this node lags behind the one it hears
- * </pre>
+ * <ul>
+ *   <li>the registration has not been acknowledged on this connection before;
+ *   <li>the broker is fenced;
+ *   <li>an unregister of the broker is in flight on this node;
+ *   <li>{@linkplain BrokerActivity liveness} suspects the broker, after a disconnect, a long silence or a decision to
+ *       expire or fence it;
+ *   <li>this node has had no leader contact within {@code renewalFreshness}, or lags behind the leader. This applies to
+ *       all brokers.
+ * </ul>
  *
- * <p>A broker that beats regularly on one connection is in none of these cases: it costs the leader nothing.
+ * <p>A broker that sends regular heartbeats on one connection meets none of these, and costs the leader nothing.
  */
 public final class LeaseRenewals {
     private final LeaderAge leaderAge;
@@ -61,26 +64,26 @@ public final class LeaseRenewals {
         this.freshnessMillis = freshness.toMillis();
     }
 
-    /** Goodbyes that came by this node and are not decided yet. */
+    /** Returns the unregisters that this node has received and that are still in flight. */
     InFlightRequests unregisters() {
         return unregisters;
     }
 
     /**
-     * Registrations that are not answered yet though their connections have ended: a goodbye that comes by a new one
-     * must not be overtaken by them (L5). One of a live connection is no such thing: it may be of the next process.
+     * Returns the registrations in flight whose connections have closed. An unregister on a new connection waits for
+     * them, so that they cannot undo it. Those on open connections are left out: they may come from a restarted broker.
      */
     public InFlightRequests abandoned() {
         return abandoned;
     }
 
-    /** Whether this node, whatever it shows, must not answer any renewal alone. Any thread. */
+    /** Returns whether this node is too far out of date to acknowledge any renewal itself. Any thread may call it. */
     boolean allNeedConfirmation() {
         long age = leaderAge.millis();
         return age < 0 || age > freshnessMillis;
     }
 
-    /** On the connection's event loop; before the renewal is noted as a sign of life. */
+    /** Call it on the connection's event loop, before the renewal is recorded as a heartbeat. */
     boolean needsConfirmation(BrokerConnection connection, MemberRecord member) {
         return allNeedConfirmation()
                 || member.isFenced()
@@ -96,18 +99,18 @@ public final class LeaseRenewals {
                 .isPresent();
     }
 
-    /** On the connection's event loop. */
+    /** Records on the connection, and tells liveness, that this epoch was acknowledged. Call it on the event loop. */
     void acknowledge(Peer peer, BrokerIdentity broker, Epoch epoch) {
         BrokerConnection connection = BrokerConnection.of(peer);
         if (connection.acknowledge(broker, epoch, clock.nanoTime())) {
-            liveness.opened(broker.key(), epoch, peer.connectionId(), timeout -> ask(peer, timeout));
-            if (connection.isClosed()) { // a broker may die before its registration is through
+            liveness.opened(broker.key(), epoch, peer.connectionId(), timeout -> probe(peer, timeout));
+            if (connection.isClosed()) { // the broker may have died while the registration was in flight
                 liveness.closed(peer.connectionId(), connection.closeSuggestsFailure());
             }
         }
     }
 
-    private static CompletionStage<ChannelProbe.Result> ask(Peer peer, Duration timeout) {
+    private static CompletionStage<ChannelProbe.Result> probe(Peer peer, Duration timeout) {
         return peer.ask(OutgoingRequest.ofNobody(), timeout).thenApply(answer -> switch (answer) {
             case ANSWERED -> ChannelProbe.Result.ANSWERED;
             case SILENT -> ChannelProbe.Result.SILENT;
@@ -116,22 +119,22 @@ public final class LeaseRenewals {
     }
 
     /**
-     * The leader's word on whether the registration stands. It is asked once for all renewals of a broker that come by
-     * one connection before the word is there. Completes on that connection's event loop, never exceptionally; where it
-     * stands, it is acknowledged on the connection then. Of several oneway requests only the first hears it.
+     * Asks the leader whether the broker is still registered, and if so acknowledges the epoch on the connection.
+     * Renewals of one broker on one connection share a pending confirmation; of several oneway requests, only the first
+     * gets the result. The stage completes on the connection's event loop, and never exceptionally.
      */
     private CompletionStage<Outcome> confirm(Peer peer, MemberRecord member, boolean oneway) {
         BrokerConnection connection = BrokerConnection.of(peer);
         BrokerSender broker = BrokerSender.of(member.identity());
         CompletableFuture<Outcome> awaited = connection.pendingConfirmation(broker);
         if (awaited != null) {
-            // who wants no answer has asked already; what waits for none must not pile up
+            // The first request acts on the result. Oneway requests have no limit, so their callbacks must not pile up.
             return oneway ? new CompletableFuture<>() : awaited;
         }
         CompletableFuture<Outcome> confirmation = new CompletableFuture<>();
         connection.confirmationStarted(broker, confirmation);
-        // a goodbye that came before comes first
-        unregisters.after(broker, () -> ask(member)
+        // An earlier unregister goes first.
+        unregisters.after(broker, () -> askLeader(member)
                 .whenComplete((outcome, fault) -> peer.execute(() -> {
                     connection.confirmationFinished(broker);
                     if (outcome.isSuccess()) {
@@ -143,15 +146,15 @@ public final class LeaseRenewals {
         return confirmation;
     }
 
-    /** The same for the sender of a request. */
+    /** Asks the leader to confirm the sender's registration. Without a leader, a native sender fails at once. */
     CompletionStage<Outcome> confirm(RequestContext context, MemberRecord member) {
         return context.shouldTryAnotherNode()
                 ? CompletableFuture.completedStage(new Outcome.NotLeader(""))
                 : confirm(context.peer(), member, context.header().oneway());
     }
 
-    private CompletionStage<Outcome> ask(MemberRecord member) {
-        // within a stage, so that whatever throws is a word as well, and the next renewal asks again
+    private CompletionStage<Outcome> askLeader(MemberRecord member) {
+        // Inside a stage, so that an exception becomes an outcome too and the next renewal asks again.
         return CompletableFuture.completedStage(new ControllerRequest.Confirm(member.key(), member.epoch()))
                 .thenCompose(
                         request -> submitter.submit(request, submitter.limits().adminTimeout()))

@@ -10,25 +10,26 @@ import java.time.Duration;
 import java.util.SortedMap;
 
 /**
- * What a native broker is told beside stock's answers. It speaks with one node at a time, so its beats are all that the
- * cluster hears of it: they come more often than stock's registrations. Stateless, any thread.
+ * Builds the parts of a reply that only native brokers get: the next heartbeat interval and the unknown-epoch error. A
+ * native broker talks to one node at a time and its heartbeats are all that the cluster receives from it, so they are
+ * more frequent than a stock broker's registrations. Stateless.
  */
 final class NativeHeartbeats {
-    /** Half of the silence after which a broker that answers nobody is hidden. */
+    /** Half of the time after which an unresponsive broker is fenced. */
     static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(5);
 
-    /** All brokers together; with more than ten thousand of them each beats less often. */
+    /** The heartbeat rate of all brokers together. Above ten thousand brokers, the interval grows. */
     static final int PER_SECOND_MAX = 2_000;
 
-    /** Of the silence that a broker asks to be tolerated. */
+    /** At least this many heartbeats fit into a broker's timeout. */
     private static final int HEARTBEATS_PER_TIMEOUT = 3;
 
     private NativeHeartbeats() {}
 
     /**
-     * Suggests the next beat.
+     * Adds the interval until the next heartbeat to the reply's fields.
      *
-     * @param timeoutMillis how long the broker asks its silence to be tolerated; 0 when it did not say
+     * @param timeoutMillis the heartbeat timeout that the broker asked for, or 0 for the default
      */
     static void suggestInterval(RouteView view, long timeoutMillis, SortedMap<String, String> fields) {
         fields.put(Marker.BEAT, Long.toString(intervalMillis(view.brokerCount(), timeoutMillis)));
@@ -43,7 +44,7 @@ final class NativeHeartbeats {
                 Math.max(DEFAULT_INTERVAL.toMillis(), rateLimited), Math.max(1, tolerated / HEARTBEATS_PER_TIMEOUT));
     }
 
-    /** To one that speaks for a registration that has gone: it must register anew, in full. */
+    /** Returns the reply to a request for an epoch that is gone. The broker must register again with its full table. */
     static Response unknownEpoch(Epoch named) {
         return Response.error(
                 ResponseCode.UNKNOWN_EPOCH, "the broker is not registered under epoch " + named + " any more");

@@ -11,15 +11,15 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * One registration that must be looked into.
+ * Holds a registration that could not be answered from the {@link FingerprintCache}, until it is answered.
  *
- * @param request its own body view is not valid any more
- * @param body a copy on the heap; null when there was no room for one, so that it can only be offered
- * @param needsConfirmation whether this node must not answer it on its own word
- * @param fullTableBase the state beyond which its table is known to hold no topic of its broker; empty for all but a whole
- *     table
- * @param permit for its memory
- * @param hash by which it may be offered to the leader; null when it is too small for that
+ * @param request the decoded header; its body buffer is no longer valid
+ * @param body a heap copy of the body; null if there was no memory for one, so that it can only be offered
+ * @param needsConfirmation whether the leader must confirm it even if it changes nothing
+ * @param fullTableBase the state from which topics missing in this table may be deleted; empty unless the table is
+ *     known to be full
+ * @param permit accounts for its memory
+ * @param hash identifies it in an offer to the leader; null if it is too small to be offered
  */
 record PendingRegistration(
         RequestContext context,
@@ -34,17 +34,17 @@ record PendingRegistration(
         return request.broker().key();
     }
 
-    /** Whether it can be read. */
+    /** Returns whether the body was kept and can be parsed. */
     boolean hasBody() {
         return body != null;
     }
 
-    /** Its broker may have said goodbye since, or hung up to do so on another connection (L5). */
+    /** Returns false once the broker has unregistered, or has disconnected and may unregister on another connection. */
     boolean isWanted() {
         return context.connection().wantsRegistration(request.broker());
     }
 
-    /** Whether its body is of a size to be {@linkplain RegistrationOffers offered}. */
+    /** Returns whether the body is large enough to be {@linkplain RegistrationOffers offered}. */
     boolean isLarge() {
         return hash != null;
     }

@@ -9,14 +9,14 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A line for each broker: one has its turn, the others wait in the order of their coming. Any thread; a turn is given out
- * by the thread that leaves, outside the lock.
+ * Lets one write per broker proceed at a time, while the others wait in arrival order. Thread-safe. The thread that
+ * leaves a queue releases the next write, outside the lock.
  */
 final class PerBrokerQueue {
     private final int waitingMax;
     private final Map<BrokerSender, Queue<CompletableFuture<Void>>> queues = new HashMap<>(); // guarded by this
 
-    /** @param waitingMax behind the first of one line */
+    /** @param waitingMax how many writes of one broker may wait behind the active one */
     PerBrokerQueue(int waitingMax) {
         this.waitingMax = waitingMax;
     }
@@ -26,10 +26,10 @@ final class PerBrokerQueue {
     }
 
     /**
-     * The newcomer's turn, which is complete at once for the first; whoever cannot wait any longer may complete it.
-     * {@link #leave} must follow.
+     * Joins the broker's queue. {@link #leave} must follow.
      *
-     * @return empty when the line is full
+     * @return a future that completes at the head of the queue, and that a caller who cannot wait longer may complete
+     *     itself; empty if the queue is full
      */
     synchronized Optional<CompletableFuture<Void>> enter(BrokerSender broker) {
         Queue<CompletableFuture<Void>> queue = queues.computeIfAbsent(broker, first -> new ArrayDeque<>());

@@ -12,15 +12,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * 322: tells a broker whether it must register again. A sign of life of the registration it finds; never creates one. A
- * fenced one is told to register, which lifts the fence, as stock tells a removed one. A registration that is not
- * complete yet shows its old version here, so its broker is told to send it again.
+ * Handles {@code QUERY_DATA_VERSION} (code 322), with which a broker asks whether it must register again. The request
+ * counts as a heartbeat of an existing registration, and never creates one. A fenced broker is told to register, as
+ * stock RocketMQ tells a removed one, and that lifts the fence. A partly applied registration still has its old
+ * version, so its broker is told to send it again.
  *
- * <p>"Unchanged" is said on the leader's word where this node's own is not enough (design D8). Where the leader refuses
- * or says nothing in time, the broker is told to register: it takes any error code for "unchanged" ({@code
- * BrokerOuterAPI.needRegister} looks at the answer under {@code SUCCESS} only), and a registration is held and judged
- * as one. Sent oneway as a heartbeat, a refused one ends its connection, as with 904. A native broker that names its
- * epoch is told what is the case instead: that it has gone, or that no leader said so in time.
+ * <p>Where {@link LeaseRenewals} requires it, "unchanged" is first confirmed by the leader. If the leader refuses or
+ * does not reply in time, the reply is "changed" and not an error: a stock broker takes any error code for "unchanged"
+ * ({@code BrokerOuterAPI.needRegister} reads only {@code SUCCESS} replies), whereas the registration that follows can
+ * wait for a leader. A refused oneway request, which serves as a heartbeat, closes its connection as in {@link
+ * HeartbeatHandler}. A native broker that names its epoch gets the real cause: the epoch is gone, or no leader replied
+ * in time.
  */
 public final class QueryDataVersionHandler {
     private final BrokerActivity liveness;
@@ -31,7 +33,7 @@ public final class QueryDataVersionHandler {
         this.renewals = renewals;
     }
 
-    /** On the event loop of the call's peer. */
+    /** Call it on the connection's event loop. */
     public void handle(RequestContext context, QueryDataVersionRequest request) {
         Optional<MemberRecord> member = registered(context, request);
         if (member.isEmpty() && context.namedEpoch() != null) {

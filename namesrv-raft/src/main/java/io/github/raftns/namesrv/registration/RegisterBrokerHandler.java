@@ -27,7 +27,38 @@ import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** CLASS */
+/**
+ * Handles {@code REGISTER_BROKER} (code 103), with which a broker reports its address and its topics. A stock broker
+ * repeats the request to every node about every 30 s, usually unchanged. Such a <em>renewal</em> only counts as a
+ * heartbeat; only changes are written to the Raft log.
+ *
+ * <pre>
+ * step, and where it runs             reply if it ends here                             result metric
+ * 1. this class, on the event loop
+ *      fingerprint is cached -------> success, without parsing                          RENEWAL_RECOGNISED
+ *      no admission permit ---------> SYSTEM_BUSY                                       FAILED
+ *      large table of a new broker -> offered to the leader first (RegistrationOffers)
+ * 2. RegistrationProcessor, on a worker: parse, and diff against the route view
+ *      no memory for the table -----> SYSTEM_BUSY                                       FAILED
+ *      malformed body --------------> SYSTEM_ERROR                                      REFUSED
+ *      no difference ---------------> success, and the fingerprint is cached            RENEWAL_PARSED
+ *      only the data version grew --> success, if that keeps happening                  RENEWAL_PARSED
+ *      full table lacks topics -----> success, after they are deleted                   RENEWAL_PARSED
+ * 3. BrokerWriteQueue, then WriteSubmitter, then the leader
+ *      applied on this node --------> success                                           CHANGED
+ *      refused, or timed out -------> see OutcomeReply                                  REFUSED, FAILED
+ * </pre>
+ *
+ * <p>A renewal that {@link LeaseRenewals} does not let this node acknowledge goes to the leader like a change, with its
+ * body, so that a broker which has been removed is registered again at once. A registration that arrives while an
+ * unregister of the same broker is in flight on this node waits for it.
+ *
+ * <p>A native broker (one that uses the raftns client) may name the epoch of its registration. The request is then a
+ * partial update of that registration, and never creates a new one.
+ *
+ * <p>Success is only reported once this node has applied the registration. See {@link RegistrationProcessor}, {@link
+ * BrokerWriteQueue} and {@link RegistrationReplies} for the later steps, and docs/design/write-path.md.
+ */
 public final class RegisterBrokerHandler {
     private static final Logger LOG = LoggerFactory.getLogger(RegisterBrokerHandler.class);
 
@@ -62,13 +93,13 @@ public final class RegisterBrokerHandler {
         this.replies = replies;
     }
 
-    /** On the event loop of the call's peer, while the request's body is valid. */
+    /** Starts a registration. Call it on the connection's event loop, while the request's body is still valid. */
     public void handle(RequestContext context, RegisterBrokerRequest request) {
         RegistrationFingerprint fingerprint =
                 RegistrationFingerprint.of(request, context.header().version());
-        boolean repeated = context.namedEpoch() == null // else it is a part, and proves nothing by what it lacks
+        boolean repeated = context.namedEpoch() == null // a partial update says nothing about missing topics
                 && dropsTopics(context.view())
-                && context.view().member(request.broker().key()) != null // or any name would cost memory
+                && context.view().member(request.broker().key()) != null // unknown names must cost no memory
                 && context.connection().recordAndCheckRepeat(request.broker(), fingerprint);
         boolean needsConfirmation = recordHeartbeatAndCheckConfirmation(context, request.broker());
         boolean unchanged = !needsConfirmation
@@ -86,19 +117,19 @@ public final class RegisterBrokerHandler {
                 ? admission.waitingRegistration(bytes)
                 : admission.registration(bytes, isRegistered(context.view(), request.broker()));
         if (permit.isEmpty() && unchanged) {
-            replies.recognised(context, request); // what it proves can wait
+            replies.recognised(context, request); // a later repeat can delete the missing topics
             return;
         }
         boolean bodyFits = permit.isPresent();
         if (!bodyFits && offered) {
-            permit = admission.registration(0, false); // a place: its broker may have told the leader as well
+            permit = admission.registration(0, false); // no body: the leader may have its own copy
         }
         if (permit.isEmpty()) {
             replies.fail(context, OutcomeReply.overloaded());
             return;
         }
         context.releaseView();
-        // the view of the receive buffer ends with this turn
+        // Copy the body: the receive buffer is reused once this method returns.
         ByteBuffer body = bodyFits
                 ? ByteBuffer.allocate(bytes).put(request.body().duplicate()).flip()
                 : null;
@@ -123,7 +154,7 @@ public final class RegisterBrokerHandler {
         }
     }
 
-    /** On the event loop of the call's peer. */
+    /** Offers the registration to the leader, or has it parsed. Runs on the connection's event loop. */
     private void start(PendingRegistration pending) {
         CompletionStage<Void> decided = offers.shouldOffer(pending)
                 ? offers.offer(pending).thenCompose(outcome -> afterOffer(pending, outcome))
@@ -152,10 +183,11 @@ public final class RegisterBrokerHandler {
     }
 
     /**
-     * Answers a stock broker's renewal that {@link #handle} would recognise. Any other leaves no trace, not even as a sign
-     * of life, which would take the doubt from it. On the event loop of the call's peer.
+     * Answers a stock broker's large renewal from the first bytes of its frame, if {@link #handle} would find it in the
+     * cache. The rest of the frame is then never read. Otherwise does nothing: recording a heartbeat here would let the
+     * complete request skip the leader's confirmation. Call it on the connection's event loop.
      *
-     * @return whether it was answered
+     * @return whether the request was answered
      */
     public boolean renewByBeginning(Call call, RegisterBrokerRequest request, int missingBytes) {
         RouteView view = contexts.currentView();
@@ -175,15 +207,15 @@ public final class RegisterBrokerHandler {
             return false;
         }
         if (dropsTopics(view)) {
-            connection.recordAndCheckRepeat(broker, repeat.get()); // it stands between the one before and the next
+            connection.recordAndCheckRepeat(broker, repeat.get()); // keeps the history free of gaps
         }
         replies.recognised(contexts.create(call, view), request);
         return true;
     }
 
     /**
-     * Also a sign of life of the registration that is renewed, or changed: noted here, as its answer may be long in
-     * coming.
+     * Returns whether the leader must confirm this registration. If the broker is registered, also records a heartbeat
+     * now, because the reply may take long.
      */
     private boolean recordHeartbeatAndCheckConfirmation(RequestContext context, BrokerIdentity broker) {
         if (!isRegistered(context.view(), broker)) {
@@ -213,8 +245,9 @@ public final class RegisterBrokerHandler {
     }
 
     /**
-     * What a repeat proves when the arrival before it was judged in this very state, and found to lack topics: a report
-     * of one of them in between would have moved the revision.
+     * Returns the state from which missing topics may be deleted ({@code deleteTopicWithBrokerRegistration}), or empty.
+     * That requires the previous copy of this registration to have been diffed against this very revision and found to
+     * lack topics. Had one of them been reported in between, the revision would have changed.
      */
     private Optional<Base> fullTableBase(
             RouteView view, RegisterBrokerRequest request, RegistrationFingerprint fingerprint) {

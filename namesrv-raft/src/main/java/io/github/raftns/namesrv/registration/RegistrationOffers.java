@@ -22,36 +22,41 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Offers large registrations of unknown brokers to the leader before this node reads them and sends them there; the
- * leader's own door asks its desk as well. Brokers tell every node, and again when they are refused: without this,
- * hundreds that come at once would have each table read many times.
+ * Sends the leader only the hash of a new broker's large registration (an <em>offer</em>), before this node parses and
+ * forwards the body. Brokers send their table to every node, and again after a failure. Without offers, hundreds of
+ * brokers that start together would have each table parsed many times. The leader's own handlers make offers too.
  *
  * <pre>
- * offered ---- the leader has it too, and it stands ------------------> Unchanged: answered, never read here
- *    ^   '---- the leader has not heard it ----(a second of that)-----> wanted: read here, and sent
- *    |   '---- the leader reads it, or others before it --(time is up)-> Overloaded
- *    '-- a moment later, or a follower --'
- *        when it shows the broker
+ * offer ---> the leader has applied the same registration ---> Unchanged: answered without parsing
+ *   ^   '--> the leader has not received it ---(for 1 s)-----> the body is parsed here and sent
+ *   |   '--> the leader is busy with it, or others --(timeout)-> Overloaded
+ *   '------- repeated shortly, or as soon as a follower has applied the broker
  * </pre>
  *
- * <p>Time is up when there has been no word from a leader for the hold of registrations, or before its broker gives up:
- * one of 5.0 or later waits {@linkplain SubmitLimits#queueTimeout() longer}.
+ * <p>An offer times out if no leader has replied for the registration timeout, and in any case before the broker gives
+ * up. Brokers from 5.0 on wait {@linkplain SubmitLimits#queueTimeout() longer}. Thread-safe.
  */
 public final class RegistrationOffers {
-    /** Its broker sends it to all nodes at once, but the leader may have much to receive. */
+    /**
+     * How long to wait for the leader to get its own copy. The broker sends all copies at once, but the leader may have
+     * much to receive.
+     */
     private static final Duration LEADER_RECEIVE_GRACE = Duration.ofSeconds(1);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    /** When the leader has others before it. A follower hears of the end by itself; hundreds that ask cost more than they learn. */
+    /**
+     * The interval while the leader has a backlog. A follower sees the result in the log anyway, and polls for hundreds
+     * of brokers would cost more than they gain.
+     */
     private static final Duration POLL_INTERVAL_WHEN_QUEUED = Duration.ofSeconds(1);
 
     private static final Outcome QUEUED = new Outcome.Overloaded("registrations");
 
-    /** Ordinal of V5_0_0 in stock's list of versions. */
+    /** The ordinal of {@code V5_0_0} in RocketMQ's version list. */
     private static final int LONG_TIMEOUT_VERSION = 413;
 
-    /** With less time left it would be read in vain. */
+    /** With less time left, the body would be parsed in vain. */
     private static final Duration MIN_TIME_TO_SEND = Duration.ofSeconds(1);
 
     private final RouteViewHolder views;
@@ -60,7 +65,7 @@ public final class RegistrationOffers {
     private final MonotonicClock clock;
     private final Timers timers;
     private final int bytesMin;
-    /** When a leader last said that it {@linkplain Controller#BUSY reads no more}, which holds for all that wait here. */
+    /** When a leader last replied {@link Controller#BUSY}. That reply applies to all offers waiting on this node. */
     private volatile long busyNanos;
 
     public RegistrationOffers(
@@ -83,22 +88,22 @@ public final class RegistrationOffers {
         return shouldOffer(pending.context(), pending.broker(), pending.hash());
     }
 
-    /** A native broker tells one node alone. */
+    /** Returns whether to offer first. A native broker sends its table to one node only, so it gains nothing. */
     boolean shouldOffer(RequestContext context, BrokerKey broker, RegistrationHash hash) {
         return hash != null && !context.header().marked() && isNew(views.view().member(broker));
     }
 
-    /** Nothing that it said has been applied as a whole. */
+    /** Returns whether no registration of this broker has been applied completely yet. */
     private static boolean isNew(MemberRecord member) {
         return member == null || member.dataVersion().equals(DataVersion.INITIAL);
     }
 
-    /** By which it may be offered; null when it is too small for that. */
+    /** Returns the hash that identifies the registration in an offer, or null if the body is too small for one. */
     RegistrationHash hash(ByteBuffer body, RegistrationFingerprint fingerprint) {
         return body.remaining() >= bytesMin ? new RegistrationHash(fingerprint.high(), fingerprint.low()) : null;
     }
 
-    /** When it must have been answered. Only one that is offered may have to wait for others before it. */
+    /** Returns when the reply is due. Only an offered registration may have to queue behind others, and gets longer. */
     long deadlineNanos(PendingRegistration pending) {
         SubmitLimits limits = submitter.limits();
         boolean waitsLonger = pending.context().header().version() >= LONG_TIMEOUT_VERSION && shouldOffer(pending);
@@ -106,7 +111,7 @@ public final class RegistrationOffers {
                 + (waitsLonger ? limits.queueTimeout() : limits.registrationTimeout()).toNanos();
     }
 
-    /** What became of it, unless it {@link #mustBeSent}. Completes by {@link #deadlineNanos}. */
+    /** Offers the registration until it has a final outcome or {@link #mustBeSent}. Completes by its deadline. */
     CompletionStage<Outcome> offer(PendingRegistration pending) {
         return new OfferLoop(pending).send();
     }
@@ -120,14 +125,13 @@ public final class RegistrationOffers {
         return submitter.expect(pending.broker(), pending.hash());
     }
 
-    /** An offer, again and again. Used by one completion at a time, each handing it to the next. */
+    /** Repeats one offer. Used by one completion stage at a time, each of which hands it to the next. */
     private final class OfferLoop {
         private final PendingRegistration pending;
         private final long deadlineNanos;
-        private long
-                lastReplyNanos; // when a leader last said that it has others before; at first, when the broker asked
+        private long lastReplyNanos; // when a leader last reported a backlog; at first, the request's arrival
         private long sentNanos;
-        private boolean missingAtLeader; // by a leader that could have heard it
+        private boolean missingAtLeader; // the leader has not received its own copy
         private long missingSinceNanos; // since when
 
         OfferLoop(PendingRegistration pending) {
@@ -154,7 +158,7 @@ public final class RegistrationOffers {
             if (outcome.equals(Controller.BUSY)) {
                 busyNanos = lastReplyNanos;
             }
-            // what is not known of an offer does no harm: it changes nothing
+            // An unknown outcome is safe to retry: an offer changes nothing.
             boolean later = missingNow || outcome instanceof Outcome.Overloaded || outcome instanceof Outcome.Unknown;
             if (!later) {
                 return CompletableFuture.completedStage(outcome);
@@ -182,7 +186,7 @@ public final class RegistrationOffers {
                     || clock.nanoTime() - laterOfBusyAnd(sentNanos) >= POLL_INTERVAL_WHEN_QUEUED.toNanos();
         }
 
-        /** What the leader was told itself, nobody else need tell it. */
+        /** On the leader there is no other copy to wait for. */
         private boolean isGraceOver() {
             return leadership.current().isLeader()
                     || clock.nanoTime() - missingSinceNanos >= LEADER_RECEIVE_GRACE.toNanos();
@@ -195,7 +199,7 @@ public final class RegistrationOffers {
         }
     }
 
-    /** The later of the two. */
+    /** Returns the given time or that of the leader's last busy reply, whichever is later. */
     private long laterOfBusyAnd(long nanos) {
         long busy = busyNanos;
         return busy - nanos > 0 ? busy : nanos;
@@ -207,7 +211,7 @@ public final class RegistrationOffers {
         return over;
     }
 
-    /** Whether the leader knows it from nobody. */
+    /** Returns whether the leader has no copy of the registration and needs the body. */
     static boolean mustBeSent(Outcome outcome) {
         return outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.BODY_REQUIRED;
     }

@@ -30,7 +30,14 @@ import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** CLASS */
+/**
+ * Parses a registration on a worker thread, diffs it against the route view, and either acknowledges it as unchanged or
+ * submits it to the leader through the {@link BrokerWriteQueue}. This is step 2 in the diagram of {@link
+ * RegisterBrokerHandler}.
+ *
+ * <p>If a large table differs from the applied state in only a few topics, only those are parsed ({@link
+ * TopicTableReader}). Thread-safe; each registration is used by one thread at a time.
+ */
 public final class RegistrationProcessor {
     /** Named after the handler, so that all log events of a registration have one logger. */
     private static final Logger LOG = LoggerFactory.getLogger(RegisterBrokerHandler.class);
@@ -89,11 +96,11 @@ public final class RegistrationProcessor {
         }
     }
 
-    /** On a worker. */
+    /** Parses the changed topics if that is enough, and otherwise the whole table. Runs on a worker. */
     private CompletionStage<Void> parseAndDiff(PendingRegistration pending) {
         try {
             RouteView view = pending.context().refreshView();
-            // a part proves nothing by what it lacks; of a table that does, every topic is wanted
+            // A partial update has no earlier table to compare with, and deleting missing topics needs the whole table.
             boolean mayReadChangesOnly = pending.context().namedEpoch() == null
                     && pending.fullTableBase().isEmpty();
             Optional<TopicTableReader.Report> changes =
@@ -122,7 +129,7 @@ public final class RegistrationProcessor {
             TopicTableReader.Report report,
             RegistrationDifference difference) {
         Registration registration = report.registration();
-        // a native broker counts its version up for a reason, and asks whether it is known
+        // A native broker only raises its data version for a reason, and later queries it, so it is always stored.
         boolean versionOnly = report.isWhole()
                 && !pending.context().header().marked()
                 && dataVersions.recordAndCheckVersionOnly(registration);
@@ -143,7 +150,7 @@ public final class RegistrationProcessor {
         return submit(pending, report, difference);
     }
 
-    /** All renewals also may have become doubtful since it came. */
+    /** Checks the leader contact again, because it may have been lost since the request arrived. */
     private boolean canAnswerLocally(PendingRegistration pending, RouteView view) {
         MemberRecord member = view.member(pending.request().broker().key());
         return !pending.needsConfirmation()
@@ -181,8 +188,9 @@ public final class RegistrationProcessor {
     }
 
     /**
-     * Whatever becomes of it, the registration itself stands. What does not fit one entry goes with later repeats, and
-     * so does what another change came before.
+     * Deletes the topics that a full table no longer contains. The registration succeeds whatever the outcome. Topics
+     * that do not fit one log entry, or whose deletion loses a race with another change, are deleted after a later
+     * repeat.
      */
     private CompletionStage<Void> dropMissingTopics(RequestContext context, Registration registration, Base base) {
         LogIndex index = context.view().at().index();

@@ -27,7 +27,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** CLASS */
+/**
+ * Builds and sends the replies to {@code REGISTER_BROKER} (code 103), and counts each result in the metrics. A success
+ * also counts as a heartbeat, and the connection remembers the acknowledged epoch. Thread-safe.
+ */
 public final class RegistrationReplies {
     private final BrokerActivity liveness;
     private final NodeMetrics metrics;
@@ -58,7 +61,7 @@ public final class RegistrationReplies {
             metrics.registration(RegistrationResult.CHANGED);
             succeed(context, broker, applied.index());
         } else if (outcome instanceof Outcome.Unchanged unchanged) {
-            // another node was first with it
+            // Another node submitted the same change first.
             unchanged(context, broker, unchanged.index());
         } else if (outcome instanceof Outcome.Refused refused) {
             metrics.registration(RegistrationResult.REFUSED);
@@ -68,7 +71,7 @@ public final class RegistrationReplies {
                             : context.failure(outcome));
         } else {
             if (outcome instanceof Outcome.Unknown) {
-                // it may stand, under an epoch that nobody told: a goodbye must ask for it
+                // It may have been applied under an epoch unknown here, so an unregister must look the epoch up.
                 context.peer().execute(() -> context.connection().forget(broker));
             }
             fail(context, context.failure(outcome));
@@ -92,7 +95,7 @@ public final class RegistrationReplies {
 
     private static Response unreadable(BodyException unreadable) {
         return switch (unreadable.kind()) {
-                // stock's own words and its empty fields
+                // the same remark and empty fields as stock RocketMQ
             case CHECKSUM -> new Response(
                     ResponseCode.SYSTEM_ERROR, "crc32 not match", new TreeMap<>(), EncodedBody.EMPTY);
             case NO_ROOM -> Response.error(
@@ -105,8 +108,8 @@ public final class RegistrationReplies {
     }
 
     /**
-     * @param index where the registration is known to stand; a member of a later epoch is another registration, which
-     *     was not acknowledged here
+     * @param index a log index at which the registration is known to be applied; a member with a later epoch is another
+     *     registration, which is not acknowledged here
      */
     private void succeed(RequestContext context, BrokerIdentity broker, LogIndex index) {
         Optional<MemberRecord> registered = Optional.ofNullable(context.view().member(broker.key()))
@@ -128,7 +131,7 @@ public final class RegistrationReplies {
         });
     }
 
-    /** Its presence tells a broker which of its topics are ordered. */
+    /** Returns the reply's body, from which a broker learns which of its topics are ordered. */
     private static EncodedBody orderConfiguration(RouteView view) {
         Configuration configuration = view.configuration();
         if (!configuration.settings().isOn(ClusterSetting.RETURN_ORDER_TOPIC_CONFIG_TO_BROKER)) {
@@ -138,7 +141,7 @@ public final class RegistrationReplies {
         return table == null ? EncodedBody.EMPTY : table;
     }
 
-    /** What a slave is told of its master, when that is live and registered for the same cluster. */
+    /** Returns the master's addresses for a slave, if the master is registered in the same cluster and not fenced. */
     private static SortedMap<String, String> masterFields(RouteView view, BrokerIdentity broker) {
         SortedMap<String, String> fields = new TreeMap<>();
         if (!broker.id().isMaster()) {

@@ -14,19 +14,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What a node reads may have been said long ago: after the node stood still, or when TCP delivers it once a cut has
- * healed. Its sender may have gone since, and a new process have registered at the same address: an old registration
- * would overwrite its topics, an old goodbye would remove it (L5). So the sender is asked something on the same
- * connection. One that has gone does not answer, and the end of its connection comes right behind the last that it said.
+ * Checks that the sender of a register or unregister request is still there, when the request may be old. Requests can
+ * be read long after they were sent: after a pause of this process, or when TCP delivers them once a partition heals.
+ * By then a new broker process may have registered at the same address. An old registration would overwrite its topics,
+ * and an old unregister would remove it.
+ *
+ * <p>The guard sends a probe on the same connection. A sender that is gone does not answer, and the close of its
+ * connection arrives right after its last request.
  */
 public final class StaleRequestGuard {
-    /** Well below what a broker waits for an answer. */
+    /** Well below a broker's request timeout. */
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
-    /** What came of the question. */
+    /** The result of a probe. */
     private enum ProbeResult {
         ANSWERED,
-        /** But is connected: there are clients that hear no questions. */
+        /** No reply, but still connected. Some clients ignore requests from the server. */
         SILENT,
         GONE
     }
@@ -39,7 +42,10 @@ public final class StaleRequestGuard {
         this.clock = clock;
     }
 
-    /** On the event loop of the call's peer; one of the two runs there, in this call unless the node stood still. */
+    /**
+     * Runs one of the two actions on the connection's event loop, where it must be called. Unless this process was
+     * paused recently, {@code onCurrent} runs at once.
+     */
     void check(RequestContext context, Runnable onCurrent, Runnable onStale) {
         if (!pauseDetector.isRecent()) {
             onCurrent.run();
@@ -47,28 +53,28 @@ public final class StaleRequestGuard {
         }
         BrokerConnection connection = context.connection();
         CompletionStage<Boolean> senderAlive = connection.senderProbe(pauseDetector.endedNanos());
-        if (senderAlive == null) { // once for all that it said
+        if (senderAlive == null) { // one probe covers all requests from before the pause
             senderAlive = probe(context).thenApply(answer -> answer == ProbeResult.ANSWERED);
             connection.senderProbeStarted(senderAlive, clock.nanoTime());
         }
         senderAlive.thenAccept(alive -> context.peer().execute(alive && !connection.isClosed() ? onCurrent : onStale));
     }
 
-    /** Asks now whether the sender is connected still; completes on the event loop of the call's peer. */
+    /** Probes whether the sender is still connected. Completes on the connection's event loop. */
     CompletionStage<Boolean> isConnected(RequestContext context) {
         return probe(context).thenApply(answer -> answer != ProbeResult.GONE);
     }
 
-    /** What a sender is told that has gone. Nobody will read it. */
+    /** Returns the reply for a sender that is gone. Nobody is expected to read it. */
     static Response staleReply(RequestContext context) {
-        return context.failure(new Outcome.Unknown("its broker has gone"));
+        return context.failure(new Outcome.Unknown("the broker that sent the request has disconnected"));
     }
 
     private static CompletionStage<ProbeResult> probe(RequestContext context) {
         Peer peer = context.peer();
         CompletableFuture<ProbeResult> result = new CompletableFuture<>();
         peer.ask(OutgoingRequest.ofNobody(), PROBE_TIMEOUT)
-                // in a turn of its own: the end of a connection completes its questions first
+                // As a separate task: a closing connection completes its probes before it is marked closed.
                 .whenComplete((answer, fault) -> peer.execute(() -> result.complete(
                         context.connection().isClosed()
                                 ? ProbeResult.GONE

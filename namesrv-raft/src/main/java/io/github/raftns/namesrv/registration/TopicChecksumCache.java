@@ -9,34 +9,35 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How the tables of masters are written that the state had whole, and at which revision of the broker's group. Soft state of this node: forgetting costs time, never a wrong table. Any thread.
+ * Caches the per-topic checksums of each master's last fully applied table, with the revision of its broker name, so
+ * that {@link TopicTableReader} can skip unchanged topics. The state is local to this node: losing it costs time, but
+ * never makes a table wrong. Thread-safe.
  */
 final class TopicChecksumCache {
-    /** Smaller ones are read as quickly. */
+    /** Smaller tables are just as quick to parse in full. */
     static final int TOPICS_MIN = 128;
 
-    /** Of all brokers together: twelve megabytes. */
+    /** The limit for all brokers together, which takes twelve megabytes. */
     static final int TOPICS_MAX = 1 << 20;
 
-    /** @param revision at which the state had that table whole */
+    /** @param revision the revision at which the whole table was applied */
     record Known(LogIndex revision, TopicChecksums checksums) {}
 
     private final int topicsMax;
-    private final Map<BrokerKey, Known> tables =
-            new LinkedHashMap<>(16, 0.75f, true); // the one not used for longest first
+    private final Map<BrokerKey, Known> tables = new LinkedHashMap<>(16, 0.75f, true); // least recently used first
     private int topics;
 
-    /** @param topicsMax of all brokers together; the one not asked for for longest goes first */
+    /** @param topicsMax the limit for all brokers together; the least recently used table is evicted first */
     TopicChecksumCache(int topicsMax) {
         this.topicsMax = topicsMax;
     }
 
-    /** The latest one of this broker. */
+    /** Returns the checksums of the broker's latest table. */
     synchronized Optional<Known> of(BrokerKey broker) {
         return Optional.ofNullable(tables.get(broker));
     }
 
-    /** The state has that table at this revision; what is known of a later one stays. */
+    /** Records that the table is applied at this revision, unless a later one is already cached. */
     synchronized void remember(LogIndex revision, BrokerKey broker, TopicChecksums checksums) {
         Known before = tables.get(broker);
         if (checksums.size() < TOPICS_MIN
@@ -53,7 +54,7 @@ final class TopicChecksumCache {
         }
     }
 
-    /** Topics known now. */
+    /** Returns the number of cached topics. */
     synchronized int size() {
         return topics;
     }

@@ -17,18 +17,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Reads what registrations say: their whole tables, or only the topics that a broker writes otherwise than when the state
- * was last known to have all of them. Workers.
+ * Parses the topic table in a registration's body, either in full or only the topics whose bytes differ from the
+ * broker's last fully applied table. Runs on workers.
  */
 public final class TopicTableReader {
     /**
-     * A registration as far as it was read.
+     * Holds a registration as far as it was parsed.
      *
-     * @param isWhole whether it has all its topics
-     * @param checksums how its whole table is written
+     * @param isWhole whether all of its topics were parsed
+     * @param checksums the checksums of all topics in the body, parsed or not
      */
     record Report(Registration registration, boolean isWhole, TopicChecksums checksums) {
-        /** Of a registration that changes nothing in the view: whether its table has all topics that the view has of it. */
+        /** For an unchanged registration, returns whether its table has every topic that the view has for its name. */
         boolean hasAllTopics(RouteView view) {
             return checksums.size() >= view.group(registration.broker().name()).topicCount();
         }
@@ -55,14 +55,15 @@ public final class TopicTableReader {
     }
 
     /**
-     * The registration without the topics that the view has as it says; empty when that takes the whole table. Those that
-     * are left may be in the view as well. What the view got since this node last knew it to have the whole table, most
-     * likely the same news by way of another node, must be among them: else the text of a topic says nothing about it.
+     * Parses only the topics that may differ from the view, or returns empty if the whole table must be parsed. The
+     * result may include topics that are unchanged after all. It must include every topic that changed in the view
+     * since the checksums were cached, usually through the same registration arriving at another node. Otherwise an
+     * equal checksum would not prove that a topic matches the view.
      */
     Optional<Report> readChanges(PendingRegistration pending, RouteView view) throws BodyException {
         RegisterBrokerRequest request = pending.request();
         GroupView group = view.group(request.broker().name());
-        // a topic that was deleted may come back by a new data version alone
+        // A new data version alone can bring a deleted topic back.
         if (group == null || group.tombstoneCount() > 0 || request.compressed()) {
             return Optional.empty();
         }
@@ -85,9 +86,9 @@ public final class TopicTableReader {
         return table.topics().stream().map(ReportedTopic::name).collect(Collectors.toSet());
     }
 
-    /** The state has all of that table since this entry, the last one that changed its broker's group. */
+    /** Records that the whole table is applied as of this revision, the last change to its broker name. */
     void markApplied(LogIndex revision, Report report) {
-        // of another member's table the state may have nothing
+        // The state may hold nothing of a slave's table.
         if (report.registration().broker().id().isMaster()) {
             checksumCache.remember(revision, report.registration().broker().key(), report.checksums());
         }

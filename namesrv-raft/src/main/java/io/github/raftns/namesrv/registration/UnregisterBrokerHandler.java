@@ -22,16 +22,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * 104. A goodbye speaks for one registration: the one it names, as a native broker's does, else the one last acknowledged
- * on its connection or, when none was, the one that this node shows at the broker's address (design D6). So a late goodbye of a process that was replaced removes
- * nothing, and one that overtakes a registration sent before it by this node waits for that and speaks for what comes
- * of it (L5): a broker says goodbye to every node that it registered with, by a new connection where it gave the old
- * one up.
+ * Handles {@code UNREGISTER_BROKER} (code 104), which removes a broker from the routes. The request targets exactly one
+ * registration epoch, so that a late request from a replaced process removes nothing. That epoch is the one that a
+ * native broker names, or else the last one acknowledged on the connection, or else the one that this node has at the
+ * broker's address.
  *
- * <p>Renewals of the broker that come by this node meanwhile wait for it.
+ * <p>If an earlier registration of the broker is still in flight on this node, the unregister waits for it and targets
+ * its result. That includes registrations on closed connections: a broker unregisters from every node, on a new
+ * connection if it gave up the old one. Renewals that reach this node in the meantime wait for the unregister.
  *
- * <p>Answered once the removal is applied here. Code 0 also when there is nothing to remove that the goodbye was meant
- * for: stock says so too, and the broker that leaves could do nothing about it.
+ * <p>The reply is sent once this node has applied the removal. As in stock RocketMQ, it is a success even if there was
+ * nothing to remove; a broker that is shutting down could not act on an error.
  */
 public final class UnregisterBrokerHandler {
     private final WriteSubmitter submitter;
@@ -40,7 +41,7 @@ public final class UnregisterBrokerHandler {
     private final LeaseRenewals renewals;
     private final StaleRequestGuard staleRequests;
 
-    /** @param renewals told of each goodbye until it is decided: renewals that come meanwhile wait for it */
+    /** @param renewals tracks each unregister while it is in flight, so that renewals wait for it */
     public UnregisterBrokerHandler(
             WriteSubmitter submitter,
             AdmissionController admission,
@@ -54,18 +55,18 @@ public final class UnregisterBrokerHandler {
         this.staleRequests = staleRequests;
     }
 
-    /** On the event loop of the call's peer. */
+    /** Call it on the connection's event loop. */
     public void handle(RequestContext context, UnregisterBrokerRequest request) {
         Optional<Permit> oneway = context.header().oneway() ? admission.control(0) : Optional.empty();
         if (context.header().oneway() && oneway.isEmpty()) {
-            return; // those that await an answer are counted by their connections, and these by nobody else
+            return; // connections limit only requests that expect a reply, so oneway ones need a permit
         }
         Runnable releasePermit = () -> oneway.ifPresent(Permit::close);
         BrokerConnection connection = context.connection();
         context.releaseView();
         BrokerSender broker = BrokerSender.of(request.broker());
         connection.unregisterReceived(request.broker());
-        // now: one that was delivered late has its end right behind it
+        // Probe now: if the request was delivered late, the close of its connection is right behind it.
         CompletionStage<Boolean> wasConnected = context.namedEpoch() != null
                         || connection.acknowledged(request.broker()).isPresent()
                 ? CompletableFuture.completedStage(true)
@@ -73,9 +74,9 @@ public final class UnregisterBrokerHandler {
         Runnable unregister = () -> {
             Optional<Epoch> acknowledged =
                     Optional.ofNullable(context.namedEpoch()).or(() -> connection.acknowledged(request.broker()));
-            // not before: renewals wait for a goodbye, and a goodbye for the registrations before it
+            // Not earlier, or it could deadlock: registrations wait for an unregister, and it waits for earlier ones.
             renewals.unregisters().begins(broker);
-            // within a stage, so that whatever throws ends it as well
+            // Inside a stage, so that an exception also finishes the unregister.
             CompletableFuture.completedStage(request)
                     .thenCompose(asked -> acknowledged.isPresent()
                             ? submit(context, asked, acknowledged)
@@ -98,8 +99,8 @@ public final class UnregisterBrokerHandler {
     }
 
     /**
-     * Whether it may come true now. A sender that has given up may have a successor after a while, which must not be
-     * removed in its place (L5): what is left of the sender goes by its silence then.
+     * Returns whether the unregister may still be submitted. Once the sender has timed out, a new process may take its
+     * place and must not be removed. The old registration then expires with its lease.
      */
     private boolean isWithinTimeout(RequestContext context) {
         return clock.nanoTime() - context.receivedNanos()
@@ -107,8 +108,8 @@ public final class UnregisterBrokerHandler {
     }
 
     /**
-     * A registration that came by another node may not be shown here yet, and a goodbye that names an older one removes
-     * nothing.
+     * Catches up with the leader before choosing the epoch. A registration that went through another node may not be
+     * applied here yet, and unregistering an older epoch would remove nothing.
      */
     private CompletionStage<Response> afterCatchingUp(
             RequestContext context, UnregisterBrokerRequest request, CompletionStage<Boolean> wasConnected) {
@@ -125,7 +126,7 @@ public final class UnregisterBrokerHandler {
                 .thenCompose(caughtUp -> {
                     context.refreshView();
                     if (targetEpoch(context, request.broker(), Optional.empty()).isPresent()) {
-                        // and since it hung up, what is shown may be its successor's
+                        // If the sender has disconnected, the registration may belong to its successor.
                         return wasConnected.thenCompose(
                                 connected -> connected && !context.connection().isClosed()
                                         ? submit(context, request, Optional.empty())
@@ -165,14 +166,14 @@ public final class UnregisterBrokerHandler {
                 });
     }
 
-    /** There is nothing to remove that was meant: code 0 as in stock, unless the sender named what it meant. */
+    /** Returns success, as stock RocketMQ does, unless the sender named an epoch. */
     private static Response nothingToRemove(RequestContext context) {
         return context.namedEpoch() == null ? Response.ok() : NativeHeartbeats.unknownEpoch(context.namedEpoch());
     }
 
     /**
-     * Empty when this node shows no such registration: one that was acknowledged on this connection was shown here
-     * before that, so it is gone or has been replaced.
+     * Returns the epoch to remove, or empty if the view lacks it. An acknowledged epoch was applied here earlier, so in
+     * that case it has been removed or replaced.
      */
     private static Optional<Epoch> targetEpoch(
             RequestContext context, BrokerIdentity broker, Optional<Epoch> acknowledged) {

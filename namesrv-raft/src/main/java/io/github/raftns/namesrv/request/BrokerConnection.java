@@ -16,20 +16,26 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What is remembered of a connection on which somebody spoke as a broker: which registrations were acknowledged on it,
- * so that a goodbye names the one it was meant for (design D6) and a first renewal is told from a later one (D8); which
- * are not answered yet, so that a goodbye sent after one is not overtaken by it (L5); in which order they came, so that
- * a whole table is told from chunks (D7); and how the last requests were answered, without which its end says nothing
- * (D11). Lives as the peer's attachment; event loop of that peer only, save for its {@link #replies}.
+ * Holds the state of a connection on which a broker has sent requests. It remembers:
+ *
+ * <ul>
+ *   <li>which registrations were acknowledged on it, so that an unregister removes the right epoch, and the first
+ *       renewal on a connection can be confirmed with the leader;
+ *   <li>which registrations are in flight, so that none of them takes effect after a later unregister;
+ *   <li>the order of registrations, to tell a full topic table from the chunks of a split one;
+ *   <li>how recent requests were answered, to decide whether a disconnect suggests that the broker died.
+ * </ul>
+ *
+ * <p>It is attached to the {@link Peer} and confined to that peer's event loop, except where a method says otherwise.
  */
 public final class BrokerConnection {
-    /** Brokers on one connection; a container has a few dozen. */
+    /** The most brokers that are remembered per connection. A broker container has a few dozen. */
     private static final int BROKERS_MAX = 1_024;
 
-    /** Brokers whose registrations are kept in order. */
+    /** The most brokers per connection for which a {@link RegistrationHistory} is kept. */
     private static final int HISTORIES_MAX = 64;
 
-    /** One registration of a broker. */
+    /** Identifies one registration of a broker. */
     public record Registered(BrokerKey broker, Epoch epoch) {}
 
     private final Map<BrokerSender, Registered> acknowledged = new LinkedHashMap<>(4, 0.75f, true) {
@@ -53,15 +59,15 @@ public final class BrokerConnection {
     private final InFlightRequests registrations = new InFlightRequests();
     private final Set<BrokerSender> unregistering = ConcurrentHashMap.newKeySet(1); // read by any thread
     private final ReplyHistory replies = new ReplyHistory();
-    private Registered sole; // null when there is none or more than one
+    private Registered sole; // the only acknowledged broker; null if there are none or several
     private long lastHeartbeatNanos;
     private boolean isNative;
     private volatile boolean closed; // written by the event loop
     private boolean closeSuggestsFailure;
-    private CompletionStage<Boolean> senderProbe; // null until it is asked
+    private CompletionStage<Boolean> senderProbe; // null until the sender is probed
     private long senderProbeNanos;
 
-    /** Null for a peer that never spoke as a broker: a client. */
+    /** Returns the peer's state, or null if it has never sent a broker request, as producers and consumers do not. */
     public static BrokerConnection find(Peer peer) {
         return peer.attachment() instanceof BrokerConnection known ? known : null;
     }
@@ -76,7 +82,10 @@ public final class BrokerConnection {
         return fresh;
     }
 
-    /** Whether that is news to liveness; after the end too, and then the end is news as well. */
+    /**
+     * Records an acknowledged registration, and returns whether it is new on this connection, so that liveness must be
+     * told. If the connection is already closed, liveness must then be told of the close as well.
+     */
     public boolean acknowledge(BrokerIdentity broker, Epoch epoch, long nowNanos) {
         Registered registered = new Registered(broker.key(), epoch);
         boolean known = registered.equals(acknowledged.put(BrokerSender.of(broker), registered));
@@ -86,10 +95,10 @@ public final class BrokerConnection {
     }
 
     /**
-     * The connection is gone.
+     * Records that the connection has closed.
      *
-     * @param abandoned gets the registrations of it that are not answered yet, until they are
-     * @param counts whether that may speak against its brokers
+     * @param abandoned takes over the registrations in flight, until they finish
+     * @param suggestsFailure whether the close suggests that its brokers have died
      */
     public void markClosed(InFlightRequests abandoned, boolean suggestsFailure) {
         closed = true;
@@ -100,38 +109,38 @@ public final class BrokerConnection {
         }
     }
 
-    /** What was acknowledged may not be what stands. */
+    /** Forgets the broker's acknowledged epoch, because it may no longer be the current one. */
     public void forget(BrokerIdentity broker) {
         acknowledged.remove(BrokerSender.of(broker));
         sole = null;
     }
 
-    /** The client on it is ours. */
+    /** Records that the peer is the raftns client. */
     void markNative() {
         isNative = true;
     }
 
     /**
-     * Whether the client on it is ours: one that speaks with one node at a time, leaves it for many reasons, and says so
-     * when its broker ends.
+     * Returns whether the peer is the raftns client. That client talks to one node at a time, leaves a node for many
+     * reasons, and unregisters when its broker stops.
      */
     public boolean isNative() {
         return isNative;
     }
 
-    /** Whether its end may speak against a broker whose registration was acknowledged only after it. */
+    /** Returns whether the close suggests a failure, for a registration that is acknowledged after it. */
     public boolean closeSuggestsFailure() {
         return closeSuggestsFailure;
     }
 
-    /** Any thread. */
+    /** May be called from any thread. */
     public boolean isClosed() {
         return closed;
     }
 
     /**
-     * Whom a frame of any kind on this connection speaks for, once in every interval: the one broker that registered on
-     * it, null where there are several or none.
+     * Returns the registration for which a request of any kind counts as a heartbeat, at most once per interval.
+     * Returns null within the interval, and unless exactly one broker has registered on this connection.
      */
     public Registered takeDueHeartbeat(long nowNanos, long intervalNanos) {
         if (sole == null || nowNanos - lastHeartbeatNanos < intervalNanos) {
@@ -141,7 +150,7 @@ public final class BrokerConnection {
         return sole;
     }
 
-    /** Notes a registration that arrived; see {@link RegistrationHistory#recordAndCheckRepeat}. */
+    /** Records a registration. See {@link RegistrationHistory#recordAndCheckRepeat}. */
     public boolean recordAndCheckRepeat(BrokerIdentity broker, RegistrationFingerprint arrived) {
         return histories
                 .computeIfAbsent(BrokerSender.of(broker), who -> new RegistrationHistory())
@@ -153,13 +162,13 @@ public final class BrokerConnection {
     }
 
     /**
-     * A registration came that is not answered in this turn. {@link #registrationFinished} follows, whatever becomes of it.
+     * Records a registration that is answered asynchronously. {@link #registrationFinished} must follow in all cases.
      */
     public void registrationStarted(BrokerIdentity broker) {
         registrations.begins(BrokerSender.of(broker));
     }
 
-    /** Its registrations under way are not wanted any more, as far as they have not left this node. */
+    /** Cancels the broker's registrations in flight, as far as they have not left this node yet. */
     public void unregisterReceived(BrokerIdentity broker) {
         if (registrations.any(BrokerSender.of(broker))) {
             unregistering.add(BrokerSender.of(broker));
@@ -167,14 +176,14 @@ public final class BrokerConnection {
     }
 
     /**
-     * Whether the broker may be there still: it has neither hung up nor said goodbye behind a registration under way. Any
-     * thread.
+     * Returns false once the broker has disconnected, or has unregistered while a registration was in flight. May be
+     * called from any thread.
      */
     public boolean wantsRegistration(BrokerIdentity broker) {
         return !closed && !unregistering.contains(BrokerSender.of(broker));
     }
 
-    /** It is decided, and acknowledged if it stands. */
+    /** Records that a registration has finished. If it succeeded, it has been acknowledged by now. */
     public void registrationFinished(BrokerIdentity broker) {
         BrokerSender sender = BrokerSender.of(broker);
         registrations.ends(sender);
@@ -183,14 +192,12 @@ public final class BrokerConnection {
         }
     }
 
-    /**
-     * Runs the action once no registration of the broker is under way on this connection: at once, when there is none.
-     */
+    /** Runs the action once the broker has no registration in flight on this connection, which may be at once. */
     public void afterRegistrations(BrokerIdentity broker, Runnable action) {
         registrations.after(BrokerSender.of(broker), action);
     }
 
-    /** The leader's word on a renewal that is awaited already, or null. */
+    /** Returns the confirmation that was requested from the leader for this broker and is still pending, or null. */
     public CompletableFuture<Outcome> pendingConfirmation(BrokerSender broker) {
         return confirmations.get(broker);
     }
@@ -203,7 +210,7 @@ public final class BrokerConnection {
         confirmations.remove(broker);
     }
 
-    /** Whether its peer is still there, as far as that was asked since then; null when it was not. */
+    /** Returns the result of the last probe of the sender, or null if none was started since the given time. */
     public CompletionStage<Boolean> senderProbe(long sinceNanos) {
         return senderProbeNanos - sinceNanos >= 0 ? senderProbe : null;
     }
@@ -213,7 +220,7 @@ public final class BrokerConnection {
         senderProbeNanos = nowNanos;
     }
 
-    /** How its requests were answered; any thread. */
+    /** Returns the history of this connection's replies. May be called from any thread. */
     public ReplyHistory replies() {
         return replies;
     }

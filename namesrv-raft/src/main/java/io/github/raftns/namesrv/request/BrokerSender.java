@@ -5,7 +5,7 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import java.util.Objects;
 
-/** A broker as its requests name it: what heartbeats and goodbyes are matched by, as in stock. */
+/** Identifies a broker by name and address. Heartbeats and unregisters are matched by these, as in stock RocketMQ. */
 public record BrokerSender(BrokerName name, BrokerAddress address) {
     public BrokerSender {
         Objects.requireNonNull(name, "name");

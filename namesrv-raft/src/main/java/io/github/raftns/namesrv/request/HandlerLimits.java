@@ -4,18 +4,18 @@ import io.github.raftns.namesrv.session.SessionLimits;
 import java.time.Duration;
 
 /**
- * What the handlers go by.
+ * Holds the timeouts and size limits of the request handlers.
  *
- * @param maxStaleness a node that has heard no leader for longer is not sure that a topic it does not know does not
- *     exist (R5)
- * @param unknownTopicHold how long a lookup of such a topic is held before its connection is closed; below the 3 s a
- *     client waits
- * @param renewalFreshness on a node whose state is known to be no more than this behind a leader's, a registration that
- *     adds nothing is a renewal; on another one the leader says so (design D8)
- * @param cachedFingerprints fingerprints kept of all brokers together
- * @param offeredBytes the registration of an unknown broker with a body of this size or more is offered to the leader
- *     before it is read here and sent there: its broker tells every node
- * @param sessionIdle told to whoever opens a session: unused for so long, it may be evicted
+ * @param maxStaleness after this long without leader contact, a node no longer claims that an unknown topic does not
+ *     exist
+ * @param unknownTopicHold how long such a node parks a lookup of an unknown topic before it closes the connection; less
+ *     than the client's timeout of 3 s
+ * @param renewalFreshness a node that is at most this far behind the leader may acknowledge an unchanged registration
+ *     itself; any other node asks the leader
+ * @param cachedFingerprints how many fingerprints of unchanged registrations are cached, for all brokers together
+ * @param offeredBytes from this body size on, a new broker's registration is offered to the leader by hash before it is
+ *     parsed and forwarded, since the broker sends it to every node
+ * @param sessionIdle how long a session may stay unused before it can be evicted; reported to the client that opens one
  */
 public record HandlerLimits(
         Duration maxStaleness,

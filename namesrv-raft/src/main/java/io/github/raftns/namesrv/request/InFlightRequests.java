@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which brokers have requests of one kind that are not decided yet, and what waits until they are. Any thread; what
- * waits runs on the thread that ends the last of them, outside the lock.
+ * Counts each broker's requests of one kind that are in flight, and defers actions until they have finished.
+ * Thread-safe. Deferred actions run outside the lock, on the thread that finishes the last request.
  */
 public final class InFlightRequests {
     private final Map<BrokerSender, Requests> requests = new HashMap<>(); // guarded by this
 
-    /** {@link #ends} must follow, whatever becomes of the request. */
+    /** Records the start of a request. {@link #ends} must follow in all cases. */
     public synchronized void begins(BrokerSender broker) {
         requests.computeIfAbsent(broker, any -> new Requests()).count++;
     }
@@ -31,7 +31,7 @@ public final class InFlightRequests {
         released.forEach(Runnable::run);
     }
 
-    /** Those that have some under way now. */
+    /** Returns the brokers that have requests in flight. */
     synchronized Set<BrokerSender> senders() {
         return Set.copyOf(requests.keySet());
     }
@@ -40,14 +40,14 @@ public final class InFlightRequests {
         return requests.containsKey(broker);
     }
 
-    /** Runs the action once none is under way: in this call, when there is none. */
+    /** Runs the action once the broker has no request in flight, which may be at once. */
     public void after(BrokerSender broker, Runnable action) {
         if (!deferIfAny(broker, action)) {
             action.run();
         }
     }
 
-    /** Keeps the action until none is under way; false, and it is not kept, when there is none now. */
+    /** Defers the action if the broker has requests in flight. Otherwise returns false and does not run it. */
     public synchronized boolean deferIfAny(BrokerSender broker, Runnable action) {
         Requests pending = requests.get(broker);
         if (pending == null) {
@@ -57,7 +57,7 @@ public final class InFlightRequests {
         return true;
     }
 
-    /** Bounded by the requests of the channels that they came by. */
+    /** The list of actions is bounded by the request limits of the connections that they come from. */
     private static final class Requests {
         private final List<Runnable> waiting = new ArrayList<>();
         private int count;

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a node is, as opposed to how far it is. Given by the composition root.
+ * Holds the facts about a node that do not change while it runs.
  *
  * @param self this node as configured
- * @param version of this software
- * @param members all nodes as configured, this one among them
+ * @param version the raftns version
+ * @param members all configured nodes, including this one
  */
 public record NodeInfo(String clusterId, Member self, long processId, String version, List<Member> members) {
     public NodeInfo {

@@ -6,22 +6,21 @@ import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
 
 /**
- * What is answered when an intent does not hold. Success looks different for each request and is the handlers'
- * business.
+ * Translates the {@link Outcome} of a failed write into an error response. Each handler builds its own success reply.
  *
  * <pre>
- * outcome      code                 native code              the sender may
- * Refused      1  SYSTEM_ERROR      the same                 not ask again: nothing would change
- *   (expired)                       29104 SESSION_EXPIRED    not ask again: nobody knows any more
- * Overloaded   2  SYSTEM_BUSY       the same                 ask again, later or elsewhere
- * NotLeader    2  SYSTEM_BUSY       29100 NOT_LEADER         ask again
- * Unknown      2  SYSTEM_BUSY       29105 OUTCOME_UNKNOWN    ask again if asking twice does no harm, as in a session
+ * outcome      stock code        native code             may the sender retry?
+ * Refused      1  SYSTEM_ERROR   the same                no: the result would be the same
+ *   (expired)                    29104 SESSION_EXPIRED   no: the first result is no longer known
+ * Overloaded   2  SYSTEM_BUSY    the same                yes, later or on another node
+ * NotLeader    2  SYSTEM_BUSY    29100 NOT_LEADER        yes
+ * Unknown      2  SYSTEM_BUSY    29105 OUTCOME_UNKNOWN   if a duplicate is harmless, as it is in a session
  * </pre>
  *
- * <p>Native codes go to native requests and to writes in a session.
+ * <p>Native codes are sent for native requests and for writes in a session.
  */
 public final class OutcomeReply {
-    /** Stock's own text, so that logs and alerts built on it keep working. */
+    /** Stock RocketMQ's remark, so that alerts which match it keep working. */
     static final String OVERLOAD = "[OVERLOAD]system busy, start flow control for a while";
 
     private OutcomeReply() {}
@@ -30,7 +29,11 @@ public final class OutcomeReply {
         return Response.error(ResponseCode.SYSTEM_BUSY, OVERLOAD);
     }
 
-    /** @throws IllegalArgumentException for an outcome that holds */
+    /**
+     * Returns the error response for a stock client.
+     *
+     * @throws IllegalArgumentException if the outcome is a success
+     */
     public static Response failure(Outcome outcome) {
         if (outcome instanceof Outcome.NotLeader notLeader) {
             return Response.error(ResponseCode.SYSTEM_BUSY, notLeader(notLeader));
@@ -38,7 +41,7 @@ public final class OutcomeReply {
         return other(outcome);
     }
 
-    /** The same for those who know how to find a leader, and what each code means for a repeat. */
+    /** Returns the error response for a native client, which can find the leader and knows when a retry is safe. */
     public static Response nativeFailure(Outcome outcome) {
         if (outcome instanceof Outcome.NotLeader notLeader) {
             return Response.error(ResponseCode.NOT_LEADER, notLeader(notLeader));
@@ -84,9 +87,9 @@ public final class OutcomeReply {
 
     private static String text(Refusal reason) {
         return switch (reason) {
-            case STALE_EPOCH -> "the broker has registered anew since";
-            case WRONG_TERM -> "the verdict was reached under another leader";
-            case BASE_MOVED -> "the broker's rows kept changing";
+            case STALE_EPOCH -> "the broker has registered again since";
+            case WRONG_TERM -> "the expiry or fence was decided by an earlier leader";
+            case BASE_MOVED -> "the broker's data kept changing concurrently";
             case NEWER_STATE_VERSION -> "the id is held by an address with a newer state version";
             case UNKNOWN_BROKER -> "there is no such broker";
             case TOO_LARGE -> "the change is too large";
@@ -95,7 +98,7 @@ public final class OutcomeReply {
             case TABLE_FULL -> "the table is full";
             case SESSION_EXPIRED -> "the session or the write's place in it is gone, and whether it was applied before"
                     + " is not known any more";
-            case BODY_REQUIRED -> "the leader wants it sent"; // said between nodes alone
+            case BODY_REQUIRED -> "the leader needs the registration's body"; // only used between nodes
         };
     }
 }

@@ -1,27 +1,27 @@
 package io.github.raftns.namesrv.request;
 
-import io.github.raftns.namesrv.registration.FingerprintCache;
 import io.github.raftns.rpc.codec.RegistrationFingerprint;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The registrations of one broker in the order in which one connection brought them. A broker that sends its table
- * whole repeats itself until the table changes, and never says again what it said before a change, since its data
- * version is another then. One that sends it in chunks comes back to each chunk after the others: from the first time
- * on it is known for that, and nothing it repeats is taken for a whole table, even when the other chunks get lost.
+ * Tracks the order of one broker's registrations on one connection, to tell a full topic table from the chunks of a
+ * split one. A broker that sends its full table repeats the same registration until the table changes, and never
+ * returns to an earlier one, because its data version has moved on. A broker that sends chunks returns to each chunk
+ * after the others. Once that has been seen, none of its repeats is taken for a full table, even if the other chunks
+ * are lost.
  *
- * <p>Event loop of the connection only.
+ * <p>Confined to the connection's event loop.
  */
 final class RegistrationHistory {
-    /** Chunks that are recognised when they come back; as many as {@link FingerprintCache#PER_BROKER_MAX}. */
+    /** How many earlier registrations are recognised when they return. */
     private static final int EARLIER_MAX = HandlerLimits.CHUNKS_MAX;
 
     private final Set<RegistrationFingerprint> earlier = new LinkedHashSet<>();
     private RegistrationFingerprint last;
     private boolean inChunks;
 
-    /** Whether it is the very same as the one before it, from a broker that does not send chunks. */
+    /** Records a registration, and returns whether it equals the previous one and the broker does not send chunks. */
     boolean recordAndCheckRepeat(RegistrationFingerprint arrived) {
         if (arrived.equals(last)) {
             return !inChunks;

@@ -5,26 +5,26 @@ import io.github.raftns.rpc.message.ResponseCode;
 import java.time.Duration;
 
 /**
- * Whether one connection's requests were lately answered as its sender may expect. Where they were not, the sender may
- * be closing it for that, and not because it ends (design D11). Thread-safe.
+ * Tracks whether the recent requests on one connection were answered promptly and without errors. If they were not, a
+ * broker may close the connection for that reason, so the close does not suggest that it died. Thread-safe.
  */
 public final class ReplyHistory {
-    /** Brokers wait 3 s and more for an answer; the rest is for the way and for queues on both sides. */
+    /** A reply is late after this time. Brokers wait at least 3 s; the margin is for the network and for queues. */
     public static final Duration LATE = Duration.ofSeconds(2);
 
     /**
-     * For how long a bad answer is remembered: what its sender had sent until then and this node has not even read is
-     * given up after 6 s by a 4.9 broker. After that, a close has another reason.
+     * How long a late or failed reply is remembered. A 4.9 broker times out after 6 s on requests that it had sent by
+     * then and that this node has not even read. A later close has another cause.
      */
     public static final Duration MEMORY = Duration.ofSeconds(6);
 
     // guarded by this
     private int awaited;
-    private long awaitedSinceNanos; // by some request or other, without a gap
+    private long awaitedSinceNanos; // since when some request has been pending, without a gap
     private boolean anyFailure;
     private long lastFailureNanos;
 
-    /** A request came that wants an answer; {@link #replySent} or {@link #replyDropped} follows. */
+    /** Records a request that expects a reply. {@link #replySent} or {@link #replyDropped} must follow. */
     synchronized void requestReceived(long nowNanos) {
         if (awaited == 0) {
             awaitedSinceNanos = nowNanos;
@@ -41,12 +41,12 @@ public final class ReplyHistory {
         }
     }
 
-    /** It will have no answer. */
+    /** Records that a request will get no reply. */
     synchronized void replyDropped() {
         awaited--;
     }
 
-    /** Also when an answer is awaited for too long: one that has only just been asked for says nothing. */
+    /** Returns whether a recent reply was late or an error, or a pending one is overdue. */
     public synchronized boolean hasRecentFailure(long nowNanos) {
         return (anyFailure && nowNanos - lastFailureNanos <= MEMORY.toNanos())
                 || (awaited > 0 && nowNanos - awaitedSinceNanos > LATE.toNanos());

@@ -12,16 +12,19 @@ import io.github.raftns.rpc.server.Peer;
 import java.util.Optional;
 
 /**
- * One call and the view it is answered from. Whatever a handler reads, it reads here, so that the stamp of a marked
- * reply names the very cut that was read and no later one (design R2, R3). The one place where replies are stamped.
+ * Holds one request and the route view from which it is answered, and sends the reply.
  *
- * <p>Used by one thread at a time; a handler that goes on elsewhere hands it over.
+ * <p>A request from the native raftns client is <em>marked</em> by an extra header field. Its reply is stamped here
+ * with the applied log index, the term and the leader. Handlers read the state only through {@link #view}, so that the
+ * stamp names exactly the state that was read, and no later one.
+ *
+ * <p>Used by one thread at a time. A handler that continues on another thread hands the context over.
  */
 public final class RequestContext {
     private final Call call;
     private final RequestContextFactory node;
-    private RouteView view; // null while it waits
-    private BrokerConnection connection; // null for clients: what they are answered is not kept
+    private RouteView view; // null while the request waits
+    private BrokerConnection connection; // null for producers and consumers, whose replies are not tracked
     private long receivedNanos;
     private WriteNumber writeNumber; // null unless the request is a write in a session
 
@@ -32,7 +35,7 @@ public final class RequestContext {
         trackReplyOn(BrokerConnection.find(call.peer()));
     }
 
-    /** The sender speaks as a broker. Event loop of its peer. */
+    /** Returns the broker state of the connection, which is created if necessary. Call it on the event loop. */
     public BrokerConnection connection() {
         if (connection == null) {
             trackReplyOn(BrokerConnection.of(call.peer()));
@@ -43,7 +46,7 @@ public final class RequestContext {
         return connection;
     }
 
-    /** When the request came; of senders that speak as brokers. */
+    /** Returns when the request was received. Only set for requests on a broker's connection. */
     public long receivedNanos() {
         return receivedNanos;
     }
@@ -58,12 +61,12 @@ public final class RequestContext {
         }
     }
 
-    /** The request is this write of a session. */
+    /** Records that the request is the given write of a session. */
     public void setWriteNumber(WriteNumber number) {
         writeNumber = number;
     }
 
-    /** Which write of a session the request is; empty when it is none. */
+    /** Returns the request's number within its session, or empty if it belongs to none. */
     public Optional<WriteNumber> writeNumber() {
         return Optional.ofNullable(writeNumber);
     }
@@ -72,15 +75,15 @@ public final class RequestContext {
         return view;
     }
 
-    /** From here on the newest view: for what waited, or was written meanwhile. */
+    /** Switches to the newest view and returns it. Call it after a wait or a write. */
     public RouteView refreshView() {
         view = node.currentView();
         return view;
     }
 
     /**
-     * Before a wait, and at the end: a view kept is memory that its successors have given up. An exchange that waited has
-     * grown old, and the collector may clear it away long after it is over.
+     * Drops the reference to the view, before a wait and after the reply. An old view retains memory that newer views
+     * no longer share, and a context that waited may have been promoted, so that it is collected long after its reply.
      */
     public void releaseView() {
         view = null;
@@ -90,7 +93,7 @@ public final class RequestContext {
         return call.header();
     }
 
-    /** What the request holds while it waits. */
+    /** Returns how much memory the request retains while it waits. */
     public int heldBytes() {
         return call.request().heldBytes();
     }
@@ -99,23 +102,23 @@ public final class RequestContext {
         return call.peer();
     }
 
-    /** The registration that a native broker says it speaks for; null when it names none, as stock's never do. */
+    /** Returns the registration epoch that a native broker names in its request, or null. Stock brokers name none. */
     public Epoch namedEpoch() {
         return header().marked() ? header().marks().epoch() : null;
     }
 
-    /** Whether the sender may speak for this registration: it names it, or none. */
+    /** Returns whether the request applies to this registration: it names that epoch, or none. */
     public boolean matchesEpochOf(MemberRecord member) {
         Epoch named = namedEpoch();
         return named == null || named.equals(member.epoch());
     }
 
-    /** Whether its sender had better ask another node: a native one is not held until this node hears a leader. */
+    /** Returns whether to fail at once: a native client tries another node instead of waiting here for a leader. */
     public boolean shouldTryAnotherNode() {
         return header().marked() && !node.hasLeader();
     }
 
-    /** What this sender is answered where the outcome does not hold. */
+    /** Returns the error response for a failed write, in the codes that this sender understands. */
     public Response failure(Outcome outcome) {
         return header().marked() ? OutcomeReply.nativeFailure(outcome) : OutcomeReply.failure(outcome);
     }

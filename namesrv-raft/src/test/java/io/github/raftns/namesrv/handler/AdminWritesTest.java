@@ -55,7 +55,7 @@ class AdminWritesTest {
     }
 
     @Test
-    void whatIsNotThereIsToldInStocksWordsAndFields() {
+    void whatIsNotThereIsToldInStocksTextAndFields() {
         assertThat(answer(new GetKvRequest(ITEM)))
                 .isEqualTo(new Response(
                         ResponseCode.QUERY_NOT_FOUND,
@@ -217,7 +217,7 @@ class AdminWritesTest {
     }
 
     @Test
-    void anUnknownFateIsToldSoAndTheSenderMayAskAgain() {
+    void anUnknownOutcomeIsToldSoAndTheSenderMayAskAgain() {
         node.register(broker("b").with("t"));
         node.log.answerNextWith(new Outcome.Unknown("leadership was lost"));
 
@@ -241,7 +241,7 @@ class AdminWritesTest {
     }
 
     @Test
-    void aFullLaneIsBusyAtOnceAndReadsGoOn() {
+    void aFullAdmissionLimitIsBusyAtOnceAndReadsGoOn() {
         TestNode small = new TestNode(new AdmissionLimits(8, 1 << 20, 1 << 20, 1, 1, 1, 1));
         small.log.hold();
         RecordedCall first = small.ask(new PutKvRequest(ITEM, new KvValue("v")));

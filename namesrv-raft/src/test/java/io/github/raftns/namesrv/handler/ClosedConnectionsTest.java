@@ -17,7 +17,7 @@ import io.github.raftns.rpc.server.Ending;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What liveness is told of connections: which registrations were acknowledged on them, and whether their end counts. */
+/** Tests what liveness learns about connections: their registrations, and whether a close suggests a failure. */
 class ClosedConnectionsTest {
     private static final BrokerKey B = broker("b").identity().key();
     private static final Ending BY_PEER = new Ending(true);
@@ -43,29 +43,29 @@ class ClosedConnectionsTest {
     }
 
     @Test
-    void anEndBegunByThePeerCounts() {
+    void aCloseBegunByThePeerCounts() {
         register();
 
         assertThat(countsWhenEnded(BY_PEER)).isTrue();
     }
 
     @Test
-    void anEndBegunHereDoesNot() {
+    void aCloseBegunHereDoesNot() {
         register();
 
         assertThat(countsWhenEnded(new Ending(false))).isFalse();
     }
 
     @Test
-    void anEndWithARequestUnansweredForTooLongDoesNotAndWithOneThatHasJustComeItDoes() {
+    void aCloseWithARequestUnansweredForTooLongDoesNotAndWithOneThatHasJustComeItDoes() {
         register();
-        beats(Duration.ZERO);
+        advance(Duration.ZERO);
         node.workers.hold();
         node.ask(TestNode.request(broker("b").with("t"), 0), peer);
-        beats(ReplyHistory.LATE);
+        advance(ReplyHistory.LATE);
         assertThat(countsWhenEnded(BY_PEER)).isTrue();
 
-        beats(Duration.ofMillis(1));
+        advance(Duration.ofMillis(1));
         assertThat(countsWhenEnded(BY_PEER)).isFalse();
     }
 
@@ -73,10 +73,10 @@ class ClosedConnectionsTest {
     void afterAFailedAnswerItDoesNotForAWhile() {
         register();
         node.ask(TestNode.request(broker("b"), "nonsense", 0), peer);
-        beats(ReplyHistory.MEMORY);
+        advance(ReplyHistory.MEMORY);
         assertThat(countsWhenEnded(BY_PEER)).isFalse();
 
-        beats(Duration.ofMillis(1));
+        advance(Duration.ofMillis(1));
         assertThat(countsWhenEnded(BY_PEER)).isTrue();
     }
 
@@ -92,22 +92,22 @@ class ClosedConnectionsTest {
     @Test
     void afterALateAnswerItDoesNotAndAfterOneInTimeItDoes() {
         register();
-        beats(Duration.ZERO);
+        advance(Duration.ZERO);
         node.workers.hold();
         node.ask(TestNode.request(broker("b").with("t"), 0), peer);
-        beats(ReplyHistory.LATE);
+        advance(ReplyHistory.LATE);
         node.workers.release();
         assertThat(countsWhenEnded(BY_PEER)).isTrue();
 
         node.workers.hold();
         node.ask(TestNode.request(broker("b").with("t", "u"), 0), peer);
-        beats(ReplyHistory.LATE.plusMillis(1));
+        advance(ReplyHistory.LATE.plusMillis(1));
         node.workers.release();
         assertThat(countsWhenEnded(BY_PEER)).isFalse();
     }
 
     @Test
-    void onANodeThatHearsNoLeaderItDoesNot() {
+    void onANodeThatHasNoLeaderContactItDoesNot() {
         register();
         node.leaderAgeMillis = 10_001;
         assertThat(countsWhenEnded(BY_PEER)).isFalse();
@@ -117,12 +117,14 @@ class ClosedConnectionsTest {
     }
 
     @Test
-    void onANodeThatStoodStillItDoesNotWhetherTheBeatHasNoticedOrNot() {
+    void onANodeThatWasPausedItDoesNotWhetherThePauseDetectorHasNoticedOrNot() {
         register();
         node.time.every(PauseDetector.BEAT, node.pauseDetector::beat);
         node.time.advance(PauseDetector.BEAT);
         node.time.freeze(Duration.ofSeconds(30));
-        assertThat(countsWhenEnded(BY_PEER)).as("the beat has noticed").isFalse();
+        assertThat(countsWhenEnded(BY_PEER))
+                .as("the pause detector has noticed")
+                .isFalse();
 
         node.time.advance(Duration.ofSeconds(5));
         assertThat(countsWhenEnded(BY_PEER)).isFalse();
@@ -130,37 +132,37 @@ class ClosedConnectionsTest {
         assertThat(countsWhenEnded(BY_PEER)).isTrue();
     }
 
-    /** Its sender's last request and its end are read in one turn, and it seems to have been answered at once. */
+    /** The last request and the close are read in one loop iteration, so the reply only seems to have been prompt. */
     @Test
     void onAnEventLoopThatKeptItWaitingItDoesNot() {
         register();
         node.eventLoopLag.sample();
         node.loop.hold();
         node.eventLoopLag.sample();
-        beats(ReplyHistory.LATE);
+        advance(ReplyHistory.LATE);
         assertThat(countsWhenEnded(BY_PEER)).isTrue();
-        beats(Duration.ofMillis(1));
+        advance(Duration.ofMillis(1));
         assertThat(countsWhenEnded(BY_PEER)).as("while it is behind").isFalse();
 
         node.loop.release();
         node.eventLoopLag.sample();
-        beats(ReplyHistory.MEMORY.minusMillis(1));
+        advance(ReplyHistory.MEMORY.minusMillis(1));
         assertThat(countsWhenEnded(BY_PEER)).as("soon after").isFalse();
-        beats(Duration.ofMillis(1));
+        advance(Duration.ofMillis(1));
         assertThat(countsWhenEnded(BY_PEER)).isTrue();
     }
 
     @Test
-    void theBeatNeedNotHaveNoticedAStandstillYet() {
+    void thePauseDetectorNeedNotHaveNoticedAPauseYet() {
         register();
         node.pauseDetector.beat();
-        node.time.advance(Duration.ofMillis(2_501)); // and no beat
+        node.time.advance(Duration.ofMillis(2_501)); // without a tick of the pause detector
 
         assertThat(countsWhenEnded(BY_PEER)).isFalse();
     }
 
     @Test
-    void anAcknowledgementThatComesAfterTheEndIsFollowedByIt() {
+    void anAcknowledgementThatComesAfterTheCloseIsFollowedByIt() {
         node.log.hold();
         node.ask(TestNode.request(broker("b"), 0), peer);
         node.router.closed(peer, BY_PEER);
@@ -174,7 +176,7 @@ class ClosedConnectionsTest {
     }
 
     @Test
-    void theEndOfAClientIsNothingToLiveness() {
+    void theCloseOfAClientIsNothingToLiveness() {
         node.ask(new ClusterInfoRequest(), peer);
         node.router.closed(peer, BY_PEER);
 
@@ -182,7 +184,7 @@ class ClosedConnectionsTest {
     }
 
     @Test
-    void aBrokerThatOnlyTriedToRegisterHasAnEndThatSaysNothingOfAnybody() {
+    void aBrokerThatOnlyTriedToRegisterHasACloseThatSaysNothingOfAnybody() {
         node.leadership.publish(Nodes.noLeader(1));
         node.ask(TestNode.request(broker("b"), 0), peer);
 
@@ -190,8 +192,8 @@ class ClosedConnectionsTest {
         assertThat(node.activity.opened).isEmpty();
     }
 
-    /** Time passes on a node that runs. */
-    private void beats(Duration time) {
+    /** Advances time without a pause being detected. */
+    private void advance(Duration time) {
         for (Duration left = time; left.compareTo(Duration.ZERO) > 0; left = left.minus(PauseDetector.BEAT)) {
             node.time.advance(left.compareTo(PauseDetector.BEAT) < 0 ? left : PauseDetector.BEAT);
             node.pauseDetector.beat();

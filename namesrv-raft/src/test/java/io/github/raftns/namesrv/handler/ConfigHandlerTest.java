@@ -24,7 +24,7 @@ class ConfigHandlerTest {
     private final TestNode node = new TestNode(new AdmissionLimits(8, 16 << 20, 16 << 20, 1, 1, 1, 1));
 
     @Test
-    void theConfigurationIsShownWithTheSwitchesAsTheyStand() {
+    void theConfigurationIsShownWithTheSwitchesAsTheyAre() {
         assertThat(shown()).isEqualTo("listenPort=9876\norderMessageEnable=false\n");
 
         assertThat(update(Map.of("orderMessageEnable", "true")).answer()).isEqualTo(Response.ok());
@@ -99,7 +99,7 @@ class ConfigHandlerTest {
     }
 
     @Test
-    void aChangeAnsweredGivesItsPermitBackAndAFullLaneIsBusy() {
+    void aChangeAnsweredGivesItsPermitBackAndAFullAdmissionLimitIsBusy() {
         node.log.hold();
         RecordedCall first = update(Map.of("orderMessageEnable", "true"));
         assertThat(update(Map.of("orderMessageEnable", "true")).answer()).isEqualTo(OutcomeReply.overloaded());

@@ -13,7 +13,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A frame of any kind on a connection that registered exactly one broker is a sign of life of that broker. */
+/** Tests that any request counts as a heartbeat on a connection on which exactly one broker has registered. */
 class FramesCountAsHeartbeatsTest {
     private final TestNode node = new TestNode();
 

@@ -83,7 +83,7 @@ class FreshReadsTest {
     }
 
     @Test
-    void whatTheViewShowsAlreadyIsAnsweredInTheSameTurn() {
+    void whatTheViewShowsAlreadyIsAnsweredAtOnce() {
         node.register(broker("b").with("t1"));
         node.barrier.hold();
 
@@ -117,7 +117,7 @@ class FreshReadsTest {
     }
 
     @Test
-    void whoWaitsTakesAPlaceAndGivesItBackHoweverItEnds() {
+    void whoWaitsTakesAPermitAndGivesItBackHoweverItEnds() {
         TestNode small = new TestNode(new AdmissionLimits(1, 1, 1, 1, 1, 1, 1));
         Marks linearizable = asking(Freshness.linearizable(PATIENCE));
         small.barrier.hold();

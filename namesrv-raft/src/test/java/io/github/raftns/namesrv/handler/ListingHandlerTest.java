@@ -80,7 +80,7 @@ class ListingHandlerTest {
     }
 
     @Test
-    void aFullLaneAndFullWorkersAreBusyAndGiveThePermitBack() {
+    void aFullAdmissionLimitAndFullWorkersAreBusyAndGiveThePermitBack() {
         node.register(withManyTopics());
         node.workers.full(true);
         assertThat(node.ask(new TopicListRequest()).answer()).isEqualTo(OutcomeReply.overloaded());
@@ -97,7 +97,7 @@ class ListingHandlerTest {
     }
 
     @Test
-    void cutsThroughTheTopicsAreAnsweredOnTheEventLoopWhileTheyAreShort() {
+    void filteredTopicListsAreAnsweredOnTheEventLoopWhileTheyAreShort() {
         node.register(broker("b").with("t1"));
         node.register(broker("d").in("c2").with("t2"));
         node.workers.full(true);
@@ -111,7 +111,7 @@ class ListingHandlerTest {
     }
 
     @Test
-    void aLongCutIsMadeByAWorkerEachTime() {
+    void aLongFilteredListIsMadeByAWorkerEachTime() {
         node.register(withManyTopics());
         for (int ask = 0; ask < 2; ask++) {
             node.workers.hold();

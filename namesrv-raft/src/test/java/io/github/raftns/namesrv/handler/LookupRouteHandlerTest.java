@@ -53,7 +53,7 @@ class LookupRouteHandlerTest {
     }
 
     @Test
-    void anUnknownTopicIsAnsweredInStocksWords() {
+    void anUnknownTopicIsAnsweredInStocksText() {
         Response answer = lookUp("t9").answer();
 
         assertThat(answer)
@@ -115,7 +115,7 @@ class LookupRouteHandlerTest {
         assertThat(call.isClosed()).isTrue();
     }
 
-    /** This node hears a leader again, and of the topic, right after it has looked for it. */
+    /** The leader contact returns, and brings the topic, right after the lookup has missed. */
     @Test
     void whatMakesANodeSureMayBringTheTopic() {
         for (boolean marked : new boolean[] {false, true}) {
@@ -151,7 +151,7 @@ class LookupRouteHandlerTest {
     }
 
     @Test
-    void aMarkedAnswerNamesTheCutItWasReadFromAndAnUnmarkedOneNothing() {
+    void aMarkedAnswerNamesTheIndexItWasReadFromAndAnUnmarkedOneNothing() {
         node.register(broker("b").with("t1"));
         LookupRouteRequest request = new LookupRouteRequest(new TopicName("t1"), true, null);
         node.leadership.publish(Nodes.noLeader(4));

@@ -90,7 +90,7 @@ class NativeLookupsTest {
         assertThat(zoned.extFields()).doesNotContainKey(Marker.TAG);
     }
 
-    /** A stock client would be held and its connection closed (R5); a native one asks another node at once. */
+    /** A stock client would be parked and then disconnected; a native one tries another node at once. */
     @Test
     void anUnknownTopicIsSaidToBeNoneOnlyByANodeThatIsSure() {
         assertThat(lookUp("t9", null).code()).isEqualTo(ResponseCode.TOPIC_NOT_EXIST);
@@ -200,7 +200,7 @@ class NativeLookupsTest {
     }
 
     @Test
-    void aLongQuestionGoesToAWorkerAndIsAnsweredFromTheStateThen() throws InvalidProtocolBufferException {
+    void aLargeRequestGoesToAWorkerAndIsAnsweredFromTheStateThen() throws InvalidProtocolBufferException {
         node.workers.hold();
         RecordedCall call = ask(manyWith("t1"));
         assertThat(call.isAnswered()).isFalse();
@@ -211,7 +211,7 @@ class NativeLookupsTest {
     }
 
     @Test
-    void aLongQuestionThatWaitedTooLongOrFindsNoPlaceIsSentElsewhere() {
+    void aLargeRequestThatWaitedTooLongOrFindsNoPermitIsSentElsewhere() {
         TestNode small = new TestNode(new AdmissionLimits(1, 1, 1, 1, 1, 1, 1));
         small.workers.hold();
         RecordedCall old = small.askMarked(request(manyWith("t1")));
@@ -224,7 +224,7 @@ class NativeLookupsTest {
     }
 
     @Test
-    void whatIsNoQuestionIsRefused() {
+    void aMalformedBodyIsRefused() {
         EncodedBody broken = EncodedBody.owning(new byte[] {10, 9, 1});
 
         assertThat(node.ask(new NativeRequest(RequestCode.LOOKUP_TOPICS, broken))
@@ -273,7 +273,7 @@ class NativeLookupsTest {
         return TopicQuestion.newBuilder().setTopic(topic).setTag(tag).build();
     }
 
-    /** The topic, and so many others that no event loop answers it. */
+    /** Names the topic and enough others for the request to go to a worker. */
     private static TopicQuestion[] manyWith(String topic) {
         return IntStream.range(0, NativeLookups.INLINE_BYTES_MAX / 4)
                 .mapToObj(number -> question(number == 0 ? topic : "o" + number))

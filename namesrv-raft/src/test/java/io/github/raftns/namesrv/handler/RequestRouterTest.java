@@ -32,7 +32,7 @@ class RequestRouterTest {
     private final TestNode node = new TestNode();
 
     @Test
-    void anUnknownCodeIsAnsweredInStocksWords() {
+    void anUnknownCodeIsAnsweredInStocksText() {
         assertThat(node.ask(new UnsupportedRequest(9999)).answer())
                 .isEqualTo(Response.error(3, " request type 9999 not supported"));
     }
@@ -67,7 +67,7 @@ class RequestRouterTest {
     }
 
     @Test
-    void aHeartbeatIsASignOfLifeOfTheBrokerAtItsAddress() {
+    void aHeartbeatRenewsTheLeaseOfTheBrokerAtItsAddress() {
         node.register(broker("b"));
         node.time.advance(Duration.ofSeconds(5));
 
@@ -82,7 +82,7 @@ class RequestRouterTest {
         node.register(broker("b"));
         node.time.advance(Duration.ofSeconds(5));
 
-        TestPeer elsewhere = new TestPeer(2); // on that of the broker, any request is a sign of life
+        TestPeer elsewhere = new TestPeer(2); // on the broker's own connection, any request is a heartbeat
         assertThat(heartbeat("c2", "b-0:10911", elsewhere).answer()).isEqualTo(Response.ok());
         assertThat(heartbeat("c1", "elsewhere:1", elsewhere).answer()).isEqualTo(Response.ok());
 
@@ -91,7 +91,7 @@ class RequestRouterTest {
     }
 
     @Test
-    void theSameDataVersionIsUnchangedAndASignOfLife() {
+    void theSameDataVersionIsUnchangedAndAHeartbeat() {
         node.register(broker("b"));
         node.time.advance(Duration.ofSeconds(5));
 
@@ -105,7 +105,7 @@ class RequestRouterTest {
     }
 
     @Test
-    void anotherDataVersionIsChangedAndASignOfLifeAllTheSame() {
+    void anotherDataVersionIsChangedAndAHeartbeatAllTheSame() {
         node.register(broker("b"));
         node.time.advance(Duration.ofSeconds(5));
 

@@ -186,7 +186,7 @@ class SessionWritesTest {
     }
 
     @Test
-    void anUnknownFateIsToldByACodeOfItsOwn() {
+    void anUnknownOutcomeIsToldByACodeOfItsOwn() {
         node.leadership.publish(Nodes.follows(Nodes.N2, 2));
         RecordedCall call = node.ask(new SequencedRequest(new WriteNumber(new SessionId(50), 1, 1), put("v")));
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What makes no sense and yet is accepted by stock is accepted here, shown as it came, and is nobody else's business. */
+/** Tests that absurd values which stock RocketMQ accepts are accepted, served as sent, and affect no other broker. */
 class AbsurdRegistrationsTest {
     private static final Brokers SANE = broker("sane").with("t1");
 

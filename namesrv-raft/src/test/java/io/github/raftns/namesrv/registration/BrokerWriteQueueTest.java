@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a follower says to its leader of a table that has changed a little. */
+/** Tests what a follower sends to the leader when a topic table has changed slightly. */
 class BrokerWriteQueueTest {
     private static final Brokers BROKER = broker("b").filters(FilterServers.of(List.of()));
     private static final Outcome MOVED = new Outcome.Refused(Refusal.BASE_MOVED, "moved");
@@ -49,7 +49,7 @@ class BrokerWriteQueueTest {
     @Test
     void whatTheLeaderKnowsAsWellIsNotSaid() {
         RecordedCall call = node.register(changed);
-        assertThat(intents()).containsExactly(differing(1));
+        assertThat(forwardedRequests()).containsExactly(differing(1));
 
         append(changed);
         answer(0, new Outcome.Applied(new LogIndex(2), 1));
@@ -64,7 +64,7 @@ class BrokerWriteQueueTest {
         answer(0, MOVED);
 
         assertThat(call.answer().code()).isZero();
-        assertThat(intents()).hasSize(1);
+        assertThat(forwardedRequests()).hasSize(1);
     }
 
     @Test
@@ -75,7 +75,7 @@ class BrokerWriteQueueTest {
             answer(move, MOVED);
         }
 
-        assertThat(intents())
+        assertThat(forwardedRequests())
                 .containsExactly(
                         differing(1),
                         differing(2),
@@ -91,9 +91,9 @@ class BrokerWriteQueueTest {
         node.register(large);
         node.register(fresh);
 
-        assertThat(intents())
+        assertThat(forwardedRequests())
                 .map(request -> (ControllerRequest.Register) request)
-                .map(sent -> new ControllerRequest.Register(sent.registration(), sent.base())) // whatever its wording
+                .map(sent -> new ControllerRequest.Register(sent.registration(), sent.base())) // ignores the hash
                 .containsExactly(
                         new ControllerRequest.Register(large.registration()),
                         new ControllerRequest.Register(fresh.registration()));
@@ -103,12 +103,12 @@ class BrokerWriteQueueTest {
     void aSecondChangeWaitsForTheFirstAndDiffersFromWhatThatLeaves() {
         RecordedCall first = node.register(changed);
         RecordedCall second = node.register(changedAgain);
-        assertThat(intents()).containsExactly(differing(1));
+        assertThat(forwardedRequests()).containsExactly(differing(1));
 
         append(changed);
         answer(0, new Outcome.Applied(new LogIndex(2), 1));
         assertThat(first.answer().code()).isZero();
-        assertThat(intents())
+        assertThat(forwardedRequests())
                 .containsExactly(differing(1), differing(BROKER.versioned(3).with(List.of(topic("t3", 16))), 2));
 
         append(changedAgain);
@@ -120,14 +120,14 @@ class BrokerWriteQueueTest {
     void whatTheFirstFailedToBringComesWithTheSecond() {
         RecordedCall first = node.register(changed);
         node.register(changedAgain);
-        answer(0, new Outcome.Overloaded("the desk"));
+        answer(0, new Outcome.Overloaded("the controller"));
 
         assertThat(first.answer().code()).isNotZero();
-        assertThat(intents()).containsExactly(differing(1), bothChanges());
+        assertThat(forwardedRequests()).containsExactly(differing(1), bothChanges());
     }
 
     @Test
-    void aRepeatOfTheChangeUnderWayIsAnsweredWithIt() {
+    void aRepeatOfTheChangeInFlightIsAnsweredWithIt() {
         acknowledged();
         node.register(changed);
         RecordedCall repeat = node.register(changed);
@@ -136,19 +136,19 @@ class BrokerWriteQueueTest {
         append(changed);
         answer(0, new Outcome.Applied(new LogIndex(2), 1));
         assertThat(repeat.answer().code()).isZero();
-        assertThat(intents()).hasSize(1);
+        assertThat(forwardedRequests()).hasSize(1);
     }
 
     @Test
-    void noChangeWaitsForMoreThanHalfItsHold() {
+    void noChangeWaitsForMoreThanHalfItsTimeout() {
         node.register(changed);
         node.register(changedAgain);
 
         node.time.advance(
                 SubmitLimits.DEFAULT.registrationTimeout().dividedBy(2).minusMillis(1));
-        assertThat(intents()).containsExactly(differing(1));
+        assertThat(forwardedRequests()).containsExactly(differing(1));
         node.time.advance(Duration.ofMillis(1));
-        assertThat(intents()).containsExactly(differing(1), bothChanges());
+        assertThat(forwardedRequests()).containsExactly(differing(1), bothChanges());
     }
 
     @Test
@@ -158,7 +158,7 @@ class BrokerWriteQueueTest {
         node.register(changed);
         node.register(other.versioned(2).with("t1", "t2"));
 
-        assertThat(intents())
+        assertThat(forwardedRequests())
                 .hasSize(2)
                 .allMatch(request -> ((ControllerRequest.Register) request).base() != null, "is a small difference");
     }
@@ -168,25 +168,25 @@ class BrokerWriteQueueTest {
         node.register(changed);
         node.register(changedAgain);
         node.register(large());
-        assertThat(intents()).hasSize(1);
+        assertThat(forwardedRequests()).hasSize(1);
 
         append(changed);
         answer(0, new Outcome.Applied(new LogIndex(2), 1));
-        assertThat(intents()).hasSize(2);
+        assertThat(forwardedRequests()).hasSize(2);
         append(changedAgain);
         answer(1, new Outcome.Applied(new LogIndex(3), 1));
-        assertThat(((ControllerRequest.Register) intents().get(2)).registration())
+        assertThat(((ControllerRequest.Register) forwardedRequests().get(2)).registration())
                 .isEqualTo(large().registration());
     }
 
     @Test
-    void onceNoChangeIsUnderWayWholeTablesWaitForNothing() {
+    void onceNoChangeIsInFlightWholeTablesWaitForNothing() {
         node.register(changed);
-        answer(0, new Outcome.Overloaded("the desk"));
+        answer(0, new Outcome.Overloaded("the controller"));
         node.register(large());
         node.register(large());
 
-        assertThat(intents()).hasSize(3);
+        assertThat(forwardedRequests()).hasSize(3);
     }
 
     @Test
@@ -221,7 +221,7 @@ class BrokerWriteQueueTest {
                 difference.registration(), new Base(new Epoch(1), new LogIndex(revision)));
     }
 
-    /** This node may speak for the broker as it is. */
+    /** Lets this node acknowledge the broker's renewals without the leader. */
     private void acknowledged() {
         node.register(known);
         answer(0, new Outcome.Unchanged(new LogIndex(1)));
@@ -236,7 +236,7 @@ class BrokerWriteQueueTest {
         node.forwarder.forwarded().get(number).word().complete(outcome);
     }
 
-    private List<ControllerRequest> intents() {
+    private List<ControllerRequest> forwardedRequests() {
         return node.forwarder.forwarded().stream()
                 .map(ScriptedForwarder.Forwarded::intent)
                 .toList();

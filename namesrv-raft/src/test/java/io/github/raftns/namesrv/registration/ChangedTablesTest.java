@@ -30,8 +30,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.BeforeTry;
 
 /**
- * A large table of which a few topics changed leaves the state that it leaves when it is read as a whole. The other node
- * gets every body with a blank before it, which no quick reader takes.
+ * Tests that parsing only the changed topics of a large table gives the same state as parsing all of it. The reference
+ * node gets every body with a leading blank, which disables the fast parser.
  */
 class ChangedTablesTest {
     private static final BrokerName NAME = new BrokerName("b");
@@ -81,7 +81,7 @@ class ChangedTablesTest {
         }
     }
 
-    /** Whether another broker finds room beside it tells how much a registration holds while it waits for the log. */
+    /** Whether a second broker is admitted reveals how much memory a registration holds while it waits for the log. */
     @Example
     void onlyWhatChangedIsUnpacked() {
         long whole = TestNode.body(broker("b").with(topics), 0).length() + 320L * TOPICS;
@@ -131,8 +131,8 @@ class ChangedTablesTest {
     }
 
     /**
-     * A version that moves though nothing is new is the business of {@link SteadyRegistrationsTest}: when it is stored
-     * depends on how often its table was read as a whole (decision 16).
+     * A version that grows without a change is covered by {@link SteadyRegistrationsTest}: when it is stored depends on
+     * how often the whole table was parsed.
      */
     private void registers(Random random) {
         Set<ReportedTopic> table = Set.copyOf(topics);

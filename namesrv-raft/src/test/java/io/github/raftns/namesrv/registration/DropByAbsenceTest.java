@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code deleteTopicWithBrokerRegistration}: a topic goes by absence from a table proven whole, and from nothing less. */
+/** Tests that {@code deleteTopicWithBrokerRegistration} deletes a missing topic only for a table known to be full. */
 class DropByAbsenceTest {
     private static final BrokerName B = new BrokerName("b");
     private static final Brokers OLD = broker("b").versioned(1).with("b", "c1", "kept", "gone");
@@ -230,7 +230,7 @@ class DropByAbsenceTest {
     }
 
     @Test
-    void aNodeWithoutRoomForTheProofAnswersTheRenewalAndProvesLater() {
+    void aNodeWithoutMemoryForTheProofAnswersTheRenewalAndProvesLater() {
         TestNode small = new TestNode(new AdmissionLimits(1, 1 << 20, 1 << 20, 1, 1, 1, 1));
         small.log.append(DROP_ON);
         for (Brokers each : List.of(OLD, NEW, NEW)) {

@@ -37,21 +37,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Brokers that speak through the native client: with one node at a time, and by the epoch of their registration. */
+/** Tests brokers that use the native client, which talks to one node at a time and names its registration epoch. */
 class NativeRegistrationsTest {
     private static final Brokers BROKER = broker("b").with("t1", "t2");
-    private static final Request BEAT = new HeartbeatRequest(
+    private static final Request HEARTBEAT = new HeartbeatRequest(
             BROKER.identity().cluster(),
             BROKER.identity().name(),
             BROKER.identity().address());
     private static final Request VERSION = new QueryDataVersionRequest(BROKER.identity(), BROKER.version());
-    private static final Request GOODBYE = new UnregisterBrokerRequest(BROKER.identity());
-    private static final List<Request> ALL = List.of(BEAT, VERSION, GOODBYE);
+    private static final Request UNREGISTER = new UnregisterBrokerRequest(BROKER.identity());
+    private static final List<Request> ALL = List.of(HEARTBEAT, VERSION, UNREGISTER);
 
     private final TestNode node = new TestNode();
 
     @Test
-    void theReplyToARegistrationNamesItsEpochAndTheNextBeat() {
+    void theReplyToARegistrationNamesItsEpochAndTheNextHeartbeat() {
         node.register(broker("other"));
 
         assertThat(register(BROKER).extFields())
@@ -79,25 +79,25 @@ class NativeRegistrationsTest {
     }
 
     @Test
-    void aBeatRenewsTheRegistrationItNamesAndNoOther() {
+    void aHeartbeatRenewsTheRegistrationItNamesAndNoOther() {
         register(BROKER);
 
-        assertThat(speak(BEAT, 1)).satisfies(NativeRegistrationsTest::isHeard);
-        assertThat(speak(VERSION, 1)).satisfies(NativeRegistrationsTest::isHeard);
-        assertThat(speak(VERSION, 1).extFields()).containsEntry("changed", "false");
+        assertThat(send(HEARTBEAT, 1)).satisfies(NativeRegistrationsTest::isHeard);
+        assertThat(send(VERSION, 1)).satisfies(NativeRegistrationsTest::isHeard);
+        assertThat(send(VERSION, 1).extFields()).containsEntry("changed", "false");
         node.activity.heard.clear();
         node.log.append(new UnregisterBroker(BROKER.identity(), new Epoch(1)));
         node.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
 
         for (Request request : ALL) {
-            assertThat(speak(request, 1).code()).isEqualTo(ResponseCode.UNKNOWN_EPOCH);
+            assertThat(send(request, 1).code()).isEqualTo(ResponseCode.UNKNOWN_EPOCH);
         }
         assertThat(node.activity.heard).isEmpty();
         assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
 
         node.log.append(new UnregisterBroker(BROKER.identity(), new Epoch(3)));
         for (Request request : ALL) {
-            assertThat(speak(request, 3).code()).isEqualTo(ResponseCode.UNKNOWN_EPOCH);
+            assertThat(send(request, 3).code()).isEqualTo(ResponseCode.UNKNOWN_EPOCH);
         }
         assertThat(node.log.entries()).hasSize(4);
     }
@@ -113,43 +113,46 @@ class NativeRegistrationsTest {
         assertThat(calls).allSatisfy(call -> assertThat(call.answer().code()).isEqualTo(ResponseCode.BEHIND));
 
         node.barrier.hold();
-        RecordedCall beat = node.ask(BEAT, new TestPeer(), named(1));
+        RecordedCall heartbeat = node.ask(HEARTBEAT, new TestPeer(), named(1));
         node.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
         node.barrier.release();
         node.time.advance(Duration.ZERO);
-        assertThat(beat.answer()).satisfies(NativeRegistrationsTest::isHeard);
+        assertThat(heartbeat.answer()).satisfies(NativeRegistrationsTest::isHeard);
     }
 
     @Test
-    void aGoodbyeRemovesWhatItNamesByWhateverNodeItComes() {
+    void anUnregisterRemovesWhatItNamesByWhateverNodeItComes() {
         register(BROKER);
 
-        assertThat(node.ask(GOODBYE, new TestPeer(2), named(1)).answer().code()).isZero();
+        assertThat(node.ask(UNREGISTER, new TestPeer(2), named(1)).answer().code())
+                .isZero();
 
         assertThat(node.log.window().view().brokerCount()).isZero();
     }
 
-    /** Its node has died: the first beat by another one is put to the leader, as that of a stock broker is. */
+    /**
+     * After its node has died, the first heartbeat at another node is confirmed by the leader, as for a stock broker.
+     */
     @Test
     void whoComesFromAnotherNodeIsConfirmedByTheLeaderOnce() {
         node.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
         node.leadership.publish(Nodes.follows(Nodes.N2, 1));
-        RecordedCall first = node.ask(BEAT, named(1));
-        assertThat(intents())
+        RecordedCall first = node.ask(HEARTBEAT, named(1));
+        assertThat(forwardedRequests())
                 .containsExactly(new ControllerRequest.Confirm(BROKER.identity().key(), new Epoch(1)));
-        word(0, new Outcome.Unchanged(new LogIndex(1)));
+        leaderReplies(0, new Outcome.Unchanged(new LogIndex(1)));
         assertThat(first.answer()).satisfies(NativeRegistrationsTest::isHeard);
 
-        assertThat(speak(BEAT, 1)).satisfies(NativeRegistrationsTest::isHeard);
-        assertThat(intents()).hasSize(1);
+        assertThat(send(HEARTBEAT, 1)).satisfies(NativeRegistrationsTest::isHeard);
+        assertThat(forwardedRequests()).hasSize(1);
     }
 
     @Test
     void whoseRegistrationHasGoneSaysTheLeaderIsToldSoAndKeepsItsConnection() {
         node.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
         node.leadership.publish(Nodes.follows(Nodes.N2, 1));
-        List<RecordedCall> calls = List.of(node.ask(BEAT, named(1)), node.ask(VERSION, named(1)));
-        word(0, new Outcome.Refused(Refusal.STALE_EPOCH, "gone"));
+        List<RecordedCall> calls = List.of(node.ask(HEARTBEAT, named(1)), node.ask(VERSION, named(1)));
+        leaderReplies(0, new Outcome.Refused(Refusal.STALE_EPOCH, "gone"));
 
         assertThat(calls).allSatisfy(call -> assertThat(call.answer().code()).isEqualTo(ResponseCode.UNKNOWN_EPOCH));
     }
@@ -163,7 +166,7 @@ class NativeRegistrationsTest {
         node.activity.heard.clear();
 
         for (Request request : ALL) {
-            assertThat(speak(request, 1).code()).isEqualTo(ResponseCode.NOT_LEADER);
+            assertThat(send(request, 1).code()).isEqualTo(ResponseCode.NOT_LEADER);
         }
         assertThat(register(BROKER).code()).isEqualTo(ResponseCode.NOT_LEADER);
         assertThat(node.activity.heard)
@@ -223,9 +226,9 @@ class NativeRegistrationsTest {
         assertThat(update(BROKER, 1).code()).isEqualTo(ResponseCode.UNKNOWN_EPOCH);
     }
 
-    /** It may have left this node for any reason, and beats by another one within seconds. */
+    /** It may have left this node for any reason, and sends heartbeats to another one within seconds. */
     @Test
-    void theEndOfANativeConnectionSaysNothingOfItsBroker() {
+    void theCloseOfANativeConnectionSaysNothingOfItsBroker() {
         register(BROKER);
         node.router.closed(node.peer, new Ending(true));
         TestPeer stock = new TestPeer(2);
@@ -244,7 +247,7 @@ class NativeRegistrationsTest {
         return node.ask(TestNode.request(changes, 0), named(epoch)).answer();
     }
 
-    private Response speak(Request request, long epoch) {
+    private Response send(Request request, long epoch) {
         return node.ask(request, named(epoch)).answer();
     }
 
@@ -263,13 +266,13 @@ class NativeRegistrationsTest {
                 .toList();
     }
 
-    private List<ControllerRequest> intents() {
+    private List<ControllerRequest> forwardedRequests() {
         return node.forwarder.forwarded().stream()
                 .map(forwarded -> forwarded.intent())
                 .toList();
     }
 
-    private void word(int number, Outcome outcome) {
+    private void leaderReplies(int number, Outcome outcome) {
         node.forwarder.forwarded().get(number).word().complete(outcome);
     }
 }

@@ -66,7 +66,7 @@ class RegisterBrokerHandlerTest {
     }
 
     @Test
-    void aRecognisedRenewalIsASignOfLifeAndNeedsNoWorkerAndNoPermit() {
+    void aRecognisedRenewalIsAHeartbeatAndNeedsNoWorkerAndNoPermit() {
         TestNode small = new TestNode(new AdmissionLimits(1, 1 << 20, 1 << 20, 1, 1, 1, 1));
         small.register(broker("b"));
         small.register(broker("b"));
@@ -129,7 +129,7 @@ class RegisterBrokerHandlerTest {
     }
 
     @Test
-    void theBodyIsCopiedBeforeTheTurnEnds() {
+    void theBodyIsCopiedBeforeTheHandlerReturns() {
         node.workers.hold();
         byte[] bytes = TestNode.body(broker("b").with("t1"), 0).getBytes(StandardCharsets.UTF_8);
         RegisterBrokerRequest like = TestNode.request(broker("b"), "", 0);
@@ -186,7 +186,7 @@ class RegisterBrokerHandlerTest {
         }
         int entries = node.log.entries().size();
         node.register(broker("b").with("t1").versioned(6));
-        assertThat(node.log.entries()).as("no news (decision 0016)").hasSize(entries);
+        assertThat(node.log.entries()).as("only the version grew").hasSize(entries);
         fence("b");
 
         node.register(broker("b").with("t1").versioned(7));
@@ -212,7 +212,7 @@ class RegisterBrokerHandlerTest {
     }
 
     @Test
-    void aWrongChecksumIsAnsweredInStocksWords() {
+    void aWrongChecksumIsAnsweredInStocksText() {
         Response answer = node.ask(TestNode.request(broker("b"), TestNode.body(broker("b"), 0), 12345))
                 .answer();
 
@@ -289,7 +289,7 @@ class RegisterBrokerHandlerTest {
     }
 
     @Test
-    void fullWorkersAndAFullGateAreBusy() {
+    void fullWorkersAndAFullAdmissionLimitAreBusy() {
         node.workers.full(true);
         assertThat(node.register(broker("b")).answer()).isEqualTo(OutcomeReply.overloaded());
 
@@ -351,7 +351,7 @@ class RegisterBrokerHandlerTest {
     }
 
     @Test
-    void withoutALeaderItFailsAfterTheHoldAndSaysSo() {
+    void withoutALeaderItFailsAfterTheTimeoutAndSaysSo() {
         node.leadership.publish(Nodes.noLeader(1));
         RecordedCall call = node.register(broker("b"));
         node.time.advance(Duration.ofSeconds(5));
@@ -404,7 +404,7 @@ class RegisterBrokerHandlerTest {
     }
 
     @Test
-    void aMarkedReplyNamesTheCutThatShowsTheChange() {
+    void aMarkedReplyNamesTheIndexThatShowsTheChange() {
         Response answer = node.askMarked(TestNode.request(broker("b"), 0)).answer();
 
         assertThat(answer.extFields())

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a follower does with a large registration of a broker that nobody knows yet. */
+/** Tests what a follower does with the large registration of a new broker. */
 class RegistrationOffersTest {
     private static final Brokers BROKER = broker("b")
             .filters(FilterServers.of(List.of()))
@@ -36,7 +36,7 @@ class RegistrationOffersTest {
 
     private static final Outcome QUEUED = new Outcome.Overloaded("registrations");
 
-    /** Of whose body there is no room beside that of the other. */
+    /** Its body does not fit into memory beside that of the other broker. */
     private static final Brokers SECOND = broker("second")
             .filters(FilterServers.of(List.of()))
             .with(IntStream.range(0, 1_000).mapToObj(i -> "topic-" + i).toArray(String[]::new));
@@ -51,7 +51,7 @@ class RegistrationOffersTest {
     @Test
     void whatTheLeaderWasToldTooIsAnsweredWithoutSendingIt() {
         RecordedCall call = node.register(BROKER);
-        assertThat(intents()).singleElement().isInstanceOf(ControllerRequest.Offer.class);
+        assertThat(forwardedRequests()).singleElement().isInstanceOf(ControllerRequest.Offer.class);
         assertThat(call.isAnswered()).isFalse();
 
         node.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
@@ -63,16 +63,18 @@ class RegistrationOffersTest {
     }
 
     @Test
-    void whatTheLeaderHasNotHeardForASecondIsSent() {
+    void whatTheLeaderHasNotReceivedForASecondIsSent() {
         node.register(BROKER);
         for (int asked = 0; asked < 5; asked++) {
-            assertThat(intents()).last().isInstanceOf(ControllerRequest.Offer.class);
+            assertThat(forwardedRequests()).last().isInstanceOf(ControllerRequest.Offer.class);
             say(UNHEARD);
             node.time.advance(Duration.ofMillis(200));
         }
         say(UNHEARD);
 
-        assertThat(intents()).last().isEqualTo(new ControllerRequest.Register(BROKER.registration(), null, wording()));
+        assertThat(forwardedRequests())
+                .last()
+                .isEqualTo(new ControllerRequest.Register(BROKER.registration(), null, hash()));
     }
 
     @Test
@@ -83,7 +85,7 @@ class RegistrationOffersTest {
             node.time.advance(Duration.ofMillis(200));
         }
         say(UNHEARD);
-        assertThat(intents()).last().isInstanceOf(ControllerRequest.Register.class);
+        assertThat(forwardedRequests()).last().isInstanceOf(ControllerRequest.Register.class);
 
         node.time.advance(Duration.ofMillis(3_900));
         assertThat(call.isAnswered()).isFalse();
@@ -94,7 +96,7 @@ class RegistrationOffersTest {
     /** Else it is told of a failure while it is applied, and its broker comes again after half a minute. */
     @ParameterizedTest
     @CsvSource({"0, 5", "10, 5", "16, 3"})
-    void whatHasWaitedForItsTurnHasTheWholeHoldAsFarAsItsBrokerWaits(int queuedSeconds, int leftSeconds) {
+    void whatHasWaitedInTheQueueHasTheWholeTimeoutAsFarAsItsBrokerWaits(int queuedSeconds, int leftSeconds) {
         RecordedCall call = node.ask(TestNode.request(BROKER, 0), node.peer, null, 413);
         for (int asked = 0; asked < queuedSeconds; asked++) {
             say(QUEUED);
@@ -105,7 +107,7 @@ class RegistrationOffersTest {
             node.time.advance(Duration.ofMillis(200));
         }
         say(UNHEARD);
-        assertThat(intents()).last().isInstanceOf(ControllerRequest.Register.class);
+        assertThat(forwardedRequests()).last().isInstanceOf(ControllerRequest.Register.class);
 
         node.time.advance(Duration.ofSeconds(leftSeconds).minusMillis(100));
         assertThat(call.isAnswered()).isFalse();
@@ -120,7 +122,7 @@ class RegistrationOffersTest {
         long asked = node.time.nanoTime();
         RecordedCall call = node.ask(TestNode.request(BROKER, 0), node.peer, null, version);
         while (!call.isAnswered()) {
-            assertThat(intents())
+            assertThat(forwardedRequests())
                     .allSatisfy(request -> assertThat(request).isInstanceOf(ControllerRequest.Offer.class));
             say(QUEUED);
             node.time.advance(Duration.ofMillis(200));
@@ -129,20 +131,20 @@ class RegistrationOffersTest {
         assertThat(call.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         assertThat(Duration.ofNanos(node.time.nanoTime() - asked))
                 .isBetween(Duration.ofSeconds(seconds - 1), Duration.ofMillis(seconds * 1_000L + 200));
-        assertThat(intents()).as("a second between them").hasSizeBetween(seconds - 1, seconds + 1);
+        assertThat(forwardedRequests()).as("a second between them").hasSizeBetween(seconds - 1, seconds + 1);
     }
 
     @Test
     void thatTheLeaderIsBusyHoldsForAllThatWaitHere() {
         List<RecordedCall> calls = twoAreToldForTenSeconds(Controller.BUSY);
 
-        assertThat(intents()).as("a question a second, not two").hasSizeBetween(10, 12);
+        assertThat(forwardedRequests()).as("an offer a second, not two").hasSizeBetween(10, 12);
         assertThat(calls).noneMatch(RecordedCall::isAnswered);
 
-        int before = intents().size();
+        int before = forwardedRequests().size();
         node.time.advance(Duration.ofMillis(1_200));
-        assertThat(intents().subList(before, intents().size()))
-                .as("without that word each asks for itself")
+        assertThat(forwardedRequests().subList(before, forwardedRequests().size()))
+                .as("without that reply each asks for itself")
                 .hasSize(2)
                 .doesNotHaveDuplicates();
     }
@@ -151,24 +153,24 @@ class RegistrationOffersTest {
     void whatIsSaidOfOneOfferHoldsForNoOther() {
         twoAreToldForTenSeconds(QUEUED);
 
-        assertThat(intents()).hasSizeBetween(20, 22);
+        assertThat(forwardedRequests()).hasSizeBetween(20, 22);
     }
 
-    private List<RecordedCall> twoAreToldForTenSeconds(Outcome word) {
+    private List<RecordedCall> twoAreToldForTenSeconds(Outcome leaderReplies) {
         RecordedCall first = node.ask(TestNode.request(BROKER, 0), node.peer, null, 413);
-        say(word);
+        say(leaderReplies);
         node.time.advance(Duration.ofMillis(100));
         RecordedCall second = node.ask(TestNode.request(SECOND, 0), node.peer, null, 413);
-        say(word);
+        say(leaderReplies);
         for (int step = 0; step < 100; step++) {
             node.time.advance(Duration.ofMillis(100));
-            say(word);
+            say(leaderReplies);
         }
         return List.of(first, second);
     }
 
     @Test
-    void oneOfAKnownBrokerHasTheHoldFromItsComingHoweverLateItIsRead() {
+    void oneOfAKnownBrokerHasTheTimeoutFromItsComingHoweverLateItIsRead() {
         node.log.append(new RegisterBroker(BROKER.with("t").registration(), null, true, 0));
         node.workers.hold();
         RecordedCall call = node.ask(TestNode.request(BROKER.versioned(2), 0), node.peer, null, 413);
@@ -186,17 +188,17 @@ class RegistrationOffersTest {
         RecordedCall call = node.register(BROKER);
         say(QUEUED);
         node.time.advance(Duration.ofMillis(200));
-        assertThat(intents()).hasSize(1);
+        assertThat(forwardedRequests()).hasSize(1);
 
         node.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
         node.time.advance(Duration.ofMillis(200));
-        assertThat(intents()).hasSize(2);
+        assertThat(forwardedRequests()).hasSize(2);
         say(new Outcome.Unchanged(new LogIndex(1)));
         assertThat(call.answer().code()).isZero();
     }
 
     @Test
-    void withoutAWordFromALeaderNobodyWaitsLonger() {
+    void withoutAReplyFromALeaderNobodyWaitsLonger() {
         RecordedCall call = node.register(BROKER);
         say(QUEUED);
         node.time.advance(Duration.ofSeconds(1));
@@ -237,19 +239,19 @@ class RegistrationOffersTest {
     }
 
     @Test
-    void aBrokerThatHungUpIsNotOfferedAgain() {
+    void aBrokerThatDisconnectedIsNotOfferedAgain() {
         node.register(BROKER);
         node.router.closed(node.peer, new Ending(true));
         node.workers.hold();
         say(UNHEARD);
         node.time.advance(Duration.ofSeconds(5));
 
-        assertThat(intents()).hasSize(1);
+        assertThat(forwardedRequests()).hasSize(1);
         assertThat(node.workers.waiting()).as("nothing is read in vain").isZero();
     }
 
     @Test
-    void oneWithoutRoomForItsBodyMayBeToldByAnotherNode() {
+    void oneWithoutMemoryForItsBodyMayBeToldByAnotherNode() {
         node.register(BROKER);
         RecordedCall second = node.register(SECOND);
         node.log.append(new RegisterBroker(SECOND.registration(), null, true, 0));
@@ -259,7 +261,7 @@ class RegistrationOffersTest {
     }
 
     @Test
-    void oneWithoutRoomForItsBodyIsNeverSentAndItsBrokerToldInTime() {
+    void oneWithoutMemoryForItsBodyIsNeverSentAndItsBrokerToldInTime() {
         node.register(BROKER);
         RecordedCall second = node.register(SECOND);
         for (int asked = 0; asked < 50 && !second.isAnswered(); asked++) {
@@ -268,30 +270,31 @@ class RegistrationOffersTest {
         }
 
         assertThat(second.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
-        assertThat(intents()).allSatisfy(request -> assertThat(request).isInstanceOf(ControllerRequest.Offer.class));
+        assertThat(forwardedRequests())
+                .allSatisfy(request -> assertThat(request).isInstanceOf(ControllerRequest.Offer.class));
     }
 
     @Test
     void smallOnesAndThoseOfKnownBrokersAreSentAtOnce() {
         node.register(broker("small").with("t"));
-        assertThat(intents()).singleElement().isInstanceOf(ControllerRequest.Register.class);
+        assertThat(forwardedRequests()).singleElement().isInstanceOf(ControllerRequest.Register.class);
 
         node.log.append(new RegisterBroker(BROKER.with("t").registration(), null, true, 0));
         node.register(BROKER.versioned(2));
-        assertThat(intents()).hasSize(2).last().isInstanceOf(ControllerRequest.Register.class);
+        assertThat(forwardedRequests()).hasSize(2).last().isInstanceOf(ControllerRequest.Register.class);
     }
 
-    private RegistrationHash wording() {
-        return ((ControllerRequest.Offer) intents().get(0)).hash();
+    private RegistrationHash hash() {
+        return ((ControllerRequest.Offer) forwardedRequests().get(0)).hash();
     }
 
-    private List<ControllerRequest> intents() {
+    private List<ControllerRequest> forwardedRequests() {
         return node.forwarder.forwarded().stream()
                 .map(ScriptedForwarder.Forwarded::intent)
                 .toList();
     }
 
-    /** To what was asked last. */
+    /** Replies to the last forwarded request. */
     private void say(Outcome outcome) {
         List<ScriptedForwarder.Forwarded> asked = node.forwarder.forwarded();
         asked.get(asked.size() - 1).word().complete(outcome);

@@ -23,7 +23,7 @@ import java.util.zip.CRC32;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which large registrations are answered before all of them has come, and that the others leave no trace. */
+/** Tests which large registrations are answered from their first bytes, and that the others have no side effect. */
 class RenewalByBeginningTest {
 
     private static final int BEGINNING = RegistrationFingerprint.BEGINNING_BYTES;
@@ -39,7 +39,7 @@ class RenewalByBeginningTest {
     }
 
     @Test
-    void aRepeatIsAnsweredAndIsASignOfLife() {
+    void aRepeatIsAnsweredAndIsAHeartbeat() {
         node.time.advance(Duration.ofSeconds(3));
 
         assertThat(beginning(BROKER).answer().code()).isZero();
@@ -66,7 +66,7 @@ class RenewalByBeginningTest {
     }
 
     @Test
-    void aDoubtfulOneLeavesNoTrace() {
+    void aSuspectOneLeavesNoTrace() {
         node.time.advance(Duration.ofSeconds(3));
         node.leaderAgeMillis = 1_001;
 

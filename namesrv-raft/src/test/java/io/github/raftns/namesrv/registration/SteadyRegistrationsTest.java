@@ -17,7 +17,7 @@ import io.github.raftns.rpc.model.TopicName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Repeats write nothing, in whatever form the broker registers (design L4, decision 16). */
+/** Tests that repeated registrations write nothing to the log, whether they are full, single-topic or split. */
 class SteadyRegistrationsTest {
     private static final String[][] CHUNKS = {{"t1", "t2"}, {"t3", "t4"}, {"t5"}};
 

@@ -37,7 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which renewals a follower puts to its leader (design D8), and what becomes of them. */
+/** Tests which renewals a follower has the leader confirm, and how they are answered. */
 class SuspectRenewalsTest {
     private static final Brokers BROKER = broker("b").with("t1").filters(FilterServers.of(List.of()));
     private static final BrokerKey B = BROKER.identity().key();
@@ -48,7 +48,7 @@ class SuspectRenewalsTest {
 
     private final TestNode node = new TestNode();
 
-    /** Registered by another node: this one follows and shows it. */
+    /** Makes this node a follower that has applied a registration made through another node. */
     @BeforeEach
     void follow() {
         node.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
@@ -56,16 +56,16 @@ class SuspectRenewalsTest {
     }
 
     @Test
-    void aBrokerThatBeatsOnOneConnectionAsksTheLeaderOnceAndWritesNothing() {
+    void aBrokerThatSendsHeartbeatsOnOneConnectionAsksTheLeaderOnceAndWritesNothing() {
         RecordedCall first = register();
-        word(0).complete(STANDS);
+        leaderReplies(0).complete(STANDS);
         assertThat(first.answer().code()).isZero();
 
-        for (int beat = 0; beat < 1_000; beat++) {
+        for (int round = 0; round < 1_000; round++) {
             node.time.advance(Duration.ofSeconds(1));
             assertThat(heartbeat(false).answer().code()).isZero();
             assertThat(version().answer().extFields()).containsEntry("changed", "false");
-            if (beat % 30 == 0) {
+            if (round % 30 == 0) {
                 assertThat(register().answer().code()).isZero();
             }
         }
@@ -80,14 +80,14 @@ class SuspectRenewalsTest {
         RecordedCall call = register();
 
         assertThat(call.isAnswered()).isFalse();
-        assertThat(intents()).containsExactly(NOTHING_NEW);
+        assertThat(forwardedRequests()).containsExactly(NOTHING_NEW);
     }
 
     @Test
     void aConfirmedHeartbeatMakesItsConnectionKnownAsWell() {
         heartbeat(true);
-        assertThat(intents()).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1)));
-        word(0).complete(STANDS);
+        assertThat(forwardedRequests()).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1)));
+        leaderReplies(0).complete(STANDS);
         assertThat(node.activity.opened).containsExactly(new RecordedActivity.Opened(B, new Epoch(1), 1));
 
         heartbeat(true);
@@ -97,18 +97,18 @@ class SuspectRenewalsTest {
     }
 
     @Test
-    void whatLivenessDoubtsGoesToTheLeader() {
+    void whatLivenessSuspectsGoesToTheLeader() {
         acknowledged();
-        node.activity.doubtful.add(B);
+        node.activity.suspects.add(B);
 
         assertThat(register().isAnswered()).isFalse();
         assertThat(version().isAnswered()).isFalse();
 
-        assertThat(intents()).containsExactly(NOTHING_NEW, new ControllerRequest.Confirm(B, new Epoch(1)));
+        assertThat(forwardedRequests()).containsExactly(NOTHING_NEW, new ControllerRequest.Confirm(B, new Epoch(1)));
     }
 
     @Test
-    void everyRenewalIsDoubtfulWhileNoLeaderWasHeardForASecond() {
+    void everyRenewalIsSuspectWhileNoLeaderWasHeardForASecond() {
         acknowledged();
         node.leaderAgeMillis = 1_001;
         assertThat(register().isAnswered()).isFalse();
@@ -122,7 +122,7 @@ class SuspectRenewalsTest {
     }
 
     @Test
-    void withoutALeaderARegistrationIsHeldAndFailsAndIsASignOfLifeAllTheSame() {
+    void withoutALeaderARegistrationIsHeldAndFailsAndIsAHeartbeatAllTheSame() {
         acknowledged();
         nobodyLeads();
         node.time.advance(Duration.ofSeconds(60));
@@ -168,16 +168,16 @@ class SuspectRenewalsTest {
         RecordedCall call = register();
         node.log.append(new UnregisterBroker(BROKER.identity(), new Epoch(1)));
         node.log.append(new RegisterBroker(BROKER.registration(), null, true, 0)); // what the leader made of it
-        word(0).complete(new Outcome.Applied(new LogIndex(3), 0));
+        leaderReplies(0).complete(new Outcome.Applied(new LogIndex(3), 0));
 
         assertThat(call.answer().code()).isZero();
         assertThat(node.activity.opened).containsExactly(new RecordedActivity.Opened(B, new Epoch(3), 1));
     }
 
     @Test
-    void theVersionIsUnchangedWhenTheLeaderSaysThatItStands() {
+    void theVersionIsUnchangedWhenTheLeaderSaysThatItIsRegistered() {
         RecordedCall call = version();
-        word(0).complete(STANDS);
+        leaderReplies(0).complete(STANDS);
 
         assertThat(call.answer().extFields()).containsEntry("changed", "false");
         assertThat(node.count("raftns.confirmations", "result", "stands")).isEqualTo(1);
@@ -186,7 +186,7 @@ class SuspectRenewalsTest {
     @Test
     void theVersionIsChangedWhenTheLeaderSaysThatItHasGone() {
         RecordedCall call = version();
-        word(0).complete(GONE);
+        leaderReplies(0).complete(GONE);
 
         assertThat(call.answer().extFields()).containsEntry("changed", "true");
         assertThat(call.answer().body().isEmpty()).isTrue();
@@ -218,7 +218,7 @@ class SuspectRenewalsTest {
     void aHeartbeatOfARegistrationThatHasGoneClosesItsConnection() {
         RecordedCall oneway = heartbeat(true);
         RecordedCall twoway = heartbeat(false);
-        word(0).complete(GONE);
+        leaderReplies(0).complete(GONE);
 
         assertThat(oneway.isClosed()).isTrue();
         assertThat(twoway.isClosed()).isTrue();
@@ -227,13 +227,13 @@ class SuspectRenewalsTest {
     @Test
     void aOnewayQueryAsHeartbeatDoesSoToo() {
         RecordedCall call = send(new QueryDataVersionRequest(BROKER.identity(), BROKER.version()), true);
-        word(0).complete(GONE);
+        leaderReplies(0).complete(GONE);
 
         assertThat(call.isClosed()).isTrue();
     }
 
     @Test
-    void aHeartbeatWithoutAWordIsNotAnsweredAsASuccessAndKeepsItsConnection() {
+    void aHeartbeatWithoutAReplyIsNotAnsweredAsASuccessAndKeepsItsConnection() {
         nobodyLeads();
         RecordedCall call = heartbeat(false);
         node.time.advance(Duration.ofMillis(2_500));
@@ -242,17 +242,17 @@ class SuspectRenewalsTest {
     }
 
     @Test
-    void heartbeatsThatComeBeforeTheWordShareTheQuestion() {
+    void heartbeatsThatComeBeforeTheReplyShareOneConfirmation() {
         List<RecordedCall> calls = List.of(heartbeat(false), version(), heartbeat(false));
         assertThat(node.forwarder.forwarded()).hasSize(1);
 
-        word(0).complete(STANDS);
+        leaderReplies(0).complete(STANDS);
 
         assertThat(calls).allSatisfy(call -> assertThat(call.answer().code()).isZero());
-        node.activity.doubtful.add(B);
+        node.activity.suspects.add(B);
         heartbeat(false);
         assertThat(node.forwarder.forwarded())
-                .as("the next question is a new one")
+                .as("the next confirmation is a new one")
                 .hasSize(2);
     }
 
@@ -268,19 +268,19 @@ class SuspectRenewalsTest {
     }
 
     @Test
-    void aRegistrationBehindAGoodbyeOnThisNodeIsMadeAnewWhenThatIsDecided() {
+    void aRegistrationBehindAnUnregisterOnThisNodeIsMadeAnewWhenThatIsDecided() {
         acknowledged();
-        RecordedCall goodbye = send(new UnregisterBrokerRequest(BROKER.identity()), false);
+        RecordedCall unregister = send(new UnregisterBrokerRequest(BROKER.identity()), false);
         TestPeer restarted = new TestPeer(2);
         RecordedCall comesBack = node.ask(TestNode.request(BROKER, 0), restarted);
         RecordedCall version = node.ask(new QueryDataVersionRequest(BROKER.identity(), BROKER.version()), restarted);
-        assertThat(intents()).as("nothing is asked before").hasSize(1);
+        assertThat(forwardedRequests()).as("nothing is asked before").hasSize(1);
 
         node.log.append(new UnregisterBroker(BROKER.identity(), new Epoch(1)));
-        word(0).complete(new Outcome.Applied(new LogIndex(2), 0));
+        leaderReplies(0).complete(new Outcome.Applied(new LogIndex(2), 0));
 
-        assertThat(goodbye.answer().code()).isZero();
-        assertThat(intents().subList(1, 3))
+        assertThat(unregister.answer().code()).isZero();
+        assertThat(forwardedRequests().subList(1, 3))
                 .containsExactlyInAnyOrder(
                         new ControllerRequest.Register(BROKER.registration()),
                         new ControllerRequest.Confirm(B, new Epoch(1)));
@@ -289,24 +289,24 @@ class SuspectRenewalsTest {
     }
 
     @Test
-    void aRenewalBehindAGoodbyeOnItsOwnConnectionWaitsForThatAsWell() {
+    void aRenewalBehindAnUnregisterOnItsOwnConnectionWaitsForThatAsWell() {
         acknowledged();
         send(new UnregisterBrokerRequest(BROKER.identity()), false);
 
         assertThat(register().isAnswered()).isFalse();
         assertThat(version().isAnswered()).isFalse();
         assertThat(heartbeat(false).isAnswered()).isFalse();
-        assertThat(node.forwarder.forwarded()).as("the goodbye alone").hasSize(1);
+        assertThat(node.forwarder.forwarded()).as("the unregister alone").hasSize(1);
     }
 
     @Test
-    void aFencedBrokersHeartbeatIsPutToTheLeaderWhoMayLiftTheFence() {
+    void aFencedBrokersHeartbeatIsSentToTheLeaderWhoMayLiftTheFence() {
         acknowledged();
         node.log.append(new FenceBroker(B, new Epoch(1), node.log.term(), FenceCause.ADDRESS_SILENT, 0));
 
         heartbeat(true);
 
-        assertThat(intents()).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1)));
+        assertThat(forwardedRequests()).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1)));
     }
 
     @Test
@@ -317,11 +317,11 @@ class SuspectRenewalsTest {
 
         heartbeat(true);
 
-        assertThat(intents()).containsExactly(new ControllerRequest.Confirm(B, new Epoch(3)));
+        assertThat(forwardedRequests()).containsExactly(new ControllerRequest.Confirm(B, new Epoch(3)));
     }
 
     @Test
-    void oneThatNobodyConfirmsOnANewConnectionIsASignOfLifeToo() {
+    void oneThatNobodyConfirmsOnANewConnectionIsAHeartbeatToo() {
         nobodyLeads();
         register();
 
@@ -330,7 +330,7 @@ class SuspectRenewalsTest {
 
     private void acknowledged() {
         register();
-        word(0).complete(STANDS);
+        leaderReplies(0).complete(STANDS);
         node.forwarder.forwarded().clear();
     }
 
@@ -363,11 +363,11 @@ class SuspectRenewalsTest {
         return call;
     }
 
-    private CompletableFuture<Outcome> word(int number) {
+    private CompletableFuture<Outcome> leaderReplies(int number) {
         return node.forwarder.forwarded().get(number).word();
     }
 
-    private List<ControllerRequest> intents() {
+    private List<ControllerRequest> forwardedRequests() {
         return node.forwarder.forwarded().stream()
                 .map(ScriptedForwarder.Forwarded::intent)
                 .toList();

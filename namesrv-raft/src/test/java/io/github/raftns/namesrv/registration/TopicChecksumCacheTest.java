@@ -28,7 +28,7 @@ class TopicChecksumCacheTest {
 
     @Test
     void aTableIsKnownForItsBrokerAlone() throws BodyException {
-        TopicChecksums checksums = imprint(200);
+        TopicChecksums checksums = checksums(200);
         tables.remember(R1, A, checksums);
 
         assertThat(tables.of(A)).contains(new TopicChecksumCache.Known(R1, checksums));
@@ -37,9 +37,9 @@ class TopicChecksumCacheTest {
 
     @Test
     void whatIsOlderReplacesNothing() throws BodyException {
-        TopicChecksums later = imprint(200);
+        TopicChecksums later = checksums(200);
         tables.remember(R2, A, later);
-        tables.remember(R1, A, imprint(300));
+        tables.remember(R1, A, checksums(300));
 
         assertThat(tables.of(A)).contains(new TopicChecksumCache.Known(R2, later));
         assertThat(tables.size()).isEqualTo(200);
@@ -47,27 +47,27 @@ class TopicChecksumCacheTest {
 
     @Test
     void smallTablesAreNotKept() throws BodyException {
-        tables.remember(R1, A, imprint(TopicChecksumCache.TOPICS_MIN - 1));
+        tables.remember(R1, A, checksums(TopicChecksumCache.TOPICS_MIN - 1));
 
         assertThat(tables.size()).isZero();
     }
 
     @Test
-    void theOneNotAskedForForLongestMakesRoom() throws BodyException {
-        tables.remember(R1, A, imprint(400));
-        tables.remember(R1, B, imprint(400));
+    void theOneNotAskedForForLongestIsEvicted() throws BodyException {
+        tables.remember(R1, A, checksums(400));
+        tables.remember(R1, B, checksums(400));
         assertThat(tables.of(A)).isPresent();
-        tables.remember(R1, key("c"), imprint(500));
+        tables.remember(R1, key("c"), checksums(500));
 
         assertThat(tables.of(B)).isEmpty();
         assertThat(tables.of(A)).isPresent();
         assertThat(tables.size()).isEqualTo(900);
 
-        tables.remember(R1, key("d"), imprint(1_001));
+        tables.remember(R1, key("d"), checksums(1_001));
         assertThat(tables.size()).isEqualTo(900);
     }
 
-    private static TopicChecksums imprint(int topics) throws BodyException {
+    private static TopicChecksums checksums(int topics) throws BodyException {
         Brokers broker = broker("a")
                 .with(IntStream.range(0, topics).mapToObj(i -> "topic-" + i).toArray(String[]::new));
         ByteBuffer body = ByteBuffer.wrap(TestNode.body(broker, 0).getBytes(StandardCharsets.UTF_8));

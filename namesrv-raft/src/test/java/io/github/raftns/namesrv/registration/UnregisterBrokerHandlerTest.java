@@ -31,18 +31,18 @@ class UnregisterBrokerHandlerTest {
     private final TestPeer elsewhere = new TestPeer();
 
     @Test
-    void aGoodbyeIsAnsweredOnceTheBrokerIsGone() {
+    void anUnregisterIsAnsweredOnceTheBrokerIsGone() {
         node.register(broker("b").with("t1"));
 
-        assertThat(goodbye(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
+        assertThat(unregister(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
         assertThat(node.log.window().view().brokerCount()).isZero();
     }
 
     @Test
-    void aGoodbyeNamesTheEpochAcknowledgedOnItsConnection() {
+    void anUnregisterNamesTheEpochAcknowledgedOnItsConnection() {
         node.register(broker("b"));
         node.log.hold();
-        goodbye(broker("b"), node.peer);
+        unregister(broker("b"), node.peer);
         node.log.release();
 
         assertThat(node.log.entries().get(1))
@@ -57,7 +57,7 @@ class UnregisterBrokerHandlerTest {
         node.register(broker("b")); // a new process, on another connection
         assertThat(node.log.entries()).hasSize(3);
 
-        assertThat(goodbye(broker("b"), elsewhere).answer()).isEqualTo(SUCCESS);
+        assertThat(unregister(broker("b"), elsewhere).answer()).isEqualTo(SUCCESS);
 
         assertThat(node.log.entries()).hasSize(3);
         assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
@@ -67,17 +67,17 @@ class UnregisterBrokerHandlerTest {
     void withoutAnAcknowledgementTheEpochShownHereCounts() {
         node.register(broker("b"));
 
-        assertThat(goodbye(broker("b"), elsewhere).answer()).isEqualTo(SUCCESS);
+        assertThat(unregister(broker("b"), elsewhere).answer()).isEqualTo(SUCCESS);
         assertThat(node.log.window().view().brokerCount()).isZero();
     }
 
     @Test
-    void withoutAnAcknowledgementItSpeaksForWhatTheLeaderHoldsByThen() {
+    void withoutAnAcknowledgementItTargetsWhatTheLeaderHoldsByThen() {
         // came by another node, and is not shown here yet
         node.barrier.meanwhile(
                 () -> node.log.append(new RegisterBroker(broker("b").registration(), null, true, 0)));
 
-        assertThat(goodbye(broker("b"), elsewhere).answer()).isEqualTo(SUCCESS);
+        assertThat(unregister(broker("b"), elsewhere).answer()).isEqualTo(SUCCESS);
         assertThat(node.log.window().view().brokerCount()).isZero();
     }
 
@@ -85,51 +85,52 @@ class UnregisterBrokerHandlerTest {
     void withoutAnAcknowledgementAndWithoutAMajorityItIsNotSaidToBeDone() {
         node.barrier.loseMajority();
 
-        assertThat(goodbye(broker("b"), elsewhere).answer()).isEqualTo(OutcomeReply.failure(new Outcome.NotLeader("")));
+        assertThat(unregister(broker("b"), elsewhere).answer())
+                .isEqualTo(OutcomeReply.failure(new Outcome.NotLeader("")));
     }
 
     @Test
-    void aRegistrationStillUnderWayOnTheConnectionIsTakenBackByTheGoodbyeBehindIt() {
+    void aRegistrationStillInFlightOnTheConnectionIsTakenBackByTheUnregisterBehindIt() {
         node.register(broker("b"));
-        node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1))); // heard by another node before
+        node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1))); // received by another node before
         node.workers.hold();
         RecordedCall late = node.register(broker("b"));
-        RecordedCall goodbye = goodbye(broker("b"), node.peer);
-        RecordedCall ofAnother = goodbye(broker("b"), elsewhere);
+        RecordedCall unregister = unregister(broker("b"), node.peer);
+        RecordedCall ofAnother = unregister(broker("b"), elsewhere);
         assertThat(ofAnother.answer()).as("said on a connection without one").isEqualTo(SUCCESS);
-        assertThat(goodbye.isAnswered()).isFalse();
+        assertThat(unregister.isAnswered()).isFalse();
 
         node.workers.release();
 
         assertThat(late.answer().code()).as("not wanted any more").isNotZero();
-        assertThat(goodbye.answer()).isEqualTo(SUCCESS);
+        assertThat(unregister.answer()).isEqualTo(SUCCESS);
         assertThat(node.log.window().view().brokerCount()).isZero();
     }
 
     @Test
-    void aRegistrationStillUnderWayOnAConnectionThatWasGivenUpIsTakenBackToo() {
+    void aRegistrationStillInFlightOnAConnectionThatWasGivenUpIsTakenBackToo() {
         node.log.hold();
         node.register(broker("b"));
         node.router.closed(node.peer, new Ending(true));
-        RecordedCall goodbye = goodbye(broker("b"), elsewhere);
-        assertThat(goodbye.isAnswered()).isFalse();
+        RecordedCall unregister = unregister(broker("b"), elsewhere);
+        assertThat(unregister.isAnswered()).isFalse();
 
         node.log.release();
         node.time.advance(Duration.ZERO);
         node.time.advance(Duration.ofSeconds(1));
 
-        assertThat(goodbye.answer()).isEqualTo(SUCCESS);
+        assertThat(unregister.answer()).isEqualTo(SUCCESS);
         assertThat(node.log.entries()).hasSize(2);
         assertThat(node.log.window().view().brokerCount()).isZero();
     }
 
     @Test
-    void aGoodbyeSpeaksForTheRegistrationBeforeItThoughTheirConnectionEndsMeanwhile() {
+    void anUnregisterTargetsTheRegistrationBeforeItThoughTheirConnectionEndsMeanwhile() {
         node.register(broker("b"));
-        node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1))); // heard by another node before
+        node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1))); // received by another node before
         node.log.hold();
         node.register(broker("b"));
-        goodbye(broker("b"), node.peer);
+        unregister(broker("b"), node.peer);
         node.router.closed(node.peer, new Ending(false));
 
         node.log.release();
@@ -140,27 +141,27 @@ class UnregisterBrokerHandlerTest {
     }
 
     @Test
-    void aGoodbyeBehindARegistrationOfUnknownFateEndsWithThePatienceOfItsSender() {
+    void anUnregisterBehindARegistrationOfUnknownOutcomeEndsWithTheTimeoutOfItsSender() {
         node.register(broker("b"));
-        node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1))); // heard by another node before
-        node.log.answerNextWith(new Outcome.Unknown("no word"));
+        node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1))); // received by another node before
+        node.log.answerNextWith(new Outcome.Unknown("no reply"));
         RecordedCall register = node.register(broker("b"));
-        node.log.append(new RegisterBroker(broker("b").registration(), null, true, 1)); // it stands all the same
-        RecordedCall goodbye = goodbye(broker("b"), node.peer);
+        node.log.append(new RegisterBroker(broker("b").registration(), null, true, 1)); // it is applied all the same
+        RecordedCall unregister = unregister(broker("b"), node.peer);
         node.leadership.publish(Nodes.noLeader(2)); // nobody to ask again
         node.time.advance(Duration.ofSeconds(5));
         node.leadership.publish(Nodes.leads(Nodes.N1, 1));
         node.time.advance(Duration.ofSeconds(5));
 
         assertThat(register.isAnswered()).isTrue();
-        assertThat(goodbye.answer().code()).isNotZero();
+        assertThat(unregister.answer().code()).isNotZero();
         assertThat(node.log.window().view().brokerCount())
                 .as("it may be a successor's by now, else it goes by its silence")
                 .isEqualTo(1);
     }
 
     @Test
-    void aGoodbyeWaitsForEveryRegistrationBeforeItHoweverTheyEnd() {
+    void anUnregisterWaitsForEveryRegistrationBeforeItHoweverTheyEnd() {
         node.workers.hold();
         node.register(broker("b"));
         node.register(broker("b").with("t"));
@@ -168,11 +169,11 @@ class UnregisterBrokerHandlerTest {
         node.workers.full(true);
         assertThat(node.register(broker("b")).answer()).isEqualTo(OutcomeReply.overloaded());
         node.workers.full(false);
-        RecordedCall goodbye = goodbye(broker("b"), node.peer);
+        RecordedCall unregister = unregister(broker("b"), node.peer);
 
         node.workers.release();
 
-        assertThat(goodbye.answer()).isEqualTo(SUCCESS);
+        assertThat(unregister.answer()).isEqualTo(SUCCESS);
         assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
     }
 
@@ -180,41 +181,41 @@ class UnregisterBrokerHandlerTest {
     void theMemberIsFoundByAddressWhateverItsId() {
         node.register(broker("b", 1));
 
-        goodbye(broker("b", 7).at("b-1:10911"), elsewhere);
+        unregister(broker("b", 7).at("b-1:10911"), elsewhere);
 
         assertThat(node.log.window().view().brokerCount()).isZero();
     }
 
     @Test
-    void aGoodbyeOfNobodyIsDoneWithoutAnEntry() {
-        assertThat(goodbye(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
+    void anUnregisterOfNobodyIsDoneWithoutAnEntry() {
+        assertThat(unregister(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
         assertThat(node.log.entries()).isEmpty();
     }
 
     @Test
-    void theSameGoodbyeThroughEveryNodeIsDoneEachTime() {
+    void theSameUnregisterThroughEveryNodeIsDoneEachTime() {
         node.register(broker("b"));
-        goodbye(broker("b"), node.peer);
+        unregister(broker("b"), node.peer);
 
-        assertThat(goodbye(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
+        assertThat(unregister(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
         assertThat(node.log.entries()).hasSize(2);
     }
 
     @Test
-    void aGoodbyeThatFindsANewerRegistrationIsDoneAndRemovesNothing() {
+    void anUnregisterThatFindsANewerRegistrationIsDoneAndRemovesNothing() {
         node.register(broker("b"));
         node.log.answerNextWith(new Outcome.Refused(Refusal.STALE_EPOCH, "registered at epoch 9"));
-        assertThat(goodbye(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
+        assertThat(unregister(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
 
         node.log.answerNextWith(new Outcome.Refused(Refusal.UNKNOWN_BROKER, "gone"));
-        assertThat(goodbye(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
+        assertThat(unregister(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
     }
 
     @Test
-    void aGoodbyeThatNobodyTookIsAnsweredBeforeItsSenderGivesUp() {
+    void anUnregisterThatNobodyTookIsAnsweredBeforeItsSenderGivesUp() {
         node.register(broker("b"));
         node.leadership.publish(Nodes.noLeader(2));
-        RecordedCall call = goodbye(broker("b"), node.peer);
+        RecordedCall call = unregister(broker("b"), node.peer);
         assertThat(call.isAnswered()).isFalse();
 
         node.time.advance(Duration.ofMillis(2_500));
@@ -224,10 +225,10 @@ class UnregisterBrokerHandlerTest {
     }
 
     @Test
-    void aFollowersGoodbyeIsForwardedAndAnsweredOnceAppliedHere() {
+    void aFollowersUnregisterIsForwardedAndAnsweredOnceAppliedHere() {
         node.register(broker("b"));
         node.leadership.publish(Nodes.follows(Nodes.N2, 2));
-        RecordedCall call = goodbye(broker("b"), node.peer);
+        RecordedCall call = unregister(broker("b"), node.peer);
         assertThat(call.isAnswered()).isFalse();
 
         node.forwarder.forwarded().get(0).word().complete(new Outcome.Applied(new LogIndex(2), 0));
@@ -236,7 +237,7 @@ class UnregisterBrokerHandlerTest {
     }
 
     @Test
-    void aFullLaneIsBusyAtOnceAndFreeAgainLater() {
+    void aFullAdmissionLimitIsBusyAtOnceAndFreeAgainLater() {
         TestNode small = new TestNode(new AdmissionLimits(8, 1 << 20, 1 << 20, 1, 1, 1, 1));
         small.register(broker("a"));
         small.register(broker("b"));
@@ -254,70 +255,70 @@ class UnregisterBrokerHandlerTest {
     }
 
     @Test
-    void whatWasReadAfterAStandstillCountsWhileItsSenderIsThere() {
+    void whatWasReadAfterAPauseCountsWhileItsSenderIsThere() {
         node.register(broker("b"));
-        standStill();
+        pause();
         node.register(broker("b").with("t"));
 
-        assertThat(goodbye(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
+        assertThat(unregister(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
 
         assertThat(node.log.window().view().brokerCount()).isZero();
-        assertThat(node.peer.probes()).as("asked once for all that it said").isEqualTo(1);
+        assertThat(node.peer.probes()).as("one probe for all its requests").isEqualTo(1);
     }
 
     @Test
-    void aGoodbyeReadAfterAStandstillDoesNotRemoveTheSuccessorOfItsSender() {
+    void anUnregisterReadAfterAPauseDoesNotRemoveTheSuccessorOfItsSender() {
         TestPeer successor = new TestPeer(2);
         node.ask(TestNode.request(broker("b"), 0), successor);
-        standStill();
+        pause();
         node.peer.answers(PeerAnswer.SILENT);
         RecordedCall old = node.register(broker("b").with("old"));
 
-        assertThat(goodbye(broker("b"), node.peer).answer().code()).isNotZero();
+        assertThat(unregister(broker("b"), node.peer).answer().code()).isNotZero();
 
         assertThat(old.answer().code()).isNotZero();
         assertThat(node.log.entries()).hasSize(1);
     }
 
     @Test
-    void aGoodbyeThatIsDeliveredWithTheEndOfItsConnectionDoesNotRemoveTheSuccessorOfItsSender() {
+    void anUnregisterThatIsDeliveredWithTheCloseOfItsConnectionDoesNotRemoveTheSuccessorOfItsSender() {
         node.register(broker("b"));
         elsewhere.whenAsked(() -> node.router.closed(elsewhere, new Ending(true)));
 
-        assertThat(goodbye(broker("b"), elsewhere).answer().code()).isNotZero();
+        assertThat(unregister(broker("b"), elsewhere).answer().code()).isNotZero();
         assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
     }
 
     @Test
-    void aGoodbyeOfAClientThatHearsNoQuestionsCounts() {
+    void anUnregisterOfAClientThatIgnoresProbesCounts() {
         node.register(broker("b"));
         elsewhere.answers(PeerAnswer.SILENT);
 
-        assertThat(goodbye(broker("b"), elsewhere).answer()).isEqualTo(SUCCESS);
+        assertThat(unregister(broker("b"), elsewhere).answer()).isEqualTo(SUCCESS);
         assertThat(node.log.window().view().brokerCount()).isZero();
     }
 
     @Test
-    void aGoodbyeThatWaitedForLongDoesNotRemoveTheSuccessorOfItsSender() {
+    void anUnregisterThatWaitedForLongDoesNotRemoveTheSuccessorOfItsSender() {
         node.register(broker("b"));
         node.leadership.publish(Nodes.noLeader(2));
         node.register(broker("b").with("t"));
-        RecordedCall goodbye = goodbye(broker("b"), node.peer);
+        RecordedCall unregister = unregister(broker("b"), node.peer);
         node.router.closed(node.peer, new Ending(true));
         node.time.advance(Duration.ofMillis(2_600)); // behind the registration before it
         node.leadership.publish(Nodes.leads(Nodes.N1, 3));
         node.time.advance(Duration.ofSeconds(5));
 
-        assertThat(goodbye.answer().code()).isNotZero();
+        assertThat(unregister.answer().code()).isNotZero();
         assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
     }
 
-    private void standStill() {
+    private void pause() {
         node.pauseDetector.beat();
         node.time.freeze(Duration.ofSeconds(30));
     }
 
-    private RecordedCall goodbye(Brokers broker, TestPeer from) {
+    private RecordedCall unregister(Brokers broker, TestPeer from) {
         return node.ask(new UnregisterBrokerRequest(broker.identity()), from);
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class OutcomeReplyTest {
     @Test
-    void overloadIsSaidInStocksWords() {
+    void overloadIsSaidInStocksText() {
         assertThat(OutcomeReply.failure(new Outcome.Overloaded("queue")))
                 .isEqualTo(Response.error(
                         ResponseCode.SYSTEM_BUSY, "[OVERLOAD]system busy, start flow control for a while"));
@@ -42,7 +42,7 @@ class OutcomeReplyTest {
     }
 
     @Test
-    void aFateThatIsNotKnownIsSaidToBeSo() {
+    void anOutcomeThatIsNotKnownIsSaidToBeSo() {
         Response response = OutcomeReply.failure(new Outcome.Unknown("timeout"));
 
         assertThat(response.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);

@@ -26,7 +26,7 @@ class RequestContextTest {
                 RequestContext::closeInstead);
     }
 
-    /** It may be long until the collector clears it away, and a view holds all that its successors have dropped. */
+    /** A context may be collected late, and an old view retains everything that newer views have dropped. */
     @ParameterizedTest
     @MethodSource("ends")
     void oneThatIsOverHoldsNoView(Consumer<RequestContext> end) {

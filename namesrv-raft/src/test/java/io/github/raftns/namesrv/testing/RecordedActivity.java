@@ -11,7 +11,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What liveness is told, kept and passed on to the real desk; and doubts that the test has. For one thread. */
+/**
+ * Records what the handlers report to liveness and passes it on to the real service. A test can also mark brokers as
+ * suspect. Not thread-safe.
+ */
 public final class RecordedActivity implements BrokerActivity {
     public record Opened(BrokerKey broker, Epoch epoch, long connection) {}
 
@@ -20,7 +23,7 @@ public final class RecordedActivity implements BrokerActivity {
     public final List<BrokerKey> heard = new ArrayList<>();
     public final List<Opened> opened = new ArrayList<>();
     public final List<Closed> closed = new ArrayList<>();
-    public final Set<BrokerKey> doubtful = new HashSet<>();
+    public final Set<BrokerKey> suspects = new HashSet<>();
     private final LivenessService service;
 
     RecordedActivity(LivenessService service) {
@@ -40,9 +43,9 @@ public final class RecordedActivity implements BrokerActivity {
     }
 
     @Override
-    public void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe line) {
+    public void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe probe) {
         opened.add(new Opened(broker, epoch, connection));
-        service.opened(broker, epoch, connection, line);
+        service.opened(broker, epoch, connection, probe);
     }
 
     @Override
@@ -53,7 +56,7 @@ public final class RecordedActivity implements BrokerActivity {
 
     @Override
     public boolean isSuspect(BrokerKey broker, Epoch epoch, long timeoutMillis) {
-        return doubtful.contains(broker) || service.isSuspect(broker, epoch, timeoutMillis);
+        return suspects.contains(broker) || service.isSuspect(broker, epoch, timeoutMillis);
     }
 
     @Override

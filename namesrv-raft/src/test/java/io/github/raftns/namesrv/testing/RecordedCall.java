@@ -9,7 +9,7 @@ import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Peer;
 
-/** A call whose one answer is kept. */
+/** Fakes a call and records its single reply. */
 public final class RecordedCall implements Call {
     private final RequestHeader header;
     private final Request request;

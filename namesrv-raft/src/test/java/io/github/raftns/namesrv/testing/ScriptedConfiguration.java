@@ -7,7 +7,10 @@ import io.github.raftns.namesrv.handler.NodeConfiguration;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A configuration that shows two keys and lets switches be changed; {@code kvConfigPath} is locked, anything else is wrong. */
+/**
+ * Fakes a configuration with two keys. Cluster settings can be changed, {@code kvConfigPath} is locked, and any other
+ * key is invalid.
+ */
 final class ScriptedConfiguration implements NodeConfiguration {
     @Override
     public SortedMap<String, String> values(ClusterSettings settings) {

@@ -37,7 +37,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Node n1 with everything behind its door but the network: the real machine, view, desk and liveness on manual time. It leads. */
+/**
+ * Runs node n1 as the leader, with the real handlers, controller, state machine, view and liveness, on manual time and
+ * without a network.
+ */
 public final class TestNode {
     /** Ordinal of RocketMQ 5.3.3. */
     private static final int VERSION = 479;
@@ -149,7 +152,7 @@ public final class TestNode {
         return ask(request, from, marks, VERSION);
     }
 
-    /** @param version of RocketMQ, as the sender says */
+    /** @param version the RocketMQ version ordinal in the request's header */
     public RecordedCall ask(Request request, TestPeer from, Marks marks, int version) {
         RecordedCall call =
                 new RecordedCall(new RequestHeader(0, version, 1, false, HeaderForm.JSON, marks), request, from);
@@ -187,7 +190,7 @@ public final class TestNode {
         return RegistrationRequests.body(broker, mappingTimestamp);
     }
 
-    /** Knows index 5 alone. */
+    /** Has results for index 5 only. */
     static final class Audit implements StateAudit {
         @Override
         public Optional<String> digestAt(long index) {

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** A connection whose event loop is the test's thread. */
+/** Fakes a connection whose event loop is the test's thread. */
 public final class TestPeer implements Peer {
     private final long id;
     private Object attachment;
@@ -25,7 +25,7 @@ public final class TestPeer implements Peer {
         this.id = id;
     }
 
-    /** How often it was told to close after its replies. */
+    /** Returns how often it was asked to close after its replies. */
     public int closings() {
         return closings;
     }
@@ -62,12 +62,12 @@ public final class TestPeer implements Peer {
         return CompletableFuture.completedStage(answer);
     }
 
-    /** What it says from now on, whatever it is asked. */
+    /** Sets the result of all later probes. */
     public void answers(PeerAnswer next) {
         answer = next;
     }
 
-    /** What happens before it can say anything. */
+    /** Sets an action that runs when a probe is sent, before it is answered. */
     public void whenAsked(Runnable event) {
         whenAsked = event;
     }
