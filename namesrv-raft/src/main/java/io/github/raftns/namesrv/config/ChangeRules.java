@@ -37,8 +37,8 @@ public final class ChangeRules {
      *
      * @throws ConfigFault with the reason on one line, for the first wrong key in their order
      */
-    public SortedMap<ClusterSetting, Boolean> switches(SortedMap<String, String> properties) throws ConfigFault {
-        SortedMap<ClusterSetting, Boolean> switches = new TreeMap<>();
+    public SortedMap<ClusterSetting, Boolean> parseChanges(SortedMap<String, String> properties) throws ConfigFault {
+        SortedMap<ClusterSetting, Boolean> changes = new TreeMap<>();
         for (var property : properties.entrySet()) {
             Setting<?> setting = Settings.all().get(property.getKey());
             if (setting == null) {
@@ -50,9 +50,9 @@ public final class ChangeRules {
             if (clusterWide.isEmpty()) {
                 throw new ConfigFault(cannotChange(setting));
             }
-            switches.put(clusterWide.get(), Setting.of(clusterWide.get()).parse(property.getValue()));
+            changes.put(clusterWide.get(), Setting.of(clusterWide.get()).parse(property.getValue()));
         }
-        return switches;
+        return changes;
     }
 
     private static String cannotChange(Setting<?> setting) {

@@ -143,10 +143,10 @@ public final class ConfigFile {
                 inflatedBytesMax,
                 tableBytesMax(),
                 sockets(),
-                new WatchConfig(value(Settings.STUCK_AFTER), value(Settings.MIN_FREE_BYTES)),
+                new HealthConfig(value(Settings.STUCK_AFTER), value(Settings.MIN_FREE_BYTES)),
                 liveness(),
                 TlsSettings.selfSigned(TlsMode.PERMISSIVE),
-                switches(),
+                clusterSettings(),
                 new ChangeRules(value(Settings.CONFIG_BLACK_LIST)),
                 effective,
                 warnings(members));
@@ -223,14 +223,14 @@ public final class ConfigFile {
         return new SocketConfig(value(Settings.BACKLOG), selectorThreads, low, high);
     }
 
-    private SortedMap<ClusterSetting, Boolean> switches() throws ConfigFault {
-        SortedMap<ClusterSetting, Boolean> switches = new TreeMap<>();
+    private SortedMap<ClusterSetting, Boolean> clusterSettings() throws ConfigFault {
+        SortedMap<ClusterSetting, Boolean> clusterSettings = new TreeMap<>();
         for (ClusterSetting setting : ClusterSetting.values()) {
             if (!said(setting.key()).isEmpty()) {
-                switches.put(setting, value(Setting.of(setting)));
+                clusterSettings.put(setting, value(Setting.of(setting)));
             }
         }
-        return switches;
+        return clusterSettings;
     }
 
     private List<Member> alone(NodeId nodeId, String bindAddress, int listenPort) throws ConfigFault {

@@ -26,7 +26,7 @@ import java.util.UUID;
  * @param inflatedBytesMax of one compressed registration body
  * @param tableBytesMax weight that the whole table may have while this node leads
  * @param tls of the remoting port
- * @param switches of the whole cluster, as far as the file says them: what a new cluster begins with
+ * @param clusterSettings of the whole cluster, as far as the file says them: what a new cluster begins with
  * @param effective every key with the text that holds, sorted, for printing: secrets are masked
  * @param warnings what the operator should know about the file, one line each
  */
@@ -46,16 +46,16 @@ public record NodeConfig(
         int inflatedBytesMax,
         long tableBytesMax,
         SocketConfig sockets,
-        WatchConfig watch,
+        HealthConfig health,
         LivenessConfig liveness,
         TlsSettings tls,
-        SortedMap<ClusterSetting, Boolean> switches,
+        SortedMap<ClusterSetting, Boolean> clusterSettings,
         ChangeRules changeRules,
         SortedMap<String, String> effective,
         List<String> warnings) {
     public NodeConfig {
         members = Collections.unmodifiableList(members);
-        switches = Collections.unmodifiableSortedMap(new TreeMap<>(switches));
+        clusterSettings = Collections.unmodifiableSortedMap(new TreeMap<>(clusterSettings));
         effective = Collections.unmodifiableSortedMap(new TreeMap<>(effective));
         warnings = Collections.unmodifiableList(warnings);
     }
@@ -79,10 +79,10 @@ public record NodeConfig(
                 inflatedBytesMax,
                 tableBytesMax,
                 sockets,
-                watch,
+                health,
                 liveness,
                 settings,
-                switches,
+                clusterSettings,
                 changeRules,
                 effective,
                 all);

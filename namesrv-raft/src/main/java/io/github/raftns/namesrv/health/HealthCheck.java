@@ -15,7 +15,7 @@ public interface HealthCheck {
 
     /** Checks work that must finish. An idle section is not stalled. */
     static HealthCheck of(WatchedSection section) {
-        return new StallDetector(section)::standsStill;
+        return new StallDetector(section)::isStalled;
     }
 
     /** A thread that must take the task it is given, whatever else it does. One that has ended is not stuck. */

@@ -79,7 +79,7 @@ public final class NodeMetrics {
     }
 
     /** Counters that nobody reads, for what is none of the node's work. */
-    public static NodeMetrics unread() {
+    public static NodeMetrics discarding() {
         return new NodeMetrics(new SimpleMeterRegistry());
     }
 

@@ -11,7 +11,7 @@ public final class StallDetector {
     }
 
     /** Whether the piece that was under way at the last look is so still. */
-    public boolean standsStill() {
+    public boolean isStalled() {
         boolean busy = section.busy(); // before the steps: when these are as they were, it was busy all the while
         long steps = section.steps();
         boolean same = steps == seen;

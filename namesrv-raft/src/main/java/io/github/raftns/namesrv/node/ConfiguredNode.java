@@ -37,7 +37,7 @@ final class ConfiguredNode implements NodeConfiguration {
             throw ConfigRefused.locked(locked.get());
         }
         try {
-            return rules.switches(properties);
+            return rules.parseChanges(properties);
         } catch (ConfigFault wrong) {
             throw ConfigRefused.invalid(wrong);
         }

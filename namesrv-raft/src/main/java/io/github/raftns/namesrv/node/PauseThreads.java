@@ -41,7 +41,7 @@ final class PauseThreads {
      *
      * @throws com.sun.jna.LastErrorException when the process may not have that priority
      */
-    static void putFirst() {
+    static void raisePriority() {
         if (!Platform.isLinux() || !prioritiesArePassedOn()) {
             return;
         }
@@ -52,7 +52,7 @@ final class PauseThreads {
     }
 
     /** A node serves all the same. */
-    static void goWithout(Throwable why) {
+    static void logUnavailable(Throwable why) {
         LOG.info("event=usual-collector-priority reason=\"{}\"", why.toString());
     }
 

@@ -17,7 +17,7 @@ final class StaleStart {
     private final Duration serveStaleFor;
     private final MonotonicClock clock;
     private final WallClock wall;
-    private long inSightNanos;
+    private long leaderKnownNanos;
 
     /**
      * @param upToDateAtMillis last contact with a leader before this start, on the wall clock; empty when there was
@@ -34,34 +34,34 @@ final class StaleStart {
         this.serveStaleFor = serveStaleFor;
         this.clock = clock;
         this.wall = wall;
-        this.inSightNanos = clock.nanoTime();
+        this.leaderKnownNanos = clock.nanoTime();
     }
 
     /** @param why why it may serve, or why it may not */
-    record Verdict(boolean serve, String why) {}
+    record Decision(boolean serve, String why) {}
 
     /** Empty while a leader is in sight, or was so recently that it may come back. */
-    Optional<Verdict> look(boolean leaderInSight) {
+    Optional<Decision> check(boolean leaderKnown) {
         long now = clock.nanoTime();
-        if (leaderInSight) {
-            inSightNanos = now;
+        if (leaderKnown) {
+            leaderKnownNanos = now;
         }
-        if (now - inSightNanos < maxStaleness.toNanos()) {
+        if (now - leaderKnownNanos < maxStaleness.toNanos()) {
             return Optional.empty();
         }
-        return Optional.of(judge());
+        return Optional.of(decide());
     }
 
-    private Verdict judge() {
+    private Decision decide() {
         if (upToDateAtMillis.isEmpty()) {
-            return new Verdict(false, "no leader is known, and none was ever heard");
+            return new Decision(false, "no leader is known, and none was ever heard");
         }
         long ageMillis = wall.millis() - upToDateAtMillis.getAsLong();
         if (ageMillis < 0) {
-            return new Verdict(
+            return new Decision(
                     false, "no leader is known, and the last was heard later than it is now: the clock was set back");
         }
-        return new Verdict(
+        return new Decision(
                 ageMillis < serveStaleFor.toMillis(),
                 "no leader is known, and the last was heard " + ageMillis + " ms ago");
     }

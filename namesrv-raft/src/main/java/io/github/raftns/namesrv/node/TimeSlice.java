@@ -54,12 +54,12 @@ final class TimeSlice {
             attributes.setLong(RUNTIME_OFFSET, NANOS);
             syscall.invokeLong(new Object[] {calls.write(), THIS_THREAD, attributes, 0L});
         } catch (LastErrorException refused) {
-            goWithout(refused);
+            logUnavailable(refused);
         }
     }
 
     /** A node serves all the same. */
-    static void goWithout(Throwable why) {
+    static void logUnavailable(Throwable why) {
         LOG.info("event=usual-time-slice reason=\"{}\"", why.toString());
     }
 }

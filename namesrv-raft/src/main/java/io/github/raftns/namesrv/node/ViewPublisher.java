@@ -18,14 +18,14 @@ final class ViewPublisher implements StateListener {
     private final MarkedStates marked;
     private final BrokerNotifier notifier;
     private final WatchManager watches;
-    private final NameServerNode.Fatal fatal;
+    private final NameServerNode.FatalErrorHandler fatal;
 
     ViewPublisher(
             RouteViewHolder views,
             MarkedStates marked,
             BrokerNotifier notifier,
             WatchManager watches,
-            NameServerNode.Fatal fatal) {
+            NameServerNode.FatalErrorHandler fatal) {
         this.views = views;
         this.marked = marked;
         this.notifier = notifier;

@@ -141,7 +141,7 @@ final class LeaderStall {
         /** Returns 0 when nothing is in progress, or another piece of work than at the last poll. */
         long stalledNanos() {
             long now = clock.nanoTime();
-            if (!detector.standsStill()) {
+            if (!detector.isStalled()) {
                 since = now;
             }
             return now - since;

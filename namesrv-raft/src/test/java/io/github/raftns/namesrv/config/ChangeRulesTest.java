@@ -20,7 +20,7 @@ class ChangeRulesTest {
     @ParameterizedTest
     @EnumSource
     void everySwitchOfTheClusterCanBeChanged(ClusterSetting setting) throws Exception {
-        assertThat(rules.switches(new TreeMap<>(Map.of(setting.key(), " True "))))
+        assertThat(rules.parseChanges(new TreeMap<>(Map.of(setting.key(), " True "))))
                 .containsOnly(entry(setting, true));
     }
 
@@ -52,15 +52,15 @@ class ChangeRulesTest {
                         + "knows what the cluster knows), so it cannot be changed",
             })
     void whatCannotBeChangedIsNamed(String key, String value, String problem) {
-        assertThatThrownBy(() -> rules.switches(new TreeMap<>(Map.of(key, value))))
+        assertThatThrownBy(() -> rules.parseChanges(new TreeMap<>(Map.of(key, value))))
                 .isInstanceOf(ConfigFault.class)
                 .hasMessage(problem);
     }
 
     @Test
     void oneWrongItemChangesNothing() {
-        assertThatThrownBy(() ->
-                        rules.switches(new TreeMap<>(Map.of("orderMessageEnable", "true", "supportActingMaster", "2"))))
+        assertThatThrownBy(() -> rules.parseChanges(
+                        new TreeMap<>(Map.of("orderMessageEnable", "true", "supportActingMaster", "2"))))
                 .hasMessage("supportActingMaster=2 is wrong; expected true or false");
     }
 
@@ -69,7 +69,7 @@ class ChangeRulesTest {
     @ValueSource(strings = {"productEnvName", "orderMessageEnable", "raft.dataDir"})
     void aValueWithALineBreakIsRefusedAndCannotForgeALineOfTheMessage(String key) {
         for (String value : new String[] {"true\nkvConfigPath=/x", "true\r", "\u0000", "a\u0085b"}) {
-            assertThatThrownBy(() -> rules.switches(new TreeMap<>(Map.of(key, value))))
+            assertThatThrownBy(() -> rules.parseChanges(new TreeMap<>(Map.of(key, value))))
                     .hasMessageStartingWith(key + "=")
                     .hasMessageContaining(" is wrong; expected ")
                     .message()
@@ -79,7 +79,7 @@ class ChangeRulesTest {
 
     @Test
     void anUnknownKeyOfAnyLengthIsNamedShortly() {
-        assertThatThrownBy(() -> rules.switches(new TreeMap<>(Map.of("a\nb" + "x".repeat(60_000), "1"))))
+        assertThatThrownBy(() -> rules.parseChanges(new TreeMap<>(Map.of("a\nb" + "x".repeat(60_000), "1"))))
                 .message()
                 .startsWith("unknown key a\\u000abxxx")
                 .doesNotContain("\n")

@@ -157,7 +157,7 @@ class ConfigFileTest {
 
         assertThat(config.bindAddress()).isEqualTo("0.0.0.0");
         assertThat(config.self().remoting().port()).isEqualTo(9876);
-        assertThat(config.switches()).isEmpty();
+        assertThat(config.clusterSettings()).isEmpty();
     }
 
     @Test
@@ -165,7 +165,7 @@ class ConfigFileTest {
         NodeConfig config =
                 ConfigFile.read(file("orderMessageEnable=TRUE\nenableTopicList=true\n"), directory, new Properties());
 
-        assertThat(config.switches())
+        assertThat(config.clusterSettings())
                 .containsOnly(
                         entry(ClusterSetting.ORDER_MESSAGE_ENABLE, true),
                         entry(ClusterSetting.ENABLE_TOPIC_LIST, true));

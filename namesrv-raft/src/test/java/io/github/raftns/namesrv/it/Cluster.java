@@ -11,6 +11,7 @@ import io.github.raftns.namesrv.http.Readiness;
 import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.node.NameServerNode;
 import io.github.raftns.namesrv.node.StartRefused;
+import io.github.raftns.namesrv.node.TestNodes;
 import io.github.raftns.namesrv.testing.ElectionControl;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RpcClient;
@@ -253,7 +254,7 @@ public final class Cluster implements AutoCloseable {
         heal(node);
         try {
             Files.createDirectories(dataDirectory(node));
-            NameServerNode started = NameServerNode.start(
+            NameServerNode started = TestNodes.start(
                     configuration(node),
                     clusterId,
                     (reason, cause) -> faults.add("node " + node + ": " + reason),
@@ -294,7 +295,7 @@ public final class Cluster implements AutoCloseable {
     void kill(int node) {
         isolate(node);
         NameServerNode killed = running.remove(node);
-        killed.closeAbruptly();
+        TestNodes.closeAbruptly(killed);
     }
 
     /** Deletes what a node that is not running knew. */
@@ -346,8 +347,7 @@ public final class Cluster implements AutoCloseable {
     /** The node takes a snapshot now; the second one lets the log before the first one go. */
     void snapshot(int node) {
         try {
-            node(node)
-                    .replication()
+            TestNodes.replication(node(node))
                     .snapshotNow()
                     .toCompletableFuture()
                     .get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
@@ -581,7 +581,7 @@ public final class Cluster implements AutoCloseable {
             NameServerNode left = running.remove(node);
             if (left != null) {
                 isolate(node); // nobody is to be elected any more
-                left.closeAbruptly();
+                TestNodes.closeAbruptly(left);
             }
         });
         nativeClient.close();

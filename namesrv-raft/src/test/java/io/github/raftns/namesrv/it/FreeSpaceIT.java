@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.command.PutKv;
+import io.github.raftns.namesrv.node.TestNodes;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
@@ -43,7 +44,7 @@ class FreeSpaceIT {
             int back = leader;
             Awaitility.await().atMost(Cluster.PATIENCE).pollInterval(SECOND).until(() -> {
                 if (cluster.leads(back) && cluster.readiness(back).term() == term) {
-                    give(cluster.node(back).replication());
+                    give(TestNodes.replication(cluster.node(back)));
                 }
                 return cluster.leads(back) && cluster.readiness(back).term() >= term + 2;
             });

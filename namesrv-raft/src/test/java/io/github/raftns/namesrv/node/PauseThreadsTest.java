@@ -16,7 +16,7 @@ class PauseThreadsTest {
     void aJvmThatKeepsItsPrioritiesToItselfIsLeftAlone() {
         int before = niceOfVmThread();
 
-        PauseThreads.putFirst();
+        PauseThreads.raisePriority();
 
         assertThat(niceOfVmThread()).isEqualTo(before);
     }

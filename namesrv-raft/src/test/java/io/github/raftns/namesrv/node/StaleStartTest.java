@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class StaleStartTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration MAX_STALENESS = Duration.ofSeconds(10);
     private static final Duration SERVE_STALE_FOR = Duration.ofHours(1);
 
     private final ManualTime time = new ManualTime();
@@ -16,51 +16,51 @@ class StaleStartTest {
     @Test
     void aNodeWithoutALeaderServesAFreshStateAfterItsPatience() {
         StaleStart start = upToDateBefore(Duration.ofMinutes(5));
-        time.advance(PATIENCE.minusMillis(1));
-        assertThat(start.look(false)).isEmpty();
+        time.advance(MAX_STALENESS.minusMillis(1));
+        assertThat(start.check(false)).isEmpty();
         time.advance(Duration.ofMillis(1));
-        assertThat(start.look(false)).hasValueSatisfying(verdict -> {
-            assertThat(verdict.serve()).isTrue();
-            assertThat(verdict.why()).contains("the last was heard 310000 ms ago");
+        assertThat(start.check(false)).hasValueSatisfying(decision -> {
+            assertThat(decision.serve()).isTrue();
+            assertThat(decision.why()).contains("the last was heard 310000 ms ago");
         });
     }
 
     @Test
     void patienceBeginsAnewWheneverALeaderWasInSight() {
         StaleStart start = upToDateBefore(Duration.ofMinutes(5));
-        time.advance(PATIENCE.multipliedBy(2));
-        assertThat(start.look(true)).isEmpty();
-        time.advance(PATIENCE.minusMillis(1));
-        assertThat(start.look(false)).isEmpty();
+        time.advance(MAX_STALENESS.multipliedBy(2));
+        assertThat(start.check(true)).isEmpty();
+        time.advance(MAX_STALENESS.minusMillis(1));
+        assertThat(start.check(false)).isEmpty();
         time.advance(Duration.ofMillis(1));
-        assertThat(start.look(false)).isPresent();
+        assertThat(start.check(false)).isPresent();
     }
 
     @Test
     void anOldStateIsNotServed() {
-        StaleStart start = upToDateBefore(SERVE_STALE_FOR.minus(PATIENCE));
-        time.advance(PATIENCE);
-        assertThat(start.look(false))
-                .hasValueSatisfying(verdict -> assertThat(verdict.serve()).isFalse());
+        StaleStart start = upToDateBefore(SERVE_STALE_FOR.minus(MAX_STALENESS));
+        time.advance(MAX_STALENESS);
+        assertThat(start.check(false))
+                .hasValueSatisfying(decision -> assertThat(decision.serve()).isFalse());
     }
 
     @Test
     void aStateThatWasNeverUpToDateIsNotServed() {
         StaleStart start = start(OptionalLong.empty());
-        time.advance(PATIENCE);
-        assertThat(start.look(false)).hasValueSatisfying(verdict -> {
-            assertThat(verdict.serve()).isFalse();
-            assertThat(verdict.why()).contains("none was ever heard");
+        time.advance(MAX_STALENESS);
+        assertThat(start.check(false)).hasValueSatisfying(decision -> {
+            assertThat(decision.serve()).isFalse();
+            assertThat(decision.why()).contains("none was ever heard");
         });
     }
 
     @Test
     void aClockThatWasSetBackProvesNothing() {
         StaleStart start = upToDateBefore(Duration.ofMinutes(-5));
-        time.advance(PATIENCE);
-        assertThat(start.look(false)).hasValueSatisfying(verdict -> {
-            assertThat(verdict.serve()).isFalse();
-            assertThat(verdict.why()).contains("the clock was set back");
+        time.advance(MAX_STALENESS);
+        assertThat(start.check(false)).hasValueSatisfying(decision -> {
+            assertThat(decision.serve()).isFalse();
+            assertThat(decision.why()).contains("the clock was set back");
         });
     }
 
@@ -69,6 +69,6 @@ class StaleStartTest {
     }
 
     private StaleStart start(OptionalLong upToDateAtMillis) {
-        return new StaleStart(upToDateAtMillis, PATIENCE, SERVE_STALE_FOR, time, time);
+        return new StaleStart(upToDateAtMillis, MAX_STALENESS, SERVE_STALE_FOR, time, time);
     }
 }

@@ -160,7 +160,8 @@ class WatchdogOfNodeIT {
                         + "\n" + more);
         NodeConfig config = ConfigFile.read(file, temporary, new Properties());
         // a leader that hangs alone is a fault in the end: a process would exit, and this one does not
-        NameServerNode node = NameServerNode.start(config, CLUSTER, (reason, cause) -> {}, LinkFilter.OPEN, stores);
+        NameServerNode node =
+                NameServerNode.start(new NodeAssembly(config, CLUSTER, LinkFilter.OPEN, stores), (reason, cause) -> {});
         node.serving().toCompletableFuture().get(60, TimeUnit.SECONDS);
         return node;
     }

@@ -8,4 +8,4 @@ import java.time.Duration;
  * @param stuckAfter how long a vital part may stand still
  * @param minFreeBytes of the data directory's file system; 0 = not watched
  */
-public record WatchConfig(Duration stuckAfter, long minFreeBytes) {}
+public record HealthConfig(Duration stuckAfter, long minFreeBytes) {}

@@ -1,0 +1,374 @@
+package io.github.raftns.namesrv.node;
+
+import io.github.raftns.namesrv.addresses.AddressList;
+import io.github.raftns.namesrv.addresses.StatusProbe;
+import io.github.raftns.namesrv.admission.AdmissionController;
+import io.github.raftns.namesrv.admission.AdmissionLimits;
+import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.controller.Controller;
+import io.github.raftns.namesrv.controller.ControllerLimits;
+import io.github.raftns.namesrv.controller.StorageQuota;
+import io.github.raftns.namesrv.forwarding.SubmitLimits;
+import io.github.raftns.namesrv.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.handler.HandlerDependencies;
+import io.github.raftns.namesrv.handler.HandlerWiring;
+import io.github.raftns.namesrv.handler.RequestRouter;
+import io.github.raftns.namesrv.handler.WorkerPool;
+import io.github.raftns.namesrv.health.DiskSpaceMonitor;
+import io.github.raftns.namesrv.health.EventLoopLagMonitor;
+import io.github.raftns.namesrv.health.HealthCheck;
+import io.github.raftns.namesrv.health.IsolationMonitor;
+import io.github.raftns.namesrv.health.NodeCondition;
+import io.github.raftns.namesrv.health.PauseDetector;
+import io.github.raftns.namesrv.health.Watchdog;
+import io.github.raftns.namesrv.leadership.LeaderAge;
+import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.liveness.LivenessService;
+import io.github.raftns.namesrv.metrics.Health;
+import io.github.raftns.namesrv.metrics.MetricsRegistry;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.notify.BrokerNotifier;
+import io.github.raftns.namesrv.notify.NoticeLimits;
+import io.github.raftns.namesrv.probe.BrokerProbe;
+import io.github.raftns.namesrv.replication.RaftReplication;
+import io.github.raftns.namesrv.replication.peer.LinkFilter;
+import io.github.raftns.namesrv.request.HandlerLimits;
+import io.github.raftns.namesrv.request.NodeInfo;
+import io.github.raftns.namesrv.session.IdleSessions;
+import io.github.raftns.namesrv.session.SessionLimits;
+import io.github.raftns.namesrv.view.RouteViewHolder;
+import io.github.raftns.namesrv.watch.WatchLimits;
+import io.github.raftns.namesrv.watch.WatchManager;
+import io.github.raftns.rpc.client.ClientLimits;
+import io.github.raftns.rpc.client.RpcClient;
+import io.github.raftns.rpc.codec.FrameLimits;
+import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
+import io.github.raftns.rpc.server.RpcServer;
+import io.github.raftns.rpc.time.SystemTime;
+import io.github.raftns.rpc.tls.ServerTls;
+import io.github.raftns.rpc.tls.TlsFault;
+import io.github.raftns.rpc.tls.TlsMode;
+import io.github.raftns.rpc.tls.TlsSettings;
+import io.github.raftns.rpc.transport.EventLoops;
+import io.github.raftns.store.StoreOpener;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates the components of one node and connects them to each other. It starts none of their work:
+ * {@link NameServerNode} does that, and closes them.
+ *
+ * <p>All fields are final, so any thread may read them.
+ */
+final class NodeAssembly {
+    private static final Duration PROBE_REDIAL = Duration.ofSeconds(5);
+    private static final int PROBES_PENDING_MAX = 64;
+
+    /** A broker's replies to probes and notifications are tiny, so a large one can only waste this node's memory. */
+    private static final ClientLimits BROKER_CLIENT_LIMITS = ClientLimits.defaults()
+            .withFrame(FrameLimits.defaults().withFrameBytesMax(256 << 10).withUnfinishedBytesMax(8 << 20));
+
+    /** The members include this node itself, which replies with whole routes during the warm-up. */
+    private static final ClientLimits MEMBER_CLIENT_LIMITS =
+            ClientLimits.defaults().withFrame(FrameLimits.defaults().withUnfinishedBytesMax(32 << 20));
+
+    /**
+     * More than admission control lets in at once: registrations and their reserve, as many again in the controller,
+     * and a few hundred other requests.
+     */
+    private static final int WORKER_QUEUE_CAPACITY = 3 * AdmissionLimits.DEFAULT.registrations();
+
+    final NodeConfig config;
+    final ServerTls tls;
+    final LeaderContactFile leaderContactFile;
+
+    /** The timer thread for everything that has none of its own. */
+    final SystemTime time;
+    /** Separate, so that no other task delays a heartbeat report or a lease check. */
+    private final SystemTime livenessTime;
+    /** Separate, so that a hanging disk does not stop the timers that detect it. */
+    final SystemTime diskTime;
+    /** Separate, so that the watchdog runs whatever else is stuck. */
+    final SystemTime watchdogTime;
+    /** Separate, so that thousands of watchers delay nothing else. */
+    private final SystemTime watchTime;
+
+    final EventLoops loops;
+    final WorkerPool workers;
+    final MetricsRegistry registry;
+    final NodeMetrics metrics;
+
+    final RouteViewHolder views = new RouteViewHolder();
+    final LeadershipWatch leadership = new LeadershipWatch();
+    final RaftReplication replication;
+    final LeaderAge leaderAge;
+    final MarkedStates marked;
+
+    // Three clients, so that notifications, probes and status requests cannot use up each other's limits.
+    private final RpcClient brokerClient;
+    private final RpcClient probeClient;
+    final RpcClient memberClient;
+
+    final BrokerNotifier notifier;
+    final AddressList addresses;
+    private final BrokerProbe probe;
+    final LivenessService liveness;
+    final Controller controller;
+    private final WriteSubmitter submitter;
+    final IdleSessions idleSessions;
+    final WatchManager watches;
+
+    final EventLoopLagMonitor loopLag;
+    final Watchdog watchdog;
+    final DiskSpaceMonitor space;
+    final IsolationMonitor isolation;
+    final PauseDetector pauses;
+
+    private final UUID clusterId;
+
+    /**
+     * @param links decides which messages between nodes pass; {@link LinkFilter#OPEN} except in tests
+     * @param stores opens the store of the replicated state
+     * @throws StartRefused when the TLS settings cannot be used; nothing has been created then
+     */
+    NodeAssembly(NodeConfig config, UUID clusterId, LinkFilter links, StoreOpener stores) throws StartRefused {
+        this.config = config;
+        this.clusterId = clusterId;
+        tls = loadTls(config.tls());
+        leaderContactFile = new LeaderContactFile(config.dataDirectory());
+
+        registry = new MetricsRegistry();
+        time = new SystemTime("raftns-timer");
+        livenessTime = new SystemTime("raftns-liveness");
+        diskTime = new SystemTime("raftns-disk");
+        watchdogTime = new SystemTime("raftns-watchdog");
+        watchTime = new SystemTime("raftns-watch");
+        metrics = new NodeMetrics(registry.registry());
+        loops = EventLoops.start("raftns", config.sockets().selectorThreads());
+        int cores = Runtime.getRuntime().availableProcessors();
+        workers = new WorkerPool("raftns-worker", Math.max(2, cores), WORKER_QUEUE_CAPACITY);
+
+        replication = new RaftReplication(
+                ConfiguredLimits.replication(config, clusterId), stores, leadership, time, time, links);
+        leaderAge = () -> replication.leaderContact().ageMillis().orElse(-1);
+
+        brokerClient = new RpcClient(loops, time, BROKER_CLIENT_LIMITS);
+        notifier = new BrokerNotifier(leadership, brokerClient, time, metrics, NoticeLimits.DEFAULT);
+        probeClient = new RpcClient(loops, time, BROKER_CLIENT_LIMITS.withPendingMax(PROBES_PENDING_MAX));
+        // Members normally share one TLS mode. This client uses TLS only if that mode enforces it.
+        memberClient = new RpcClient(
+                loops, time, MEMBER_CLIENT_LIMITS, tls.mode() == TlsMode.ENFORCING ? tls : ServerTls.disabled());
+        addresses = new AddressList(config::members, new StatusProbe(memberClient, time), time);
+        probe = new BrokerProbe(probeClient, time, time, PROBE_REDIAL);
+
+        // Each of these methods reads only fields that are assigned above its call.
+        marked = new MarkedStates(replication.digests(), time);
+        loopLag = new EventLoopLagMonitor(loops.threads(), time);
+        liveness = newLivenessService();
+        controller = newController();
+        submitter = newWriteSubmitter();
+        idleSessions = new IdleSessions(
+                new IdleSessions.Ports(views, leadership, replication.proposer(), time, time, metrics),
+                SessionLimits.DEFAULT);
+        watchdog = new Watchdog(watchdogTime, metrics, config.health().stuckAfter());
+        space = newDiskSpaceMonitor();
+        isolation = new IsolationMonitor(leaderAge, config.maxStaleness(), metrics);
+        pauses = new PauseDetector(time);
+        watches = newWatchManager();
+    }
+
+    private static ServerTls loadTls(TlsSettings settings) throws StartRefused {
+        try {
+            return ServerTls.load(settings);
+        } catch (TlsFault wrong) {
+            throw new StartRefused(wrong.getMessage(), wrong);
+        }
+    }
+
+    private LivenessService newLivenessService() {
+        return new LivenessService(
+                new LivenessService.Ports(
+                        config.self().id(),
+                        config::members,
+                        new ViewBrokerDirectory(views),
+                        leadership,
+                        replication.forwarder(),
+                        replication.proposer(),
+                        replication.barrier(),
+                        probe,
+                        loopLag,
+                        new ReachableAddressFile(config.dataDirectory(), diskTime),
+                        livenessTime,
+                        time,
+                        livenessTime,
+                        metrics),
+                ConfiguredLimits.liveness(config));
+    }
+
+    private Controller newController() {
+        return new Controller(
+                new Controller.Ports(
+                        views,
+                        leadership,
+                        new StorageQuota(replication.proposer(), views::view, config.tableBytesMax(), time, metrics),
+                        replication.barrier(),
+                        liveness,
+                        time,
+                        time,
+                        workers,
+                        metrics),
+                ControllerLimits.forHeap(Runtime.getRuntime().maxMemory()));
+    }
+
+    private WriteSubmitter newWriteSubmitter() {
+        return new WriteSubmitter(
+                new WriteSubmitter.Ports(
+                        config.self().id(),
+                        leadership,
+                        controller,
+                        replication.forwarder(),
+                        replication.barrier(),
+                        time,
+                        time,
+                        workers,
+                        metrics),
+                SubmitLimits.DEFAULT);
+    }
+
+    private DiskSpaceMonitor newDiskSpaceMonitor() {
+        return new DiskSpaceMonitor(
+                new DiskSpaceMonitor.Ports(
+                        () -> Files.getFileStore(config.dataDirectory()).getUsableSpace(),
+                        () -> leadership.current().isLeader(),
+                        replication::giveLeadershipUp,
+                        diskTime,
+                        metrics),
+                config.health().minFreeBytes());
+    }
+
+    private WatchManager newWatchManager() {
+        return new WatchManager(
+                views.view(),
+                new WatchManager.Ports(
+                        watchTime,
+                        time,
+                        isolation::isIsolated,
+                        new CommitNotifier(() -> leadership.current().isLeader(), replication.barrier())::routesChanged,
+                        metrics),
+                WatchLimits.forHeap(Runtime.getRuntime().maxMemory()));
+    }
+
+    InitialSettings initialSettings(BooleanSupplier caughtUp) {
+        return new InitialSettings(
+                config.clusterSettings(),
+                new InitialSettings.Ports(
+                        views,
+                        leadership,
+                        caughtUp,
+                        replication.proposer(),
+                        time,
+                        LoggerFactory.getLogger(NameServerNode.class)::warn));
+    }
+
+    /** Listens on {@code address} with a new set of request handlers, which count in {@code requestMetrics}. */
+    RpcServer bindServer(InetSocketAddress address, NodeMetrics requestMetrics) throws IOException {
+        return RpcServer.bind(address, newRouter(requestMetrics), ConfiguredLimits.server(config), loops, tls);
+    }
+
+    private RequestRouter newRouter(NodeMetrics requestMetrics) {
+        return HandlerWiring.createRouter(
+                new HandlerDependencies(
+                        new NodeInfo(
+                                clusterId.toString(),
+                                config.self(),
+                                ProcessHandle.current().pid(),
+                                version(),
+                                config.members()),
+                        new ConfiguredNode(config),
+                        views,
+                        leadership,
+                        leaderAge,
+                        this::condition,
+                        submitter,
+                        replication.barrier(),
+                        liveness,
+                        isolation,
+                        pauses,
+                        loopLag,
+                        marked,
+                        watches,
+                        new RegistrationBodyDecoder(ConfiguredLimits.bodies(config)),
+                        new AdmissionController(
+                                AdmissionLimits.forHeap(Runtime.getRuntime().maxMemory()), requestMetrics),
+                        time,
+                        time,
+                        workers,
+                        requestMetrics),
+                new HandlerLimits(
+                        config.maxStaleness(),
+                        HandlerLimits.DEFAULT.unknownTopicHold(),
+                        HandlerLimits.DEFAULT.renewalFreshness(),
+                        HandlerLimits.DEFAULT.cachedFingerprints(),
+                        HandlerLimits.DEFAULT.offeredBytes(),
+                        SessionLimits.DEFAULT.idle()));
+    }
+
+    /** Collects the problems that {@code ns status} shows for this node. */
+    private NodeCondition condition() {
+        List<String> troubles = new ArrayList<>();
+        space.whyNotReady().ifPresent(troubles::add);
+        if (liveness.selfPreservationOn()) {
+            troubles.add("so many brokers would go at once that none is fenced, and leases run once more");
+        }
+        Health health = watchdog.health();
+        for (Health.Stuck stuck : health.stuck()) {
+            troubles.add(stuck.part() + " has been stuck for " + stuck.millis() + " ms");
+        }
+        return new NodeCondition(space.whyNotReady().isEmpty() && health.live(), troubles);
+    }
+
+    /** Tells the watchdog which threads must make progress. Call it once, after replication has started. */
+    void registerHealthChecks() {
+        int number = 0;
+        for (Executor thread : loops.threads()) {
+            watchdog.watch(number == 0 ? "accepting" : "event loop " + number, HealthCheck.echo(thread));
+            number++;
+        }
+        watchdog.watch("lease owner", HealthCheck.echo(task -> livenessTime.after(Duration.ZERO, task)));
+        watchdog.watch("timer", HealthCheck.echo(task -> time.after(Duration.ZERO, task)));
+        watchdog.watch("apply", HealthCheck.of(replication.work().applying()));
+        watchdog.watch("log write", HealthCheck.of(replication.work().logWrites()));
+        watchdog.watch("state write", HealthCheck.of(replication.work().stateWrites()));
+    }
+
+    /** Returns the actions that release the threads and sockets created here. They must run from last to first. */
+    List<Runnable> closeActions() {
+        return List.of(
+                time::close,
+                livenessTime::close,
+                diskTime::close,
+                watchdogTime::close,
+                watchTime::close,
+                registry::close,
+                loops::close,
+                workers::close,
+                brokerClient::close,
+                probeClient::close,
+                memberClient::close,
+                probe::close,
+                notifier::close);
+    }
+
+    private static String version() {
+        String version = NodeAssembly.class.getPackage().getImplementationVersion();
+        return version == null ? "development" : version;
+    }
+}

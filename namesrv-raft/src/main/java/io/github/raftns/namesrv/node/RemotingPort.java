@@ -1,0 +1,133 @@
+package io.github.raftns.namesrv.node;
+
+import io.github.raftns.rpc.server.RpcServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens and closes the port on which a node serves brokers and clients. The port opens at most once, and never after
+ * it has been closed. Thread-safe; the socket is bound on a worker thread.
+ */
+final class RemotingPort {
+    private static final Logger LOG = LoggerFactory.getLogger(NameServerNode.class); // where operators find the events
+    private static final Duration DRAIN_MAX = Duration.ofSeconds(5);
+
+    private final NodeAssembly parts;
+    private final NameServerNode.FatalErrorHandler fatal;
+    private final CompletableFuture<Void> opened = new CompletableFuture<>();
+    private final Object lock = new Object();
+    private RpcServer server; // guarded by lock
+    private volatile boolean closed; // written under lock
+
+    RemotingPort(NodeAssembly parts, NameServerNode.FatalErrorHandler fatal) {
+        this.parts = parts;
+        this.fatal = fatal;
+    }
+
+    /** Completes when the port is open, or exceptionally when it is closed first. */
+    CompletableFuture<Void> opened() {
+        return opened;
+    }
+
+    boolean hasOpened() {
+        return opened.isDone() && !opened.isCompletedExceptionally();
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    /** Opens the port once {@code event} completes, and logs {@code reason}. A failure is fatal to the node. */
+    void openAfter(CompletionStage<Void> event, String reason) {
+        event.thenRunAsync(() -> open(reason), parts.workers).exceptionally(failure -> {
+            if (!closed) {
+                fatal.fault("the remoting port cannot be opened: " + failure, failure);
+            }
+            return null;
+        });
+    }
+
+    private void open(String reason) {
+        try {
+            if (!listen(reason)) {
+                return;
+            }
+        } catch (IOException taken) {
+            // Reported outside the lock, which the thread that closes the node needs.
+            fatal.fault("listenPort: " + taken.getMessage(), taken);
+            return;
+        }
+        opened.complete(null);
+        // Thread tuning comes last, so that it does not delay the first reply.
+        opened.thenRunAsync(() -> TimeSlice.shorten(parts.loops.threads()), parts.workers)
+                .exceptionally(failure -> {
+                    TimeSlice.logUnavailable(failure);
+                    return null;
+                });
+        opened.thenRunAsync(PauseThreads::raisePriority, parts.workers).exceptionally(failure -> {
+            PauseThreads.logUnavailable(failure);
+            return null;
+        });
+    }
+
+    /** Returns false when the port is already open or has been closed. */
+    private boolean listen(String reason) throws IOException {
+        synchronized (lock) {
+            if (closed || server != null) {
+                return false;
+            }
+            InetSocketAddress address = new InetSocketAddress(
+                    parts.config.bindAddress(), parts.config.self().remoting().port());
+            server = parts.bindServer(address, parts.metrics);
+            LOG.info(
+                    "event=serving node={} address={} index={} reason=\"{}\"",
+                    parts.config.self().id(),
+                    address,
+                    parts.views.view().at().index(),
+                    reason);
+            return true;
+        }
+    }
+
+    /**
+     * Closes the port for good, and passes the server to {@code closeServer} if the port was open.
+     *
+     * @return false when it had been closed before
+     */
+    boolean close(Consumer<RpcServer> closeServer) {
+        RpcServer open;
+        synchronized (lock) {
+            if (closed) {
+                return false;
+            }
+            closed = true;
+            open = server;
+        }
+        opened.completeExceptionally(new IllegalStateException("the node is closed"));
+        if (open != null) {
+            closeServer.accept(open);
+        }
+        return true;
+    }
+
+    /** Stops accepting, gives pending requests a few seconds to be answered, and closes all connections. */
+    static void drainAndClose(RpcServer server) {
+        try {
+            server.closeGracefully(DRAIN_MAX).get(DRAIN_MAX.toMillis() * 2, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException stuck) {
+            LOG.warn("connections did not close in time", stuck);
+        }
+        server.close();
+    }
+}

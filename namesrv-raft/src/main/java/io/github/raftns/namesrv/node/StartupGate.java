@@ -1,0 +1,123 @@
+package io.github.raftns.namesrv.node;
+
+import io.github.raftns.namesrv.leadership.Leadership;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.server.RpcServer;
+import io.github.raftns.rpc.time.Timers;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides when a starting node opens its remoting port, and reports what it is waiting for until then.
+ *
+ * <p>The port stays closed until the node can answer correctly, because a stock producer that gets an error or "no such
+ * topic" for an existing topic may create that topic on other brokers. It opens at the first of two events:
+ *
+ * <ul>
+ *   <li>The node has applied everything up to the leader's read index, and the {@link WarmUp} has ended.
+ *   <li>No leader has been known for {@code raft.maxStaleness}, and the last leader contact recorded on disk is younger
+ *       than {@code raft.serveStaleFor}. The node then serves the state it has; see {@link StaleStart}.
+ * </ul>
+ *
+ * <p>Thread-safe. The warm-up runs on a worker, and the check for a stale start on the timer thread.
+ */
+final class StartupGate {
+    private static final Logger LOG = LoggerFactory.getLogger(NameServerNode.class); // where operators find the events
+    private static final String LOADING = "loading the state";
+    private static final Duration STALE_CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    private final NodeAssembly parts;
+    private final RemotingPort port;
+    private final AtomicReference<String> waitingFor = new AtomicReference<>("starting");
+    private volatile boolean caughtUp;
+
+    StartupGate(NodeAssembly parts, RemotingPort port) {
+        this.parts = parts;
+        this.port = port;
+    }
+
+    /** Returns why the port is not open yet, as {@code /readyz} shows it. */
+    String waitingFor() {
+        return waitingFor.get();
+    }
+
+    /** Returns whether the node has caught up with a leader at some time since its start. */
+    boolean hasCaughtUp() {
+        return caughtUp;
+    }
+
+    void loadingState() {
+        waitingFor.set(LOADING);
+    }
+
+    void stateLoaded() {
+        waitingFor.compareAndSet(LOADING, "no leader has been heard yet"); // unless leadershipChanged came first
+    }
+
+    void leadershipChanged(Leadership leadership) {
+        waitingFor.set(leadership
+                .leader()
+                .map(leader -> "catching up with leader " + leader.id())
+                .orElse("no leader is known"));
+    }
+
+    /** Begins to wait for either event, and returns the timer to cancel at the stop. Replication must be running. */
+    Timers.Timer start() {
+        StaleStart staleStart = new StaleStart(
+                parts.leaderContactFile.read(),
+                parts.config.maxStaleness(),
+                parts.config.serveStaleFor(),
+                parts.time,
+                parts.time);
+        Timers.Timer staleCheck = parts.time.every(STALE_CHECK_INTERVAL, () -> checkStaleStart(staleStart));
+        CompletableFuture<Void> warm = CompletableFuture.runAsync(this::warmUp, parts.workers)
+                .exceptionally(failure -> {
+                    LOG.info("event=not-warm reason=\"{}\"", failure.toString());
+                    return null; // a node that is slow at first is better than none
+                });
+        CompletionStage<Void> upToDate = parts.replication.caughtUp().thenRun(() -> {
+            caughtUp = true;
+            waitingFor.set("warming up");
+        });
+        port.openAfter(upToDate.runAfterBoth(warm, () -> {}), "caught up with the leader");
+        return staleCheck;
+    }
+
+    private void checkStaleStart(StaleStart staleStart) {
+        if (port.opened().isDone()) {
+            return;
+        }
+        staleStart.check(parts.leadership.current().leader().isPresent()).ifPresent(decision -> {
+            if (decision.serve()) {
+                port.openAfter(CompletableFuture.completedFuture(null), decision.why());
+            } else {
+                waitingFor.set(decision.why());
+            }
+        });
+    }
+
+    /** Runs the warm-up against a temporary server on loopback, whose requests do not count in the node's metrics. */
+    private void warmUp() {
+        long begun = parts.time.nanoTime();
+        InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (RpcServer server = parts.bindServer(anyPort, NodeMetrics.discarding())) {
+            HostPort address = new HostPort(anyPort.getAddress().getHostAddress(), server.port());
+            int answered = new WarmUp(parts.memberClient, address, parts.time).run(parts.views.view());
+            LOG.info("event=warm requests={} millis={}", answered, (parts.time.nanoTime() - begun) / 1_000_000);
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        } catch (IOException | ExecutionException failure) {
+            throw new CompletionException(failure);
+        }
+    }
+}
