@@ -37,7 +37,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
     }
 
     /** Waits for the threads to finish after {@link #close}, and returns whether they did in time. */
-    public boolean awaitEnd(Duration timeout) throws InterruptedException {
+    boolean awaitEnd(Duration timeout) throws InterruptedException {
         return executor.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 }
