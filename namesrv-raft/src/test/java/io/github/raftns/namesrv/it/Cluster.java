@@ -77,9 +77,6 @@ public final class Cluster implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(20);
 
-    /** Gives a heartbeat every six minutes, which is longer than any test may run. */
-    private static final Duration ENDLESS_ELECTION_TIMEOUT = Duration.ofHours(1);
-
     private final UUID clusterId = UUID.randomUUID();
     private final Path root;
     private final SortedMap<Integer, Path> configurations = new TreeMap<>();
@@ -319,18 +316,14 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Elects a leader that sends no periodic heartbeat while a test runs, and cuts one follower off. The remaining follower
-     * is then part of every quorum, and learns of a commit only if a node asks for it.
+     * Stops the periodic heartbeats of the leader, and cuts one follower off. The remaining follower
+     * is then part of every quorum, and learns of a commit only from a ReadIndex round. Unasked, the leader starts one
+     * every half election timeout.
      *
      * @return the remaining follower
      */
     int stopHeartbeats() {
-        int old = leader();
-        members.values().forEach(member -> elections.setElectionTimeout(member, ENDLESS_ELECTION_TIMEOUT));
-        await(PATIENCE)
-                .until(() -> elections.transferLeadership(
-                        member(old), member(others(old).get(0))));
-        leaderOtherThan(old);
+        elections.stopHeartbeats(member(leader()), List.copyOf(members.values()));
         List<Integer> followers = followers();
         isolate(followers.get(1));
         return followers.get(0);

@@ -15,20 +15,24 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Checks that a write through a follower does not wait for a Raft heartbeat. The follower replies once it has applied
  * the write, and Raft alone would tell it of the commit only with the next entry or heartbeat. Here no heartbeat comes,
- * so a write that waited for one would fail.
+ * so writes that waited would time out.
  */
 @Timeout(120)
 class ForwardedWriteIT {
+    /** The timeouts of Raft messages follow from this. Without heartbeats, one that timed out is not sent again. */
+    private static final Map<String, String> LONG_TIMEOUTS = Map.of("raft.electionTimeout", "5s");
 
     private static final int VERSION = 479;
-    private static final int WRITES = 21;
+
+    /** So many that the test would time out if each waited for the leader's quorum check, which comes every 2.5 s. */
+    private static final int WRITES = 100;
 
     @TempDir
     Path directory;
 
     @Test
     void aSingleChangeThroughAFollowerDoesNotWaitForAHeartbeat() throws IOException {
-        try (Cluster cluster = Cluster.start(directory, Map.of())) {
+        try (Cluster cluster = Cluster.start(directory, LONG_TIMEOUTS)) {
             int follower = cluster.stopHeartbeats();
             try (StockConnection connection =
                     new StockConnection(cluster.member(follower).remoting())) {

@@ -26,12 +26,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks that a follower notifies its watchers without waiting for a Raft heartbeat. Raft alone would tell it of a
- * commit only with the next entry or heartbeat. Here neither comes, so a notification that waited would never arrive.
+ * commit only with the next entry or heartbeat. Here neither comes, so notifications that waited would time out.
  */
 @Timeout(120)
 class PromptWatchIT {
+    /** The timeouts of Raft messages follow from this. Without heartbeats, one that timed out is not sent again. */
+    private static final Map<String, String> LONG_TIMEOUTS = Map.of("raft.electionTimeout", "5s");
 
-    private static final int CHANGES = 21;
+    /** So many that the test would time out if each waited for the leader's quorum check, which comes every 2.5 s. */
+    private static final int CHANGES = 100;
 
     @TempDir
     Path directory;
@@ -39,7 +42,7 @@ class PromptWatchIT {
     @Test
     void watchersOfAFollowerDoNotWaitForAHeartbeat() throws Exception {
         EventLoops loops = EventLoops.start("prompt-test", 1);
-        try (Cluster cluster = Cluster.start(directory, Map.of());
+        try (Cluster cluster = Cluster.start(directory, LONG_TIMEOUTS);
                 SystemTime time = new SystemTime("prompt-test-timer");
                 RpcClient client = new RpcClient(loops, time, ClientLimits.defaults())) {
             int follower = cluster.stopHeartbeats();

@@ -1,9 +1,12 @@
 package io.github.raftns.namesrv.testing;
 
 import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.option.ReplicatorOptions;
+import com.alipay.sofa.jraft.util.ThreadId;
 import io.github.raftns.namesrv.leadership.Member;
-import java.time.Duration;
+import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +22,8 @@ import java.util.Optional;
 public final class ElectionControl {
     /** Longer than a busy machine stalls, and short enough for a test to outlast a leader that steps down by itself. */
     private static final int PINNED_MILLIS = 10_000;
+
+    private static final int ENDLESS_MILLIS = 3_600_000;
 
     /** The configured election timeouts of the members that are pinned. */
     private final Map<Member, Integer> configuredMillis = new HashMap<>();
@@ -52,18 +57,28 @@ public final class ElectionControl {
         }
     }
 
-    /** Changes a running member's election timeout. From its next leadership on, it sends heartbeats every tenth of it. */
-    public synchronized void setElectionTimeout(Member member, Duration timeout) {
-        configuredMillis.remove(member);
-        find(member).orElseThrow().resetElectionTimeoutMs(Math.toIntExact(timeout.toMillis()));
+    /**
+     * Stops the leader's periodic heartbeats and the elections that would follow, for longer than any test runs. A
+     * heartbeat that is already scheduled is still sent.
+     */
+    public synchronized void stopHeartbeats(Member leader, List<Member> members) {
+        configuredMillis.clear();
+        members.forEach(member -> find(member).orElseThrow().getOptions().setElectionTimeoutMs(ENDLESS_MILLIS));
+        // JRaft's own resetElectionTimeoutMs does not reach the replicators, which keep a copy of the interval.
+        ReplicatorGroup replicators = (ReplicatorGroup) field(find(leader).orElseThrow(), "replicatorGroup");
+        for (ThreadId replicator : replicators.listReplicators()) {
+            ((ReplicatorOptions) field(replicator.getData(), "options")).setDynamicHeartBeatTimeoutMs(ENDLESS_MILLIS);
+        }
     }
 
-    /** Starts a transfer of the leadership, and returns whether the first member could start it. */
-    public boolean transferLeadership(Member from, Member to) {
-        return find(from)
-                .orElseThrow()
-                .transferLeadershipTo(find(to).orElseThrow().getServerId())
-                .isOk();
+    private static Object field(Object owner, String name) {
+        try {
+            Field field = owner.getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            return field.get(owner);
+        } catch (ReflectiveOperationException changed) {
+            throw new IllegalStateException("this version of JRaft has no field " + name, changed);
+        }
     }
 
     private static Optional<NodeImpl> find(Member member) {
