@@ -9,7 +9,10 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 
-/** Leaders that nobody hurts, on a machine without an idle core; {@code bin/bench calm} checks the arguments and runs it. */
+/**
+ * Counts needless elections in a healthy cluster on a machine without an idle core; {@code bin/bench calm} checks the
+ * arguments and runs it.
+ */
 public final class CalmMain {
     private static final Duration LIFETIME_MAX = Duration.ofHours(2);
     private static final String HEAP = "1g";

@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Losses of the leader, one after another; {@code bin/bench failover} checks the arguments and runs it. */
+/**
+ * Measures failover by losing the leader again and again; {@code bin/bench failover} checks the arguments and runs it.
+ */
 public final class FailoverMain {
     private static final Duration LIFETIME_MAX = Duration.ofHours(1);
 

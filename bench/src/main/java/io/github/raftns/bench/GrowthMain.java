@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Whether a large table makes requests dearer; {@code bin/bench growth} checks the arguments and runs it. */
+/**
+ * Measures whether requests cost more with a large route table; {@code bin/bench growth} checks the arguments and runs
+ * it.
+ */
 public final class GrowthMain {
 
     private static final Duration LIFETIME_MAX = Duration.ofMinutes(15);

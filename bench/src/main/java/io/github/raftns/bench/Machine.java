@@ -10,7 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What figures depend on. */
+/** Describes the machine, JDK and commit on which figures were measured. */
 final class Machine {
     private static final Path PROCESSORS = Path.of("/proc/cpuinfo");
     private static final double GIBIBYTE = 1 << 30;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * What one run does.
+ * Describes one comparison run: its scenarios, heap and node settings.
  *
  * @param heap of every server, as the JVM's flags want it
  * @param settings of our nodes, where the shipped ones do not do

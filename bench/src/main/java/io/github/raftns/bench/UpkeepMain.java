@@ -12,11 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What tables cost nodes of ours; {@code bin/bench scale} checks the arguments and runs it after the comparison. */
+/**
+ * Measures what large route tables cost raftns nodes in memory, disk and restart time; {@code bin/bench scale} checks
+ * the arguments and runs it after the comparison.
+ */
 public final class UpkeepMain {
     private static final int NODES = 3;
     private static final Duration LIFETIME_MAX = Duration.ofMinutes(30);
-    /** Frequent snapshots, so that nobody waits long for one, and room for the largest table. */
+    /** Frequent snapshots, so that nobody waits long for one, and a size limit that fits the largest table. */
     private static final Map<String, String> SETTINGS =
             Map.of("raft.snapshotInterval", "10s", "raft.tableBytesMax", Plan.LARGE_TABLE_BYTES);
 

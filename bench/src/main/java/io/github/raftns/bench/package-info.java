@@ -1,6 +1,8 @@
 /**
- * Benchmarks and side-by-side runs against the stock NameServer.
+ * Holds the benchmarks and the side-by-side runs against the stock NameServer; {@code bin/bench} starts the main
+ * classes of this package. The {@code lab} packages start real nodes, stock RocketMQ processes and network namespaces,
+ * and inject faults into them, for both the benchmarks and the end-to-end tests.
  *
- * <p>Owns the processes it starts. Main thread. Sees all modules.
+ * <p>Each run is driven by the main thread and owns the processes that it starts.
  */
 package io.github.raftns.bench;

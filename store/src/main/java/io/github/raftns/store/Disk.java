@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What must be done so that a file is still there after a power failure: its content, its name, its replacement.
+ * Writes, syncs and replaces files so that they survive a power failure.
  *
  * <p>Every failure is a {@link StoreFault} that names the path and what was tried. Any thread.
  */

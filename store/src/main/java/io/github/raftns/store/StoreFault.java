@@ -1,6 +1,9 @@
 package io.github.raftns.store;
 
-/** The storage failed: a disk error, corruption, a full disk. Ends the node (house rule: a fault halts the replica). */
+/**
+ * Signals that the storage failed through a disk error, corruption or a full disk. It halts the node, since a replica
+ * that went on could diverge.
+ */
 public final class StoreFault extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -16,7 +16,7 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
-/** What a JVM on this machine accounts for itself, asked through its management agent. */
+/** Reads the metrics of another JVM on this machine through its management agent. */
 final class JvmMeters implements AutoCloseable {
     private final JMXConnector connector;
     private final OperatingSystemMXBean process;

@@ -3,7 +3,7 @@ package io.github.raftns.bench.cluster;
 import java.time.Duration;
 
 /**
- * What a node has on its disk for its table.
+ * Holds the sizes of a node's Raft log and snapshot on disk.
  *
  * @param logBytes of its Raft log
  * @param snapshotBytes of its last snapshot

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Three nodes of ours as processes, with one of the profiles that we ship: how it keeps its leader, and how it loses one. */
+/** Runs three raftns nodes with one of the shipped timing profiles, and can kill, pause or shut down their leader. */
 public final class ProfiledCluster {
     private static final int NODES = 3;
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
@@ -54,7 +54,7 @@ public final class ProfiledCluster {
                 node.process().askToEnd();
             }
 
-            /** Until it has ended it may accept changes, and hand its office over. */
+            /** Until it has ended it may accept changes, and transfer leadership. */
             @Override
             public boolean isOver() {
                 return !leader.process().isRunning();

@@ -24,7 +24,7 @@ public interface Server extends AutoCloseable {
     /** CPU time of each of them so far, always in the same order. The kernel tells it, in steps of 10 ms; they do nothing for it. */
     List<Duration> cpuByEach();
 
-    /** Brokers that were hidden or removed without a word of theirs, so far; of a server that does not tell, 0. */
+    /** Brokers that were fenced or expired so far; 0 for a server that does not report it. */
     default long removals() throws InterruptedException {
         return 0;
     }

@@ -1,7 +1,8 @@
 /**
- * The servers under test: the stock NameServer and nodes of ours, each a process of its own, and what their JVMs say of
- * the work they did.
+ * Runs the servers that the benchmarks compare. {@code StockServer} and {@code RaftnsServer} implement {@code Server}
+ * with processes of the lab, and report the CPU time and memory that those have used. {@code ProfiledCluster} serves
+ * the failover benchmarks.
  *
- * <p>Owns the processes that it starts, through the lab of the robustness tests. Main thread. May know that lab.
+ * <p>The objects belong to the main thread.
  */
 package io.github.raftns.bench.cluster;

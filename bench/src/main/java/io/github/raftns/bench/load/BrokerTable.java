@@ -30,8 +30,8 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 
 /**
- * A master that holds so many topics, and what it sends, as stock 5.x does. Brokers with the same prefix share their
- * topics. Immutable.
+ * Builds the requests that a stock 5.x master with a given number of topics sends. Brokers with the same prefix share
+ * their topics. Immutable.
  */
 public final class BrokerTable {
     /** Longer than a benchmark: nobody needs to repeat a registration to stay alive. */
@@ -95,7 +95,7 @@ public final class BrokerTable {
         return "%s-%06d".formatted(prefix, number);
     }
 
-    /** 105. */
+    /** Returns a {@code LOOKUP_ROUTE} (code 105) request. */
     public static OutgoingRequest lookup(String topic) {
         return OutgoingRequest.of(RequestCode.LOOKUP_ROUTE, new TreeMap<>(Map.of("topic", topic)));
     }
@@ -115,7 +115,7 @@ public final class BrokerTable {
         return new BrokerTable(number, other, prefix, topics, lease, changes, afterFirstTopic);
     }
 
-    /** 103 with the whole table. */
+    /** Returns a {@code REGISTER_BROKER} (code 103) request with the whole table. */
     public OutgoingRequest registration() {
         String first = text(1);
         return registration(EncodedBody.joined(
@@ -153,17 +153,17 @@ public final class BrokerTable {
         return new Registration(broker, haAddress(), lease.toMillis(), ActingMaster.DISABLED, null, table(0, topics));
     }
 
-    /** 322. */
+    /** Returns a {@code QUERY_DATA_VERSION} (code 322) request. */
     public OutgoingRequest versionQuery() {
         return OutgoingRequest.of(RequestCode.QUERY_DATA_VERSION, identity(), DataVersionBody.encode(version()));
     }
 
-    /** 104. */
-    public OutgoingRequest goodbye() {
+    /** Returns an {@code UNREGISTER_BROKER} (code 104) request. */
+    public OutgoingRequest unregistration() {
         return OutgoingRequest.of(RequestCode.UNREGISTER_BROKER, identity());
     }
 
-    /** 904, which wants no answer. */
+    /** Returns a oneway {@code HEARTBEAT} (code 904) request. */
     public OutgoingRequest heartbeat() {
         SortedMap<String, String> fields = identity();
         fields.remove("brokerId");

@@ -4,7 +4,7 @@ import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.List;
 
-/** A fixed number of requests under way on each connection: what the server can do at most. */
+/** Keeps a fixed number of requests in flight on each connection, to measure the server's maximum throughput. */
 final class ClosedLoop extends LoadRun {
     private final int pipelined;
 

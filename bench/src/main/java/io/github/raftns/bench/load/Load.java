@@ -25,9 +25,9 @@ public final class Load implements AutoCloseable {
     public static final Duration BROKER_PERIOD = Duration.ofSeconds(30);
 
     /** Longer than any server takes for the answers that are outstanding at the end. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(60);
 
-    /** Of what ends by itself; an opaque has room for 19 minutes. */
+    /** Of what ends by itself; an opaque can encode 19 minutes. */
     private static final Duration LONGEST = Duration.ofMinutes(10);
 
     private final EventLoops loops;
@@ -75,7 +75,7 @@ public final class Load implements AutoCloseable {
     }
 
     /**
-     * Each connection has so many requests under way, and sends another for each answer.
+     * Each connection has so many requests in flight, and sends another for each answer.
      *
      * @param sources one for each connection
      */
@@ -116,11 +116,11 @@ public final class Load implements AutoCloseable {
         CompletableFuture<LoadResult> result = run.result();
         run.later(0, run::start);
         try {
-            return result.get(run.time().plus(PATIENCE).toMillis(), TimeUnit.MILLISECONDS);
+            return result.get(run.time().plus(ANSWER_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException failure) {
-            throw new IllegalStateException("the load broke off", failure.getCause());
+            throw new IllegalStateException("the load run failed", failure.getCause());
         } catch (TimeoutException silent) {
-            throw new IllegalStateException("answers are missing " + PATIENCE + " after the end", silent);
+            throw new IllegalStateException("answers are missing " + ANSWER_TIMEOUT + " after the end", silent);
         }
     }
 

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A fixed rate, whatever the server does. Latency counts from the time at which a request was due, so a server that
- * stalls pays for all that would have come meanwhile (no coordinated omission). Where no answers are wanted, it ends
- * with the last request.
+ * Sends requests at a fixed rate, whatever the server does. Latency counts from the time at which a request was due, so
+ * a server that stalls pays for all that would have come meanwhile (no coordinated omission). Where no answers are
+ * wanted, it ends with the last request.
  */
 final class OpenLoop extends LoadRun {
     private final double nanosEach;

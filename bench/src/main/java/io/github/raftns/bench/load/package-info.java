@@ -1,8 +1,8 @@
 /**
- * The load generator: requests that are encoded once, sent over many connections by one thread, and answers of which
- * only length, code and opaque are read.
+ * Generates load. {@code Frames} encodes requests once, {@code Load} sends them over many connections in a
+ * {@code ClosedLoop} or an {@code OpenLoop}, and {@code LoadResult} holds the counts and latencies. Of an answer only
+ * the length, code and opaque are read. {@code BrokerTable} makes the requests of a broker.
  *
- * <p>Owns its connections. One event loop does all sending and measuring; callers wait for its results. May know the
- * codec, from which the requests come.
+ * <p>One event loop does all sending and measuring; callers wait for its results.
  */
 package io.github.raftns.bench.load;

@@ -12,7 +12,7 @@ import io.github.raftns.rpc.model.Term;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.memory.MemoryStore;
 
-/** The machine and the view of a node, without a log before them or a disk behind them. One thread. */
+/** Combines a state machine and a route view, without a Raft log or a disk. One thread. */
 final class AppliedState {
     private static final Term TERM = new Term(1);
 

@@ -51,7 +51,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** What a node puts to the leader, and the leader's word on it, over loopback; the leader's desk has it ready. */
+/**
+ * Measures forwarding a write to the leader and getting its outcome, over loopback, with a controller that answers at
+ * once.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -104,7 +107,7 @@ public class ForwardBenchmark {
                 .toCompletableFuture()
                 .join();
         if (!(outcome instanceof Outcome.Unchanged)) {
-            throw new IllegalStateException("the leader's word is " + outcome);
+            throw new IllegalStateException("the leader answered " + outcome);
         }
         return outcome;
     }
@@ -115,7 +118,7 @@ public class ForwardBenchmark {
         Disk.deleteTree(directory);
     }
 
-    /** A member whose desk has one answer to everything. */
+    /** A member whose controller gives the same outcome to every request. */
     private static final class Node implements ControllerApi, LivenessQueryHandler, StateListener {
         private final SystemTime time = new SystemTime("bench-forward-timer");
         private final LeadershipWatch watch = new LeadershipWatch();

@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** A topic to the bytes of the reply, in both dialects, with the topic on some brokers. */
+/** Measures getting the reply bytes of a lookup, in both JSON dialects, for a topic on several brokers. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

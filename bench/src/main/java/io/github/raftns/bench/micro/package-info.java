@@ -1,6 +1,5 @@
 /**
- * JMH benchmarks of the parts on the two hot paths, lookup and registration, one idea a file.
- *
- * <p>Owns nothing. Threads are those of JMH. May know every module, as a node does.
+ * Holds the JMH benchmarks of the parts on the two hot paths, lookup and registration; {@code bin/bench micro} runs
+ * them. They run on JMH's threads.
  */
 package io.github.raftns.bench.micro;

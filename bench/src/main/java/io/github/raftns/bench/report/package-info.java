@@ -1,6 +1,5 @@
 /**
- * What a comparison found, written down: a table for people, the same as Markdown and as JSON, and a chart.
- *
- * <p>Owns the files that it writes. Main thread. May know the scenarios.
+ * Writes out the results of a {@code Comparison}. {@code Report} prints Markdown tables ({@code TableText}) and writes
+ * them into the docs, with JSON ({@code JsonResult}) and a chart ({@code LatencyChart}). It runs on the main thread.
  */
 package io.github.raftns.bench.report;

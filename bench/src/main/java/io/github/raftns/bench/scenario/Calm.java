@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 
 /**
- * What becomes of a leader that nothing befalls, but that its machine has no idle core.
+ * Measures whether a healthy cluster keeps its leader while the machine has no idle core.
  *
  * @param profile of the cluster
  * @param elections that were begun, by whomever; none was needed

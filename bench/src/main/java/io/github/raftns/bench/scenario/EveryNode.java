@@ -10,9 +10,9 @@ import java.util.concurrent.Executors;
 
 /** Brokers with a connection each to every node of a server, as stock ones have. Main thread. */
 final class EveryNode implements AutoCloseable {
-    /** What all of them say to one node; runs on a thread of its own. */
+    /** What all brokers send to one node; runs on a thread of its own. */
     @FunctionalInterface
-    interface Word {
+    interface NodeAction {
         void to(Load node) throws InterruptedException;
     }
 
@@ -39,10 +39,10 @@ final class EveryNode implements AutoCloseable {
     }
 
     /** To all nodes at the same time. */
-    CompletableFuture<Void> say(Word word) {
+    CompletableFuture<Void> say(NodeAction action) {
         return CompletableFuture.allOf(nodes.stream()
                 .map(node -> Blocking.on(threads, () -> {
-                    word.to(node);
+                    action.to(node);
                     return node;
                 }))
                 .toArray(CompletableFuture<?>[]::new));

@@ -4,7 +4,9 @@ import io.github.raftns.bench.cluster.Server;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All repetitions of a scenario at two servers, taken in turn, so that both meet the machine in the same mood. */
+/**
+ * Runs the repetitions of a scenario alternately on two servers, so that both meet the same conditions on the machine.
+ */
 public record InTurn(List<Figures> first, List<Figures> second) {
 
     /** Warms both up before it measures. */

@@ -16,8 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Brokers that a server knows as long as this is open. Stock forgets one whose connection ends, and ends connections on
- * which nothing is said for two minutes, so each says a word every half minute, by a thread of its own.
+ * Keeps brokers registered with a server as long as this is open. Stock forgets one whose connection ends, and ends
+ * connections on which nothing is sent for two minutes, so each broker sends a request every half minute, by a thread
+ * of its own.
  */
 public final class LiveBrokers implements AutoCloseable {
     /** Of a registration, before it is repeated. */
@@ -66,20 +67,20 @@ public final class LiveBrokers implements AutoCloseable {
                 TimeUnit.SECONDS);
     }
 
-    private synchronized void say(Function<BrokerTable, OutgoingRequest> word) throws InterruptedException {
-        List<RequestSource> words = brokers.stream()
-                .map(broker -> Frames.of(HeaderForm.JSON, List.of(word.apply(broker)))
+    private synchronized void say(Function<BrokerTable, OutgoingRequest> request) throws InterruptedException {
+        List<RequestSource> sources = brokers.stream()
+                .map(broker -> Frames.of(HeaderForm.JSON, List.of(request.apply(broker)))
                         .sources(1)
                         .get(0))
                 .toList();
-        connections.untilAccepted(words, AFTER_REFUSAL);
+        connections.untilAccepted(sources, AFTER_REFUSAL);
     }
 
-    /** Closes after a goodbye of each, so that the server does not look for them while something else is measured. */
+    /** Unregisters each broker and closes, so that the server does not probe them while something else is measured. */
     void leave() {
         try {
             beats.shutdown();
-            say(BrokerTable::goodbye);
+            say(BrokerTable::unregistration);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } finally {

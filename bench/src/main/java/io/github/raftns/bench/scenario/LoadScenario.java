@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * their latency.
  *
  * @param connections over which they go
- * @param pipelined requests under way on each, of the first part
+ * @param pipelined requests in flight on each, of the first part
  * @param perSecond all together, of the second part
  * @param sources one for each connection, fresh ones at each call
  */

@@ -91,12 +91,12 @@ public final class Scenarios {
                 new Flood(300, 10_000, LONG_LEASE, List.of(NO_REMOVALS)));
     }
 
-    /** Likewise, for a look. */
+    /** Likewise, for a quick run. */
     public static List<Flood> smallTables() {
         return List.of(new Flood(1, 2_000, PART, LONG_LEASE, List.of(NO_REMOVALS)));
     }
 
-    /** One that takes no more than a look. */
+    /** A flood small enough for a quick run. */
     public static List<Scenario> smallFlood() {
         return List.of(new Flood(20, 1_000, STOCK_LEASE, List.of(NO_REMOVALS)));
     }

@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Brokers of which nothing is new, and that say every second to every node that they live. They answer at their addresses, as brokers
- * do: where a thousand do not, our nodes are dialling them for minutes, which is no steady state.
+ * Measures the cost of unchanged brokers that send every node a heartbeat each second. They answer at their addresses,
+ * as brokers do: where a thousand do not, our nodes are dialling them for minutes, which is no steady state.
  *
  * @param bounds what must hold
  */
@@ -81,29 +81,30 @@ record Steady(int brokers, List<Bound> bounds) implements Scenario {
             return new Figures(Map.of(Figure.CORE_SHARE, PERCENT * most / took, Figure.LOG_ENTRIES, entries / beats));
         }
 
-        private List<RequestSource> words(Function<BrokerTable, OutgoingRequest> word) {
+        private List<RequestSource> sources(Function<BrokerTable, OutgoingRequest> request) {
             return tables.stream()
-                    .map(broker -> Frames.of(HeaderForm.JSON, List.of(word.apply(broker)))
+                    .map(broker -> Frames.of(HeaderForm.JSON, List.of(request.apply(broker)))
                             .sources(1)
                             .get(0))
                     .toList();
         }
 
-        private void ask(Function<BrokerTable, OutgoingRequest> word) {
+        private void ask(Function<BrokerTable, OutgoingRequest> request) {
             connections
-                    .say(node -> node.untilAccepted(words(word), LiveBrokers.AFTER_REFUSAL))
+                    .say(node -> node.untilAccepted(sources(request), LiveBrokers.AFTER_REFUSAL))
                     .join();
         }
 
         private void beat(int perSecond, Duration time) {
             connections
-                    .say(node -> node.tell(words(BrokerTable::heartbeat), (double) brokers * perSecond, time))
+                    .say(node -> node.tell(sources(BrokerTable::heartbeat), (double) brokers * perSecond, time))
                     .join();
         }
 
         @Override
         public void close() {
-            ask(BrokerTable::goodbye); // or a thousand dead brokers would be looked for while others are measured
+            ask(BrokerTable::unregistration); // or a thousand dead brokers would be looked for while others are
+            // measured
             connections.close();
             ports.close();
         }

@@ -1,6 +1,6 @@
 package io.github.raftns.bench.scenario;
 
-/** Another trial, of which one thing is done otherwise. */
+/** Delegates to another trial, so that a subclass can override one step. */
 abstract class TrialAround implements Scenario.Trial {
     private final Scenario.Trial trial;
 

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a table costs nodes of ours: to take it, to keep it, and to come back with it.
+ * Measures what a route table costs raftns nodes: to register it, to store it, and to restart with it.
  *
  * @param table its name
  * @param taken what was measured while its brokers registered

@@ -1,6 +1,8 @@
 /**
- * What is measured: named experiments that run alike on every server, and the bounds that their figures must keep.
+ * Defines what the benchmarks measure. A {@code Scenario} runs alike on every server and yields {@code Figures}, which
+ * are checked against its {@code Bound}s; {@code Scenarios} lists those of the comparison with stock. {@code Failover},
+ * {@code Calm}, {@code Growth} and {@code Upkeep} measure raftns alone.
  *
- * <p>Owns nothing that outlives a run. Main thread. May know the servers and the load generator.
+ * <p>Scenarios run on the main thread and keep nothing beyond a run.
  */
 package io.github.raftns.bench.scenario;

@@ -112,7 +112,7 @@ final class LoadIT {
     @Test
     void questionsOfTheServerAreAnsweredAndNotCounted() throws Exception {
         Load load = connect(1, call -> call.peer()
-                .ask(OutgoingRequest.ofNobody(), Duration.ofSeconds(20))
+                .ask(OutgoingRequest.probe(), Duration.ofSeconds(20))
                 .thenAccept(answer -> {
                     asked.add(answer);
                     call.reply(Response.ok());

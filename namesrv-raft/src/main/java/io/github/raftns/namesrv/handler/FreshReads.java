@@ -61,7 +61,7 @@ final class FreshReads {
         Epoch named = context.namedEpoch();
         whenFresh(
                 context,
-                named == null ? Freshness.LOCAL : Freshness.atLeast(named.index(), Freshness.USUAL_PATIENCE),
+                named == null ? Freshness.LOCAL : Freshness.atLeast(named.index(), Freshness.DEFAULT_TIMEOUT),
                 answer);
     }
 
@@ -106,7 +106,7 @@ final class FreshReads {
     }
 
     private static Duration timeout(Freshness asked) {
-        return asked.patience().compareTo(MAX_WAIT) < 0 ? asked.patience() : MAX_WAIT;
+        return asked.timeout().compareTo(MAX_WAIT) < 0 ? asked.timeout() : MAX_WAIT;
     }
 
     private static Response behind(Throwable late) {

@@ -12,12 +12,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a batch of entries did to the state, once it is written.
+ * Describes what a committed {@link Batch} changed, so that the route view and the watches can follow.
  *
- * @param applied where the state stands now
+ * @param applied index, term and digest of the state after the batch
  * @param changes in the order of the entries; within one entry and broker name the group's row comes first when it is
- *     put and
- *     last when it is removed; unmodifiable
+ *     put and last when it is removed; unmodifiable
  * @param digests the state's digest after each entry of the batch; unmodifiable
  */
 public record AppliedBatch(AppliedPoint applied, List<RouteChange> changes, SortedMap<LogIndex, StateDigest> digests) {

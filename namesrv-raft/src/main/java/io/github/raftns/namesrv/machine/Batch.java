@@ -13,9 +13,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Consecutive entries that are written as one. Entries see what earlier ones of the batch wrote; the store sees all of
- * them, applied point included, or nothing. A batch that threw is dead and has written nothing; so has one that is
- * never committed. Owned by the apply thread.
+ * Applies consecutive log entries and writes their effects to the store atomically. Each entry sees what earlier
+ * entries of the batch wrote. The store receives all of them, with the applied index, or nothing. A batch that threw
+ * cannot be used again and has written nothing; nor has one that is never committed. Owned by the apply thread.
  */
 public final class Batch {
     private final StateMachine machine;
@@ -53,7 +53,7 @@ public final class Batch {
     }
 
     /**
-     * Writes all of it. Without entries it writes nothing.
+     * Writes the rows and the applied index in one store batch. Without entries it writes nothing.
      *
      * @throws io.github.raftns.store.StoreFault when it could not be written
      * @throws StateFault when another batch was committed since this one began

@@ -18,8 +18,9 @@ import io.github.raftns.rpc.model.TopicTable;
 import java.util.Optional;
 
 /**
- * How members come and go. Stores what they report as they report it; whatever follows from it for routes (masks,
- * acting masters, smallest ids) is the view's. Called by {@link CommandApplier}; stateless.
+ * Applies the commands that register, unregister and expire a broker. It stores what brokers report, unchanged; the
+ * route view derives the effects on routes (permission masks, acting masters, smallest ids). Called by
+ * {@link CommandApplier}; stateless.
  */
 final class BrokerRegistry {
     private BrokerRegistry() {}
@@ -102,9 +103,10 @@ final class BrokerRegistry {
     }
 
     /**
-     * With strict names, who holds a name or an id keeps it until a goodbye or the end of the lease. A renewal claims
-     * nothing anew: turning the switch on removes nobody who stands. A later state version is the word of a controller
-     * that elected the claimant in the holder's place.
+     * Refuses a registration that claims a broker name or id in use, if strict broker names are on. The holder keeps
+     * both until it unregisters or its lease ends. A renewal claims nothing new, so turning the setting on removes no
+     * registered broker. A later state version wins, since it means that a RocketMQ controller elected the claimant in
+     * the holder's place.
      */
     private static Optional<Outcome> taken(
             Entry entry, GroupEdit group, Optional<MemberRecord> holder, Registration registration) {
@@ -128,7 +130,7 @@ final class BrokerRegistry {
                         broker.key() + " is held by " + member.address() + ", " + broker.address() + " claims it"));
     }
 
-    /** The id's holder sits at another address and was made master later than the one that wants the id. */
+    /** Whether the id's holder is at another address and became master later than the broker that claims the id. */
     private static boolean outranks(MemberRecord holder, Registration registration) {
         return !holder.address().equals(registration.broker().address())
                 && holder.dataVersion().stateVersion()
@@ -143,7 +145,7 @@ final class BrokerRegistry {
         }
     }
 
-    /** Never fenced: who registers lives. */
+    /** Builds the member's row. It is never fenced, since a broker that registers is alive. */
     private static MemberRecord record(Entry entry, RegisterBroker command, Optional<MemberRecord> holder) {
         Registration registration = command.registration();
         BrokerIdentity broker = registration.broker();

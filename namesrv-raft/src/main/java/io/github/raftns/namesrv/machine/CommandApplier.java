@@ -21,7 +21,7 @@ import io.github.raftns.namesrv.command.UnfenceBroker;
 import io.github.raftns.namesrv.command.UnregisterBroker;
 import java.util.Objects;
 
-/** Leads each command to the part of the machine that knows it. Made by {@link Batch} for one entry. */
+/** Dispatches each command to the class that applies it. Made by {@link Batch} for one entry. */
 final class CommandApplier implements CommandHandler<Outcome> {
     private final Entry entry;
 

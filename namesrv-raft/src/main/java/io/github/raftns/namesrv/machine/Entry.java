@@ -9,8 +9,8 @@ import io.github.raftns.rpc.model.Term;
 import java.util.List;
 
 /**
- * The entry that is being applied: its place in the log, the rows it sees, and where its changes go. Owned by the apply
- * thread for the length of one command.
+ * Gives a command the context of the log entry that is being applied: its index and term, the rows it sees, and the
+ * list that collects its changes. Owned by the apply thread for the length of one command.
  *
  * @param changes of the whole batch, to which this entry's are added
  */
@@ -26,7 +26,7 @@ record Entry(LogIndex index, Term term, RowOverlay rows, List<RouteChange> chang
     /**
      * Writes a row that belongs to no broker name.
      *
-     * @return whether it is another than before
+     * @return whether the row changed
      */
     boolean write(RouteChange change) {
         RowChange.Row row = RowChange.row(change);

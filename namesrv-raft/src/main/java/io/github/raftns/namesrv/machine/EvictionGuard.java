@@ -10,13 +10,14 @@ import io.github.raftns.rpc.model.Term;
 import java.util.Optional;
 
 /**
- * What the leader concluded of one registration in one term. It holds for that registration and in that term alone
- * (design D3, D6), whatever was concluded, and a verdict of silence only as long as the broker has said nothing new.
+ * Checks that a leader's decision to expire, fence or unfence a broker still holds when it is applied. The decision is
+ * valid only for the registration epoch it names and only in the term in which it was made. A decision based on the
+ * broker's silence is also void once the broker has registered a new data version.
  *
- * @param judged the data version that it had registered last; null when that does not matter
+ * @param expectedVersion the data version that the broker had last registered; null to skip this check
  */
-record EvictionGuard(BrokerKey broker, Epoch epoch, Term term, DataVersion judged) {
-    /** Why it does not hold in this entry; empty when it does, and then the group has the member. */
+record EvictionGuard(BrokerKey broker, Epoch epoch, Term term, DataVersion expectedVersion) {
+    /** Returns the refusal if the decision no longer holds. If the result is empty, the group has the member. */
     Optional<Outcome> refusal(Entry entry, GroupEdit group) {
         if (!term.equals(entry.term())) {
             return Optional.of(Entry.refused(
@@ -29,10 +30,11 @@ record EvictionGuard(BrokerKey broker, Epoch epoch, Term term, DataVersion judge
         if (!member.get().epoch().equals(epoch)) {
             return Optional.of(stale(member.get(), epoch));
         }
-        return member.filter(now -> judged != null && !judged.equals(now.dataVersion()))
+        return member.filter(now -> expectedVersion != null && !expectedVersion.equals(now.dataVersion()))
                 .map(now -> Entry.refused(
                         Refusal.BASE_MOVED,
-                        broker + ": judged at data version " + judged + ", registered since at " + now.dataVersion()));
+                        broker + ": judged at data version " + expectedVersion + ", registered since at "
+                                + now.dataVersion()));
     }
 
     static Outcome stale(MemberRecord member, Epoch meant) {

@@ -7,14 +7,15 @@ import io.github.raftns.namesrv.command.UnfenceBroker;
 import java.util.Optional;
 
 /**
- * How a broker that hangs is kept out of answers and let in again (design D12). Nothing but the rows of the member and
- * its group's revision change: its topics, its mask and its epoch wait for it. A registration lifts a fence too
- * ({@link BrokerRegistry}). Called by {@link CommandApplier}; stateless.
+ * Applies the commands that fence and unfence a broker. A fenced broker is one that seems to hang: it stays registered
+ * but is left out of routes. Only the member's row and its group's revision change; its topics, permission mask and
+ * epoch are kept for its return. A registration lifts a fence too ({@link BrokerRegistry}). Called by
+ * {@link CommandApplier}; stateless.
  */
 final class Fences {
     private Fences() {}
 
-    /** The first fence stands: a second verdict says nothing new. */
+    /** Fences the broker. If it is fenced already, the first fence is kept. */
     static Outcome set(Entry entry, FenceBroker command) {
         GroupEdit group = entry.edit(command.broker().name());
         Optional<Outcome> refusal = new EvictionGuard(

@@ -21,12 +21,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * All that one entry does to the rows of one broker name. It keeps three promises, whatever the command:
+ * Collects the changes that one log entry makes to the rows of one broker name. It keeps three invariants, whatever the
+ * command:
  *
  * <ul>
  *   <li>the group's revision is this entry's index exactly when a row of the name changed;
  *   <li>the group's row exists exactly as long as there is a member, a mask or a tombstone;
- *   <li>a write that leaves a row as it is, is none.
+ *   <li>a write that leaves a row as it is does not count as a change.
  * </ul>
  *
  * <p>Owned by the apply thread for the length of one command; nothing is reported before {@link #close}.
@@ -145,9 +146,10 @@ final class GroupEdit {
     }
 
     /**
-     * What a registration says of a topic, over what is known of it; read once, as a table may hold tens of thousands.
+     * Stores a reported topic over its existing row, which is read only once because a table may hold tens of
+     * thousands.
      *
-     * @param isKnown false when it certainly is not
+     * @param isKnown false when the topic certainly has no row yet
      */
     void report(ReportedTopic topic, boolean isKnown) {
         byte[] key = RowKeys.topic(topicRows, topic.name());

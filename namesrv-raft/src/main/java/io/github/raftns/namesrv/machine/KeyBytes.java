@@ -9,9 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The parts that keys are made of. A name that others follow is closed: a zero byte in it becomes 00 FF, and 00 01 ends
- * it, so that no closed name begins another and keys sort by name first. The last name of a key stands open, to its
- * end. Names sort by their UTF-8 bytes. Not thread-safe; one instance a key.
+ * Builds a row key from names and numbers so that keys sort by their parts. A name that others follow is closed: a zero
+ * byte in it becomes 00 FF, and 00 01 ends it, so that no closed name begins another and keys sort by name first. The
+ * last name of a key stands open, to its end. Names sort by their UTF-8 bytes. Not thread-safe; one instance a key.
  */
 final class KeyBytes {
     private static final byte ZERO = 0;

@@ -7,18 +7,21 @@ import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.store.Reads;
 
-/** The key-value configuration. Called by {@link CommandApplier}; stateless. */
+/**
+ * Applies the commands that put and delete items of the key-value configuration. Called by {@link CommandApplier};
+ * stateless.
+ */
 final class KvTable {
     /**
      * What the rows of all namespaces and items may take, keys and values: every node keeps them in memory, and one
-     * namespace must fit into one reply. The order configuration of 20,000 topics on ten brokers. Part of what the log
-     * means: nodes of two releases that differ here would come apart.
+     * namespace must fit into one reply. This is enough for the order configuration of 20,000 topics on ten brokers.
+     * The limit is part of the log format: nodes of two releases that differ here would diverge.
      */
     static final int BYTES_MAX = 4 << 20;
 
     private KvTable() {}
 
-    /** Counts 1 when the item was another before. */
+    /** Puts an item. The outcome counts 1 if its value changed. */
     static Outcome put(Entry entry, PutKv command) {
         RouteChange namespace = new RouteChange.NamespacePut(command.item().namespace());
         RouteChange item = new RouteChange.KvPut(command.item(), command.value());

@@ -4,7 +4,10 @@ import io.github.raftns.namesrv.command.ChangePermission;
 import io.github.raftns.namesrv.command.GroupRecord;
 import io.github.raftns.namesrv.command.Outcome;
 
-/** How write permission of a broker name is wiped and given back (design D14). Called by {@link CommandApplier}; stateless. */
+/**
+ * Applies the commands that wipe and restore the write permission of a broker name. A wipe is stored as a mask over
+ * what the broker reports, so the next registration does not undo it. Called by {@link CommandApplier}; stateless.
+ */
 final class PermissionMasks {
     private PermissionMasks() {}
 

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.machine;
 
 import io.github.raftns.namesrv.command.RouteChange;
 
-/** From a change to the row it writes, and back. Stateless. */
+/** Converts a {@link RouteChange} to the row that it writes, and a stored row back to a change. Stateless. */
 final class RowChange {
     private RowChange() {}
 

@@ -7,8 +7,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The digest of one row: the first 128 bits of SHA-256 over the key's length (4 bytes, big endian), the key and the
- * value. Not thread-safe; every reader and every batch has its own.
+ * Computes the digest of one row: the first 128 bits of SHA-256 over the key's length (4 bytes, big endian), the key
+ * and the value. Not thread-safe; every reader and every batch has its own.
  */
 final class RowHash {
     /** Buckets of a recount: one for each first byte of a row's digest. */

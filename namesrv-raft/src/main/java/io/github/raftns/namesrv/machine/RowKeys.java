@@ -11,7 +11,7 @@ import io.github.raftns.rpc.model.TopicName;
 import java.util.function.Function;
 
 /**
- * The keys of the rows.
+ * Encodes and decodes the keys of the state's rows.
  *
  * <pre>
  * a                              the applied point
@@ -137,7 +137,7 @@ final class RowKeys {
         });
     }
 
-    /** @throws StateFault when the key holds what no noun allows */
+    /** @throws StateFault when the key holds a name or number that is not valid */
     private static <N> N read(byte[] key, Function<KeyBytes.Reader, N> reading) {
         try {
             return reading.apply(new KeyBytes.Reader(key));

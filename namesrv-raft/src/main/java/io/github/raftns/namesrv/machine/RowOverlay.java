@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The rows as the entries of one batch see them: the store below, and over it what earlier entries wrote. Carries along
- * what is known of all rows together. Owned by the apply thread for the length of one batch; never written to while it
- * is being scanned.
+ * Buffers the writes of one batch over the store, so that each entry sees what earlier entries wrote. It keeps the
+ * state digest and the {@link Totals} up to date with every write. Owned by the apply thread for the length of one
+ * batch; never written to while it is being scanned.
  */
 final class RowOverlay implements Reads {
     private static final byte[] REMOVED = new byte[0]; // compared by identity
@@ -47,7 +47,7 @@ final class RowOverlay implements Reads {
         return value == REMOVED ? null : value;
     }
 
-    /** @return whether the row is another than before */
+    /** @return whether the row changed */
     boolean put(byte[] key, byte[] value) {
         return put(key, get(key), value);
     }

@@ -31,11 +31,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The values of the rows: equal rows have equal bytes, since the digest and the question whether a row would change
- * compare bytes. Reading throws {@link StateFault} that names the row.
+ * Encodes and decodes the values of the state's rows. Equal rows have equal bytes, because both the digest and the
+ * check whether a row changes compare bytes. Reading throws {@link StateFault} that names the row.
  */
 final class RowValues {
-    /** Of all rows; stands in the applied row. */
+    /** The format version of all rows; it is stored in the row of the applied index. */
     static final int FORMAT = 1;
 
     private RowValues() {}

@@ -12,13 +12,14 @@ import io.github.raftns.rpc.model.SessionId;
 import java.util.Optional;
 
 /**
- * Writers' sessions (design D17): a row each, which holds the results of its latest writes. Called by
+ * Applies the commands that open, close and evict writer sessions, and the writes sent within them. Each session is one
+ * row with the results of its latest writes, so that a retried write is applied only once. Called by
  * {@link CommandApplier}; stateless.
  */
 final class SessionTable {
     /**
      * Sessions that are kept. With a full window each, about 30 MiB; an idle or steady writer's takes some hundred
-     * bytes. Part of what the log means: nodes of two releases that differ here would come apart.
+     * bytes. The limit is part of the log format: nodes of two releases that differ here would diverge.
      */
     static final int SESSIONS_MAX = 4_096;
 
@@ -61,9 +62,10 @@ final class SessionTable {
     }
 
     /**
-     * Refusals are results too: a repeat must not do later what its writer was told is not done.
+     * Applies a write, or returns its stored result if it is a retry. Refusals are stored too: a retry must not apply
+     * what the writer was told had been refused.
      *
-     * @param writes does to the entry what a write does
+     * @param writes applies the write to the entry
      */
     static Outcome write(Entry entry, SequencedWrite command, CommandHandler<Outcome> writes) {
         Optional<SessionRecord> session = find(entry, command.number().session());
@@ -79,7 +81,7 @@ final class SessionTable {
         return result;
     }
 
-    /** So that the first answer and every repeat say the same. */
+    /** Cuts a refusal's text to the stored length, so that the first reply and every retry are equal. */
     private static Outcome shortened(Outcome outcome) {
         if (!(outcome instanceof Outcome.Refused refused) || refused.detail().length() <= SessionRecord.DETAIL_MAX) {
             return outcome;

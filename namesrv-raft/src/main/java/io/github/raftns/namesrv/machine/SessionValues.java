@@ -10,7 +10,7 @@ import io.github.raftns.rpc.model.LogIndex;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The value of a session's row; as {@link RowValues}. */
+/** Encodes and decodes the value of a session's row, by the same rules as {@link RowValues}. */
 final class SessionValues {
     private SessionValues() {}
 

@@ -6,11 +6,14 @@ import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.store.Reads;
 
-/** The switches of the whole cluster (design D15). Called by {@link CommandApplier} and by what the switches decide; stateless. */
+/**
+ * Applies changes to the cluster-wide settings, and reads them for the commands that depend on them. They are
+ * replicated because they change what applying a command does. Called by {@link CommandApplier}; stateless.
+ */
 final class SettingTable {
     private SettingTable() {}
 
-    /** Counts the switches that were set, also those that stood so already. */
+    /** Sets the values. The outcome counts the settings written, including those that already had their value. */
     static Outcome change(Entry entry, ChangeSettings command) {
         long set = 0;
         for (var value : command.values().entrySet()) {

@@ -1,6 +1,9 @@
 package io.github.raftns.namesrv.machine;
 
-/** The state is not what this release writes, or the machine was called out of order. Ends the node (a fault halts the replica). */
+/**
+ * Signals that the stored state is not what this release writes, or that the state machine was called out of order. It
+ * halts the node, since a replica that went on could diverge.
+ */
 public final class StateFault extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -5,12 +5,13 @@ import io.github.raftns.store.KeyValueStore;
 import java.util.Objects;
 
 /**
- * The route table as a pure function of (index, term, command, state). Equal logs give equal rows, byte for byte, wherever
- * batches begin and end. Called by replication alone, on the apply thread alone; {@link #applied} too. Making one
- * costs a read of the rows of items and sessions, which are few, so that a store that was swapped for a snapshot gets a machine of its own.
+ * Applies committed log entries to the route table, as a pure function of (index, term, command, state). Equal logs
+ * give equal rows, byte for byte, wherever batches begin and end. Called by replication alone, on the apply thread
+ * alone; {@link #applied} too. Making one costs a read of the rows of items and sessions, which are few, so that a
+ * store that was swapped for a snapshot gets a machine of its own.
  *
- * <p>What each command does. "Name" is a broker name; every change of a row of a name moves its revision to the entry's index;
- * a command that changes no row moves nothing.
+ * <p>The table lists what each command does. "Name" is a broker name; every change of a row of a name moves its
+ * revision to the entry's index; a command that changes no row moves nothing.
  *
  * <pre>
  * command            state found                                  what becomes of it
@@ -82,7 +83,7 @@ import java.util.Objects;
  *                    no such session                              nothing
  * EvictSession       entry of another term                        refused WRONG_TERM
  *                    no such session                              refused SESSION_EXPIRED
- *                    used since it was judged                     refused BASE_MOVED
+ *                    used since it was idle                       refused BASE_MOVED
  *                    otherwise                                    it goes
  * SequencedWrite     no such session, or sequence below its       refused SESSION_EXPIRED; the write is not looked at
  *                    lowest

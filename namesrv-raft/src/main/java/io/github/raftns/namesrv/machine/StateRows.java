@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Reading of a whole state: to build a view from it, and to count its digest anew. Called by replication on any thread
+ * Reads a whole state, to build a route view from it or to recompute its digest. Called by replication on any thread
  * with a read handle of its own; throws {@link StateFault} for a row that is not readable.
  */
 public final class StateRows {

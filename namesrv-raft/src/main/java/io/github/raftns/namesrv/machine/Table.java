@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.machine;
 
-/** The tables of the state. The letter is the first byte of every key and is never reused. */
+/** Lists the tables of the state. The letter is the first byte of every key and is never reused. */
 enum Table {
     APPLIED('a', "applied"),
     GROUP('g', "group"),

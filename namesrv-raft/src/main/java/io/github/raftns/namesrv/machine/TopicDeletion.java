@@ -12,8 +12,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How a topic goes from many broker names at once. Reads one group row and one topic row a broker name, never the
- * topics themselves. Called by {@link CommandApplier}; stateless.
+ * Applies the command that deletes a topic from all broker names, or from those of one cluster. It leaves a tombstone
+ * with each member's data version, so that a repeated old registration does not bring the topic back. Reads one group
+ * row and one topic row a broker name, never the topics themselves. Called by {@link CommandApplier}; stateless.
  */
 final class TopicDeletion {
     private TopicDeletion() {}
@@ -27,7 +28,7 @@ final class TopicDeletion {
                 continue;
             }
             group.removeTopic(command.topic());
-            group.put(new Tombstone(name, command.topic(), entry.index(), judged(group)));
+            group.put(new Tombstone(name, command.topic(), entry.index(), memberVersions(group)));
             entry.close(group);
             touched++;
         }
@@ -46,7 +47,7 @@ final class TopicDeletion {
         return names;
     }
 
-    private static SortedMap<BrokerId, DataVersion> judged(GroupEdit group) {
+    private static SortedMap<BrokerId, DataVersion> memberVersions(GroupEdit group) {
         SortedMap<BrokerId, DataVersion> judged = new TreeMap<>();
         group.members().forEach((id, member) -> judged.put(id, member.dataVersion()));
         return judged;

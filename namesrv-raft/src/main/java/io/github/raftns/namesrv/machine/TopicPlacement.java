@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** How topics come to broker names and leave them beside registrations. Called by {@link CommandApplier}; stateless. */
+/**
+ * Applies the commands that add a topic to broker names ({@code PutTopic}) and drop topics that a broker no longer
+ * reports ({@code DropTopics}). Called by {@link CommandApplier}; stateless.
+ */
 final class TopicPlacement {
     private TopicPlacement() {}
 
@@ -43,7 +46,7 @@ final class TopicPlacement {
         return entry.applied(command.queues().size());
     }
 
-    /** Counts the topics that went: none when the switch has been turned off since they were judged. */
+    /** Drops the topics and counts them. It drops none if the setting was turned off after the leader proposed this. */
     static Outcome drop(Entry entry, DropTopics command) {
         if (!SettingTable.isOn(entry.rows(), ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION)) {
             return entry.applied(0);

@@ -7,7 +7,11 @@ import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
 import java.util.Optional;
 
-/** Whose topics are stored, and which. Nothing is concluded from a topic's absence. Called by {@link BrokerRegistry}; stateless. */
+/**
+ * Stores the topics of a registration, if its broker is the member that publishes them for the group. It never removes
+ * a topic for being absent, since a registration may carry only a part of the table. Called by {@link BrokerRegistry};
+ * stateless.
+ */
 final class TopicReports {
     private TopicReports() {}
 

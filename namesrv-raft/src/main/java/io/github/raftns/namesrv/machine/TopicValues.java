@@ -4,8 +4,8 @@ import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
 
 /**
- * The values of many topics' rows, one after another. A broker reports most of its topics alike, and alike they have one
- * value, which is made once. Not thread-safe.
+ * Encodes the row values of consecutive topics, reusing the last value while their settings are equal, as they are for
+ * most topics of a broker. Not thread-safe.
  */
 final class TopicValues {
     private ReportedTopic last; // null when there was none without a mapping

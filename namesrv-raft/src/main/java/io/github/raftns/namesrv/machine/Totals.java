@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.machine;
 import io.github.raftns.store.Reads;
 
 /**
- * What is known of all rows together beside the digest: counted row by row to begin with, after that by each row that
- * changes.
+ * Holds the totals over all rows that the state machine's limits need. They are counted from the rows at the start and
+ * updated with each row that changes.
  *
  * @param kvBytes see {@link KvTable#BYTES_MAX}
  * @param sessions rows of sessions

@@ -153,7 +153,7 @@ final class ProbeConnection {
         if (left.isNegative() || left.isZero()) {
             return CompletableFuture.completedStage(ProbeResult.SILENT);
         }
-        return over.send(OutgoingRequest.ofNobody(), left).handle((answer, fault) -> {
+        return over.send(OutgoingRequest.probe(), left).handle((answer, fault) -> {
             ProbeResult result = fault == null ? ProbeResult.ANSWERED : noAnswer(fault);
             onResult(over, result);
             return result;

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Port: lets a read pass once this node's view is fresh enough. Any thread; never blocks; completes off the apply
- * thread.
+ * Holds a read back until this node's route view is as fresh as the read requires. Any thread; never blocks; completes
+ * off the apply thread.
  */
 public interface ReadBarrier {
     /**

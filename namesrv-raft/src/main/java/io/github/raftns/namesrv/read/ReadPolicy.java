@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.read;
 
-/** What a reader asks of freshness. */
+/** Says how fresh the state must be that a read is answered from. */
 public sealed interface ReadPolicy permits ReadPolicy.Local, ReadPolicy.AtLeast, ReadPolicy.Linearizable {
     ReadPolicy LOCAL = new Local();
     ReadPolicy LINEARIZABLE = new Linearizable();

@@ -3,7 +3,10 @@ package io.github.raftns.namesrv.read;
 import java.util.List;
 import java.util.Optional;
 
-/** Port: what a node can say of its own state so that nodes can be compared (design D5). Any thread. */
+/**
+ * Exposes digests of this node's state, so that nodes can be compared at a common log index. A mark is a
+ * {@code MarkState} entry, at whose index every node keeps its state for a recount. Any thread.
+ */
 public interface StateAudit {
     /** The digest after the entry of this index, while it is kept (the last 4,096 entries since start). */
     Optional<String> digestAt(long index);

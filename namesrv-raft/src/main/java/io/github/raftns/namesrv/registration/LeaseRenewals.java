@@ -111,7 +111,7 @@ public final class LeaseRenewals {
     }
 
     private static CompletionStage<ChannelProbe.Result> probe(Peer peer, Duration timeout) {
-        return peer.ask(OutgoingRequest.ofNobody(), timeout).thenApply(answer -> switch (answer) {
+        return peer.ask(OutgoingRequest.probe(), timeout).thenApply(answer -> switch (answer) {
             case ANSWERED -> ChannelProbe.Result.ANSWERED;
             case SILENT -> ChannelProbe.Result.SILENT;
             case UNKNOWN -> ChannelProbe.Result.UNKNOWN;

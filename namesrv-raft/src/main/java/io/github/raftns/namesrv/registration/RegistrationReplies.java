@@ -85,7 +85,8 @@ public final class RegistrationReplies {
 
     /** Replies to a body that could not be parsed. A shortage of memory that may pass is answered as overload. */
     void rejectBody(PendingRegistration pending, BodyException unreadable) {
-        if (unreadable.kind() == BodyException.Kind.NO_ROOM && !pending.permit().isTooLarge()) {
+        if (unreadable.kind() == BodyException.Kind.NO_MEMORY
+                && !pending.permit().isTooLarge()) {
             fail(pending.context(), OutcomeReply.overloaded());
             return;
         }
@@ -98,7 +99,7 @@ public final class RegistrationReplies {
                 // the same remark and empty fields as stock RocketMQ
             case CHECKSUM -> new Response(
                     ResponseCode.SYSTEM_ERROR, "crc32 not match", new TreeMap<>(), EncodedBody.EMPTY);
-            case NO_ROOM -> Response.error(
+            case NO_MEMORY -> Response.error(
                     ResponseCode.SYSTEM_ERROR,
                     "refused, it is too large: its topic table takes more memory than this node gives to all"
                             + " registrations together");

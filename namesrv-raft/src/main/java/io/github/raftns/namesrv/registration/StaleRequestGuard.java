@@ -73,7 +73,7 @@ public final class StaleRequestGuard {
     private static CompletionStage<ProbeResult> probe(RequestContext context) {
         Peer peer = context.peer();
         CompletableFuture<ProbeResult> result = new CompletableFuture<>();
-        peer.ask(OutgoingRequest.ofNobody(), PROBE_TIMEOUT)
+        peer.ask(OutgoingRequest.probe(), PROBE_TIMEOUT)
                 // As a separate task: a closing connection completes its probes before it is marked closed.
                 .whenComplete((answer, fault) -> peer.execute(() -> result.complete(
                         context.connection().isClosed()

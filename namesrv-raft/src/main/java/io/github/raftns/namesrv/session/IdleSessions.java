@@ -20,25 +20,25 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * On the leader, evicts sessions that have not been used for too long. A use is an entry of the log and stands in the
- * session's row, so nothing has to be reported: the leader sees the row stand still.
+ * Evicts, on the leader, the sessions that have not been used for too long. Every use is a log entry and is recorded in
+ * the session's row, so followers report nothing: the leader sees that the row does not change.
  *
  * <pre>
  * this node begins to lead, in whatever term    every session has been idle for no time
  * a session's last use is another than before   idle for no time
- * this node does not run                        nobody is idle meanwhile: it heard no write either (design A7)
+ * this node is paused                           nobody is idle meanwhile: it received no write either
  * idle for the limit                            eviction proposed, for this term and this last use
  * </pre>
  *
- * <p>Everything but the count of evictions under way belongs to the timer thread.
+ * <p>Everything but the count of evictions in flight belongs to the timer thread.
  */
 public final class IdleSessions {
-    /** One look proposes no more, and the next one waits until they are decided. */
+    /** One check proposes at most this many, and later checks propose none until these are decided. */
     static final int EVICTIONS_AT_ONCE = 256;
 
-    /** The rooms and ports it stands on. */
+    /** The collaborators that it needs. */
     public record Ports(
-            RouteViewHolder window,
+            RouteViewHolder views,
             LeadershipWatch leadership,
             Proposer proposer,
             MonotonicClock clock,
@@ -50,52 +50,52 @@ public final class IdleSessions {
 
     private final Ports ports;
     private final SessionLimits limits;
-    private final AtomicInteger underWay = new AtomicInteger();
+    private final AtomicInteger inFlight = new AtomicInteger();
     private Map<SessionId, Seen> seen = new HashMap<>();
     private Term term = Term.NONE; // in which this node leads
-    private long lookedNanos;
+    private long checkedNanos;
     private long ranNanos;
 
     public IdleSessions(Ports ports, SessionLimits limits) {
         this.ports = ports;
         this.limits = limits;
-        this.lookedNanos = ports.clock().nanoTime();
+        this.checkedNanos = ports.clock().nanoTime();
     }
 
     /** The handle ends it. Called once. */
     public Timers.Timer start() {
-        return ports.timers().every(limits.look(), this::look);
+        return ports.timers().every(limits.checkInterval(), this::check);
     }
 
-    private void look() {
-        letTimePass();
-        Leadership belief = ports.leadership().current();
-        if (!belief.isLeader()) {
+    private void check() {
+        advanceRunningTime();
+        Leadership leadership = ports.leadership().current();
+        if (!leadership.isLeader()) {
             term = Term.NONE;
             seen = new HashMap<>();
             return;
         }
-        if (!belief.term().equals(term)) {
-            term = belief.term();
+        if (!leadership.term().equals(term)) {
+            term = leadership.term();
             seen = new HashMap<>();
         }
-        List<EvictSession> idle = follow();
-        if (underWay.get() == 0) {
+        List<EvictSession> idle = findIdle();
+        if (inFlight.get() == 0) {
             idle.stream().limit(EVICTIONS_AT_ONCE).forEach(this::evict);
         }
     }
 
-    /** A look that comes late counts as if it came in time, or a little late. */
-    private void letTimePass() {
+    /** Counts a late check as at most two intervals, so that a pause of this node makes no session idle. */
+    private void advanceRunningTime() {
         long now = ports.clock().nanoTime();
-        ranNanos += Math.min(now - lookedNanos, limits.look().toNanos() * 2);
-        lookedNanos = now;
+        ranNanos += Math.min(now - checkedNanos, limits.checkInterval().toNanos() * 2);
+        checkedNanos = now;
     }
 
-    private List<EvictSession> follow() {
+    private List<EvictSession> findIdle() {
         Map<SessionId, Seen> next = new HashMap<>();
         List<EvictSession> idle = new ArrayList<>();
-        ports.window().view().forEachSession(session -> {
+        ports.views().view().forEachSession(session -> {
             Seen now = seen(session);
             next.put(session.id(), now);
             if (ranNanos - now.sinceNanos() >= limits.idle().toNanos()) {
@@ -111,10 +111,10 @@ public final class IdleSessions {
         return before != null && before.used().equals(session.used()) ? before : new Seen(session.used(), ranNanos);
     }
 
-    private void evict(EvictSession verdict) {
-        underWay.incrementAndGet();
-        ports.proposer().propose(verdict, verdict.term()).whenComplete((outcome, fault) -> {
-            underWay.decrementAndGet();
+    private void evict(EvictSession eviction) {
+        inFlight.incrementAndGet();
+        ports.proposer().propose(eviction, eviction.term()).whenComplete((outcome, fault) -> {
+            inFlight.decrementAndGet();
             if (outcome instanceof Outcome.Applied) {
                 ports.meters().sessionEvicted();
             }

@@ -1,8 +1,9 @@
 /**
- * Ends sessions that nobody uses any more (design D17). What a session holds is state and the machine's; how long it
- * has been idle only the leader knows, and only in memory.
+ * Evicts writer sessions that are no longer used. A native client opens a session so that a retried write is applied
+ * only once. The session's content is replicated state and belongs to the state machine; only the leader knows, in
+ * memory, how long it has been idle.
  *
- * <p>Owns what this leader has seen of each session; one timer thread. May know {@code command}, {@code leadership},
- * {@code observe}, {@code view}, {@code rpc.model} and {@code rpc.time}.
+ * <p>{@code IdleSessions} checks the sessions at the interval in {@code SessionLimits} and proposes the evictions. Its
+ * state belongs to one timer thread.
  */
 package io.github.raftns.namesrv.session;

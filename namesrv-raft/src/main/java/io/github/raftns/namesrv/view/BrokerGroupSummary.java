@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * All that reply bodies show of a broker group, and no more: fenced members have no part in it (design D12). A group
- * whose rows changed without changing its face keeps the very same face, and every body that was encoded from it stays
- * good. Most registrations change a data version or a revision alone.
+ * Holds the part of a broker group that replies show; fenced members are left out. When a group's rows change in a way
+ * that replies do not show, the group keeps the same summary instance and every body encoded from it stays valid. That
+ * is the usual case: most registrations change only a data version or a revision.
  *
  * @param group with at least one live member
  * @param masked write permission is wiped
@@ -30,7 +30,10 @@ record BrokerGroupSummary(
         SortedSet<ClusterName> clusters,
         SortedMap<BrokerAddress, List<String>> filterServers) {
 
-    /** @param members the live ones, not empty; the one with the lowest id speaks for the group (decision 0002) */
+    /**
+     * @param members the live ones, not empty; the one with the lowest id decides the group's zone and acting-master
+     *     flag
+     */
     static BrokerGroupSummary of(GroupRecord row, SortedMap<BrokerId, MemberRecord> members) {
         MemberRecord speaker = members.get(members.firstKey());
         SortedMap<BrokerId, BrokerAddress> addresses = new TreeMap<>();

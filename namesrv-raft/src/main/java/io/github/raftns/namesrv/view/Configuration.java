@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * The replicated configuration: key-value items by namespace, and the switches of the whole cluster. Immutable; a
+ * Holds the replicated configuration: the key-value items by namespace, and the cluster-wide settings. Immutable; a
  * {@link ConfigurationEdit} gives its successor.
  */
 public final class Configuration {

@@ -11,8 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Lays changes over a configuration and gives its successor. A namespace is copied once, however many of its items
- * change: a start puts every item that there is in one batch. Used by {@link ViewEdit}, on its thread.
+ * Applies changes to a {@link Configuration} and builds the next one. A namespace is copied once, however many of its
+ * items change: a start puts every item that there is in one batch. Used by {@link ViewEdit}, on its thread.
  */
 final class ConfigurationEdit {
     private final Configuration before;

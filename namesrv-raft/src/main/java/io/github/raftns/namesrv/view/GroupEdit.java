@@ -13,8 +13,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One broker name while a batch of changes is laid over it, in whatever order the rows come. Owned by its {@link
- * ViewEdit}.
+ * Applies a batch's changes to one broker name, in whatever order the rows come, and builds its next {@link GroupView}.
+ * Owned by its {@link ViewEdit}.
  */
 final class GroupEdit {
     private final BrokerName name;
@@ -92,7 +92,7 @@ final class GroupEdit {
             return null;
         }
         SortedMap<BrokerId, MemberRecord> frozen = Collections.unmodifiableSortedMap(members);
-        return new GroupView(row, frozen, topicCount, tombstoneCount, face(), recent());
+        return new GroupView(row, frozen, topicCount, tombstoneCount, summary(), recent());
     }
 
     private RecentTopics recent() {
@@ -105,13 +105,13 @@ final class GroupEdit {
                 : before.recent().and(revision, touched);
     }
 
-    private BrokerGroupSummary face() {
+    private BrokerGroupSummary summary() {
         TreeMap<BrokerId, MemberRecord> live = new TreeMap<>(members);
         live.values().removeIf(MemberRecord::isFenced);
         if (live.isEmpty()) {
             return null;
         }
         BrokerGroupSummary fresh = BrokerGroupSummary.of(row, live);
-        return before != null && fresh.equals(before.face()) ? before.face() : fresh;
+        return before != null && fresh.equals(before.summary()) ? before.summary() : fresh;
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
-/** One broker name with its members, as of one view. Immutable; any thread. */
+/** Holds one broker name with its master and slaves, as of one view. Immutable; any thread. */
 public final class GroupView {
     private final GroupRecord row;
     private final SortedMap<BrokerId, MemberRecord> members;
@@ -85,7 +85,7 @@ public final class GroupView {
                 || members.values().stream().anyMatch(member -> member.cluster().equals(cluster));
     }
 
-    /** Whether a member is left that answers show: none that is fenced counts (design D12). */
+    /** Whether the group has a member that is not fenced; replies show only those. */
     public boolean hasLiveMember() {
         return summary != null;
     }
@@ -94,12 +94,12 @@ public final class GroupView {
         return row.mask() != null;
     }
 
-    /** What its live member with the lowest id says (decision 0002); false when it says nothing or there is none. */
+    /** The flag of the live member with the lowest id; false when it sent none or there is no such member. */
     public boolean actingMaster() {
         return summary != null && summary.group().actingMaster();
     }
 
-    /** What its live member with the lowest id says (decision 0002); null when it says nothing or there is none. */
+    /** The zone of the live member with the lowest id; null when it sent none or there is no such member. */
     public String zone() {
         return summary == null ? null : summary.group().zone();
     }
@@ -114,7 +114,7 @@ public final class GroupView {
     }
 
     /** Null when there is no live member. */
-    BrokerGroupSummary face() {
+    BrokerGroupSummary summary() {
         return summary;
     }
 

@@ -6,7 +6,10 @@ import io.github.raftns.rpc.model.KvValue;
 import java.util.Collections;
 import java.util.SortedMap;
 
-/** The items of one namespace, and the body that lists them: encoded when first asked for and then kept. Any thread. */
+/**
+ * Holds the key-value items of one namespace and the reply body that lists them, which is encoded on first use. Any
+ * thread.
+ */
 final class KvItems {
     private final SortedMap<String, KvValue> byKey;
     private final LazyBody body = new LazyBody();

@@ -4,9 +4,9 @@ import io.github.raftns.rpc.model.EncodedBody;
 import java.util.function.Supplier;
 
 /**
- * A body that is encoded when first asked for and then kept. Views that must give the same bytes share the instance.
- * Any thread: whoever asks while it is being encoded waits for that instead of doing the same, since such a body may be
- * as large as the state. Once it is encoded nobody waits.
+ * Encodes a reply body on first use and keeps it. Views that must give the same bytes share the instance. Any thread:
+ * whoever asks while it is being encoded waits for that instead of doing the same, since such a body may be as large as
+ * the state. Once it is encoded nobody waits.
  */
 final class LazyBody {
     private volatile EncodedBody body;

@@ -23,19 +23,19 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * The bodies that list the whole state or a cut through all of it. Stock writes them in the order of its hash maps;
- * here they are sorted, so that equal states give equal bytes. Only what has a route is listed: in stock, topics leave
- * with their last broker.
+ * Encodes the reply bodies that list all brokers or all topics, or a selection of them. Stock writes them in the order
+ * of its hash maps; here they are sorted, so that equal states give equal bytes. Only what has a route is listed: in
+ * stock, topics leave with their last broker.
  */
 final class Listings {
     private Listings() {}
 
-    /** 106: every broker name that has a live member. */
+    /** Answers {@code CLUSTER_INFO} (code 106): every broker name that has a live member. */
     static EncodedBody clusterInfo(RouteView view) {
         SortedMap<BrokerName, RouteGroup> shown = new TreeMap<>();
         SortedMap<ClusterName, SortedSet<BrokerName>> clusters = new TreeMap<>();
         view.groupMap().forEach((name, group) -> {
-            BrokerGroupSummary summary = group.face();
+            BrokerGroupSummary summary = group.summary();
             if (summary != null) {
                 shown.put(name, summary.group());
                 summary.clusters().forEach(cluster -> clusters.computeIfAbsent(cluster, any -> new TreeSet<>())
@@ -45,26 +45,29 @@ final class Listings {
         return ClusterInfoBody.encode(new ClusterInfo(shown, clusters));
     }
 
-    /** 206: every topic. */
+    /** Answers {@code ALL_TOPICS} (code 206): every topic. */
     static EncodedBody topics(RouteView view) {
         return topics(view, rows -> rows.isRouted(view));
     }
 
     /**
-     * 224: topics of the broker names that have a live member of this cluster; a name that two clusters share shows in
-     * both.
+     * Answers {@code CLUSTER_TOPICS} (code 224): topics of the broker names that have a live member of this cluster; a
+     * name that two clusters share shows in both.
      */
     static EncodedBody topicsOfCluster(RouteView view, ClusterName cluster) {
         Set<BrokerName> names = new HashSet<>();
         view.groupMap().forEach((name, group) -> {
-            if (group.face() != null && group.face().clusters().contains(cluster)) {
+            if (group.summary() != null && group.summary().clusters().contains(cluster)) {
                 names.add(name);
             }
         });
         return names.isEmpty() ? TopicListBody.encode(List.of()) : topics(view, rows -> rows.hasAnyOf(names));
     }
 
-    /** 311, 312, 313. Stock asks one arbitrary broker of the topic for its flags; here it is the first by name. */
+    /**
+     * Answers {@code UNIT_TOPICS} (code 311) and its two variants. Stock asks one arbitrary broker of the topic for its
+     * flags; here it is the first by name.
+     */
     static EncodedBody unitTopics(RouteView view, UnitTopicsRequest.Kind kind) {
         return topics(view, rows -> {
             int speaker = rows.firstRouted(view);
@@ -73,14 +76,15 @@ final class Listings {
     }
 
     /**
-     * 304: despite its name, all cluster names and broker names, and one broker that the client may ask for its own
-     * system topics: the first by name, at the address of its lowest live id. A name that occurs twice is written once.
+     * Answers {@code SYSTEM_TOPICS} (code 304): despite its name, all cluster names and broker names, and one broker
+     * that the client may ask for its own system topics: the first by name, at the address of its lowest live id. A
+     * name that occurs twice is written once.
      */
     static EncodedBody systemTopics(RouteView view) {
         SortedSet<String> names = new TreeSet<>();
         BrokerAddress asked = null;
         for (GroupView group : view.groups()) {
-            BrokerGroupSummary summary = group.face();
+            BrokerGroupSummary summary = group.summary();
             if (summary != null) {
                 names.add(group.name().value());
                 summary.clusters().forEach(cluster -> names.add(cluster.value()));

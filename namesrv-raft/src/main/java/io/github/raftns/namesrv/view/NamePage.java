@@ -6,17 +6,17 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A few names side by side in one array, as a slotted page of a database has its rows: heads grow from the front, texts
- * from the end, and a name that comes is written between them while there is room. So versions share the array, and each
- * knows how many of the names are its own; what stands behind those is none of its business.
+ * Packs a few topic names into one byte array, like a slotted page of a database: heads grow from the front, texts from
+ * the end, and a name that comes is written between them while there is space. So versions share the array, and each
+ * knows how many of the names are its own; it ignores those that follow.
  *
  * <pre>
  * count | hash, reach | hash, reach | ...   room   ... | text of the 2nd | text of the 1st |
  * </pre>
  *
- * <p>The count is that of the newest version. The reach of a name is how many bytes of UTF-8 it and those before it take at
- * the end, so it holds in a larger array as well. One thread writes; any thread reads the names that were there when it
- * was given the page by a safe publication.
+ * <p>The count is that of the newest version. The reach of a name is how many bytes of UTF-8 it and those before it
+ * take at the end, so it holds in a larger array as well. One thread writes; any thread reads the names that were there
+ * when it was given the page by a safe publication.
  */
 final class NamePage {
     static final byte[] EMPTY = new byte[Integer.BYTES];
@@ -58,7 +58,10 @@ final class NamePage {
         return new String(page, start(page, at), bytes(page, at), StandardCharsets.UTF_8);
     }
 
-    /** A page with the first so many names and another behind them; the same page when it has those alone, and room. */
+    /**
+     * A page with the first so many names and another behind them; the same page when it has those alone, and free
+     * space.
+     */
     static byte[] and(byte[] page, int count, String name, int hash) {
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
         int bytes = head(count + 1) + reach(page, count) + text.length;
@@ -86,7 +89,7 @@ final class NamePage {
         return fewer;
     }
 
-    /** Into room that is there. */
+    /** Writes a name into the page's free space. */
     private static void add(byte[] page, int count, int hash, byte[] from, int start, int bytes) {
         int reach = reach(page, count) + bytes;
         System.arraycopy(from, start, page, page.length - reach, bytes);

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which topics of one broker name changed lately: what lies between its revisions. Several nodes are told of a change at
- * once, and each but the first finds a state that has moved since it looked last. Immutable.
+ * Remembers which topics of one broker name changed between its latest revisions. A broker sends a change to several
+ * nodes at once, and each but the first finds that the state has moved since it last read it. Immutable.
  */
 final class RecentTopics {
     /** Steps remembered; of a broker that changes all the time, some that others are still busy with. */

@@ -14,14 +14,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The rules by which raw reports become a route.
+ * Builds the route of a topic from what its brokers reported, by these rules:
  *
  * <ul>
- *   <li>A broker name counts when it has the topic and at least one live member; one whose members are all
- *       fenced is as one without any.
- *   <li>Permission is as reported, without write when the group's face clears it: masked (design D14), or acting master
- *   without
- *       a master.
+ *   <li>A broker name counts when it has the topic and at least one live member; one whose members are all fenced is as
+ *       one without any.
+ *   <li>Permission is as reported, without write when the group's summary clears it: wiped by an operator, or acting
+ *       master without a master.
  *   <li>An acting master stands under the master's number, and the topic's order configuration is shown, where the
  *       {@link RouteOptions} say so.
  *   <li>A mapping is shown under the broker it names itself; of two for one broker that of the higher epoch. It is not
@@ -31,22 +30,22 @@ import java.util.function.Predicate;
 final class RouteAssembly {
     private RouteAssembly() {}
 
-    static TopicRoute whole(TopicRows rows, BrokerGroupSummary[] faces, RouteOptions options) {
-        return route(rows, faces, options, summary -> true);
+    static TopicRoute whole(TopicRows rows, BrokerGroupSummary[] summaries, RouteOptions options) {
+        return route(rows, summaries, options, summary -> true);
     }
 
-    static TopicRoute inZone(TopicRows rows, BrokerGroupSummary[] faces, RouteOptions options, String zone) {
-        return route(rows, faces, options, summary -> summary.servesZone(zone, options));
+    static TopicRoute inZone(TopicRows rows, BrokerGroupSummary[] summaries, RouteOptions options, String zone) {
+        return route(rows, summaries, options, summary -> summary.servesZone(zone, options));
     }
 
     private static TopicRoute route(
-            TopicRows rows, BrokerGroupSummary[] faces, RouteOptions options, Predicate<BrokerGroupSummary> shown) {
-        List<RouteGroup> groups = new ArrayList<>(faces.length);
-        List<RouteQueues> queues = new ArrayList<>(faces.length);
+            TopicRows rows, BrokerGroupSummary[] summaries, RouteOptions options, Predicate<BrokerGroupSummary> shown) {
+        List<RouteGroup> groups = new ArrayList<>(summaries.length);
+        List<RouteQueues> queues = new ArrayList<>(summaries.length);
         SortedMap<BrokerAddress, List<String>> filterServers = new TreeMap<>();
         SortedMap<BrokerName, TopicMapping> mappings = new TreeMap<>();
-        for (int i = 0; i < faces.length; i++) {
-            BrokerGroupSummary summary = faces[i];
+        for (int i = 0; i < summaries.length; i++) {
+            BrokerGroupSummary summary = summaries[i];
             if (summary == null) {
                 continue;
             }

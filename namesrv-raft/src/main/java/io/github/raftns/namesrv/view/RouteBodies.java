@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The encoded bodies of one topic for one set of faces and options, each encoded when first asked for. Any thread: two
- * that ask at once may both encode, to equal bytes.
+ * Caches the encoded route bodies of one topic for one set of group summaries and options, encoding each on first use.
+ * Any thread: two that ask at once may both encode, to equal bytes.
  *
  * <p>Bounded: two bodies, and two for each zone that occurs among the topic's own groups, and two for all other zones
  * together.
@@ -22,10 +22,10 @@ final class RouteBodies {
      */
     private static final String FOREIGN_ZONE = "";
 
-    private final BrokerGroupSummary[] faces;
+    private final BrokerGroupSummary[] summaries;
     private final RouteOptions options;
     /**
-     * Last basis that was seen to give these faces and options. Readers of different views may set it in turn; each
+     * Last basis that was seen to give these summaries and options. Readers of different views may set it in turn; each
      * value is true.
      */
     private volatile RouteBasis basis;
@@ -37,25 +37,25 @@ final class RouteBodies {
     private volatile Map<String, EncodedBody> zoned = Collections.emptyMap();
 
     /** Takes the array over. */
-    RouteBodies(BrokerGroupSummary[] faces, RouteOptions options, RouteBasis basis) {
-        this.faces = faces;
+    RouteBodies(BrokerGroupSummary[] summaries, RouteOptions options, RouteBasis basis) {
+        this.summaries = summaries;
         this.options = options;
         this.basis = basis;
     }
 
     /**
-     * Whether the view has the very faces and options that these bodies show. Usually one comparison; after a change,
-     * one a row.
+     * Whether the view has the same summary instances and options that these bodies show. Usually one comparison; after
+     * a change, one a row.
      */
     @SuppressWarnings(
-            "ReferenceEquality") // an unchanged face is the same instance; comparing contents would cost as much as
+            "ReferenceEquality") // an unchanged summary is the same instance; comparing contents would cost as much as
     // encoding
     boolean holdFor(TopicName topic, TopicRows rows, RouteView view) {
         if (basis == view.routeBasis()) {
             return true;
         }
-        for (int i = 0; i < faces.length; i++) {
-            if (faces[i] != view.face(rows.broker(i))) {
+        for (int i = 0; i < summaries.length; i++) {
+            if (summaries[i] != view.summary(rows.broker(i))) {
                 return false;
             }
         }
@@ -77,8 +77,8 @@ final class RouteBodies {
     }
 
     /**
-     * Names the standard body; empty when there is none. A body that nobody asked for is not kept: watchers hear the tags
-     * of all topics, and ask for the routes of some.
+     * Names the standard body; empty when there is none. A body that nobody asked for is not kept: watchers receive the
+     * tags of all topics, and ask for the routes of some.
      */
     String tag(TopicRows rows) {
         String known = tag;
@@ -96,7 +96,7 @@ final class RouteBodies {
     Optional<EncodedBody> body(TopicRows rows, BodyDialect dialect, String zone) {
         String seen = FOREIGN_ZONE;
         boolean anyLeftOut = false;
-        for (BrokerGroupSummary summary : faces) {
+        for (BrokerGroupSummary summary : summaries) {
             if (summary == null) {
                 continue;
             }
@@ -112,7 +112,7 @@ final class RouteBodies {
         String variant = dialect.name() + ' ' + seen;
         EncodedBody known = zoned.get(variant);
         if (known == null) {
-            known = RouteBody.encode(RouteAssembly.inZone(rows, faces, options, zone), dialect);
+            known = RouteBody.encode(RouteAssembly.inZone(rows, summaries, options, zone), dialect);
             Map<String, EncodedBody> more = new TreeMap<>(zoned);
             more.put(variant, known);
             zoned = more;
@@ -121,9 +121,9 @@ final class RouteBodies {
     }
 
     private Optional<EncodedBody> encoded(TopicRows rows, BodyDialect dialect) {
-        return !anyFace()
+        return !anySummary()
                 ? Optional.empty()
-                : Optional.of(RouteBody.encode(RouteAssembly.whole(rows, faces, options), dialect));
+                : Optional.of(RouteBody.encode(RouteAssembly.whole(rows, summaries, options), dialect));
     }
 
     private Optional<EncodedBody> encode(TopicRows rows, BodyDialect dialect) {
@@ -135,8 +135,8 @@ final class RouteBodies {
         return encoded;
     }
 
-    private boolean anyFace() {
-        for (BrokerGroupSummary summary : faces) {
+    private boolean anySummary() {
+        for (BrokerGroupSummary summary : summaries) {
             if (summary != null) {
                 return true;
             }

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.view;
 import io.github.raftns.rpc.model.KvValue;
 
 /**
- * What the routes of one topic owe to the configuration of the cluster.
+ * Holds the parts of the cluster's configuration that affect the route of one topic.
  *
  * @param order the topic's item of the order configuration, null when there is none or it is not shown
  * @param actingMaster the slave that stands in for a missing master is shown under the master's number

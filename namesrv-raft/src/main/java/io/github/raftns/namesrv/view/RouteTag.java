@@ -6,7 +6,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 
-/** Names the bytes of a route, so that an asker who has them need not be sent them again. Stateless, any thread. */
+/**
+ * Computes a short digest of a route's bytes, like an HTTP ETag, so that a client that has the route is not sent it
+ * again. Stateless, any thread.
+ */
 final class RouteTag {
     /** Sixteen characters; no two routes that anybody will ever see share them. */
     private static final int BYTES = 12;

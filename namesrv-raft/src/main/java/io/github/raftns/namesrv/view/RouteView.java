@@ -26,12 +26,12 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /**
- * The whole replicated state as of one applied entry, in the form that is asked for. Two views of equal rows give equal
- * bytes, on whatever node and by whatever history.
+ * Answers lookups and listings from an immutable copy of the replicated state as of one applied log entry. Two views of
+ * equal rows give equal bytes, on whatever node and by whatever history.
  *
  * <p>Immutable but for caches of encoded bodies, which nobody can see; any thread, without locks. Keep it for one
- * answer, not longer: it holds everything its successors have dropped. Handlers take it from {@link RouteViewHolder#view()}
- * once an answer, so that the answer is one consistent cut (design R2).
+ * answer, not longer: it holds everything its successors have dropped. Handlers take it from
+ * {@link RouteViewHolder#view()} once for each reply, so that the reply is consistent.
  */
 public final class RouteView {
     static final RouteView EMPTY = new RouteView(
@@ -89,8 +89,8 @@ public final class RouteView {
     }
 
     /**
-     * The body of a reply to 105. Encoded at the first ask after a change of the topic or of one of its groups; after
-     * that, a look into a map and a volatile read.
+     * The body of a reply to {@code LOOKUP_ROUTE} (code 105). Encoded at the first ask after a change of the topic or
+     * of one of its groups; after that, a map lookup and a volatile read.
      *
      * @param zone null for a client that did not ask for its zone only; the filtered body follows the client's dialect,
      *     where stock falls back to the legacy one
@@ -117,49 +117,56 @@ public final class RouteView {
         return rows == null ? "" : rows.bodies(topic, this).tag(rows);
     }
 
-    /** The body of a reply to 106: every broker name that has a live member. */
+    /** The body of a reply to {@code CLUSTER_INFO} (code 106): every broker name that has a live member. */
     public EncodedBody clusterInfo() {
         return clusterInfo.get(() -> Listings.clusterInfo(this));
     }
 
     /**
-     * The body of a reply to 206: every topic that has a route, sorted. Walks over all topics at the first ask after a
-     * change.
+     * The body of a reply to {@code ALL_TOPICS} (code 206): every topic that has a route, sorted. Walks over all topics
+     * at the first ask after a change.
      */
     public EncodedBody topicList() {
         return topicList.get(() -> Listings.topics(this));
     }
 
     /**
-     * The body of a reply to 224: topics that have a route in this cluster, sorted. Walks over all topics each time.
+     * The body of a reply to {@code CLUSTER_TOPICS} (code 224): topics that have a route in this cluster, sorted. Walks
+     * over all topics each time.
      */
     public EncodedBody topicsOfCluster(ClusterName cluster) {
         return Listings.topicsOfCluster(this, cluster);
     }
 
-    /** The body of a reply to 311, 312 or 313, sorted. Walks over all topics each time. */
+    /**
+     * The body of a reply to {@code UNIT_TOPICS} (code 311) or its two variants, sorted. Walks over all topics each
+     * time.
+     */
     public EncodedBody unitTopics(UnitTopicsRequest.Kind kind) {
         return Listings.unitTopics(this, kind);
     }
 
-    /** The body of a reply to 304: names of clusters and brokers. Walks over all groups each time. */
+    /**
+     * The body of a reply to {@code SYSTEM_TOPICS} (code 304): names of clusters and brokers. Walks over all groups
+     * each time.
+     */
     public EncodedBody systemTopics() {
         return Listings.systemTopics(this);
     }
 
-    /** Whether {@link #clusterInfo} costs no more than a look. */
+    /** Whether the body of {@link #clusterInfo} is cached already. */
     public boolean isClusterInfoEncoded() {
         return clusterInfo.isEncoded();
     }
 
-    /** Whether {@link #topicList} costs no more than a look. */
+    /** Whether the body of {@link #topicList} is cached already. */
     public boolean isTopicListEncoded() {
         return topicList.isEncoded();
     }
 
-    /** The body of a reply to 901; without addresses when the broker name is unknown. */
+    /** The body of a reply to {@code MEMBER_GROUP} (code 901); without addresses when the broker name is unknown. */
     public EncodedBody memberGroup(ClusterName requested, BrokerName name) {
-        BrokerGroupSummary summary = face(name);
+        BrokerGroupSummary summary = summary(name);
         SortedMap<BrokerId, BrokerAddress> addresses =
                 summary == null ? Collections.emptySortedMap() : summary.group().addresses();
         return MemberGroupBody.encode(requested, name, addresses);
@@ -243,7 +250,8 @@ public final class RouteView {
 
     /**
      * About how many bytes the rows take, key-value items included, in memory or on disk, whichever is more; without
-     * cached bodies, and without sessions, which have a bound of their own. Views of equal rows have equal weights. Costs a look.
+     * cached bodies, and without sessions, which have a bound of their own. Views of equal rows have equal weights.
+     * Takes constant time.
      */
     public long weightBytes() {
         return weightBytes;
@@ -295,9 +303,9 @@ public final class RouteView {
     }
 
     /** What routes show of the group; null when it has no live member. */
-    BrokerGroupSummary face(BrokerName name) {
+    BrokerGroupSummary summary(BrokerName name) {
         GroupView group = groups.get(name);
-        return group == null ? null : group.face();
+        return group == null ? null : group.summary();
     }
 
     RouteBasis routeBasis() {

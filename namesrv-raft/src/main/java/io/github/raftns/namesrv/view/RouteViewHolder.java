@@ -5,8 +5,9 @@ import io.github.raftns.namesrv.command.RouteChange;
 import java.util.List;
 
 /**
- * Holds the current view. The apply thread alone publishes and resets; any thread reads. A reader that has seen a view
- * never sees an older one, except across a reset to an older state, which no caller makes.
+ * Holds the current {@link RouteView} and replaces it after each batch of applied log entries. The apply thread alone
+ * publishes and resets; any thread reads. A reader that has seen a view never sees an older one, except across a reset
+ * to an older state, which no caller makes.
  */
 public final class RouteViewHolder {
     private volatile RouteView current = RouteView.EMPTY;
@@ -16,8 +17,8 @@ public final class RouteViewHolder {
     }
 
     /**
-     * Apply thread: shows the state after a batch of entries, all at once. When this throws, the view is as before and
-     * the node must stop, for the state has gone on without it.
+     * Apply thread: publishes the state after a batch of entries, all at once. When this throws, the view is as before
+     * and the node must stop, for the state has gone on without it.
      *
      * @param at last entry of the batch
      * @param changes of the whole batch, in the order of its entries

@@ -10,10 +10,10 @@ import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.ReportedTopic;
 
 /**
- * About how many bytes a row takes, in memory or on disk, whichever is more. A function of the row alone, not of what
- * it happens to share with others, so that nodes of equal rows count equal weights. A character counts as one byte.
- * Settings weigh nothing: there can only be a few. What {@link RouteView#weightBytes} adds up, and by which a change
- * can be weighed before it is made.
+ * Estimates how many bytes a row takes in memory or on disk, whichever is more. A function of the row alone, not of
+ * what it happens to share with others, so that nodes of equal rows count equal weights. A character counts as one
+ * byte. Settings weigh nothing: there can only be a few. What {@link RouteView#weightBytes} adds up, and by which a
+ * change can be weighed before it is made.
  */
 public final class RowWeight {
     /** Key, references, object headers and what the store adds. */

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
- * An immutable table of shards, each found by the upper bits of a hash; its successor shares with it all but the pages
- * that were written, of 64 shards each. What a shard is, and holds, is for whoever owns the table to say.
+ * Stores the shards of an immutable hash map, each found by the upper bits of a hash. An edited copy shares all pages,
+ * of 64 shards each, that were not written. What a shard is, and holds, is for whoever owns the table to say.
  *
  * <p>A table may be read by any thread; an {@link Edit} belongs to the thread that made it.
  */

@@ -6,14 +6,14 @@ import java.util.function.BiConsumer;
 import java.util.function.ToIntFunction;
 
 /**
- * An immutable hash map whose successor shares with it all but the shards that were written.
+ * Implements an immutable hash map whose edited copy shares all shards that were not written.
  *
  * <p>Keys are spread over the shards of a {@link ShardTable}, and a shard holds its few entries side by side. For n
  * entries there are n / 8 shards or up to twice as many, so that with 200,000 entries an edit of one copies some 3 KB,
- * nearly all of it references to pages, and an edit of m copies about 0.1 KB for each more. What an edit copies is what a
- * collection finds alive soon after, so larger shards lengthen its pauses when hundreds of brokers register at once. A
- * lookup takes no lock, creates nothing and touches one shard. Memory is about three references and two hashes an entry
- * besides key and value.
+ * nearly all of it references to pages, and an edit of m copies about 0.1 KB for each more. What an edit copies is what
+ * a collection finds alive soon after, so larger shards lengthen its pauses when hundreds of brokers register at once.
+ * A lookup takes no lock, creates nothing and touches one shard. Memory is about three references and two hashes an
+ * entry besides key and value.
  *
  * <p>A map may be read by any thread; an {@link Edit} belongs to the thread that made it.
  */

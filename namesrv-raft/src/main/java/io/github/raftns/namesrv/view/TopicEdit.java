@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * One topic while a batch of changes is laid over it. Owned by its {@link ViewEdit}.
+ * Applies a batch's changes to one topic and builds its next {@link TopicRows}. Owned by its {@link ViewEdit}.
  *
  * <p>A registration may bring tens of thousands of topics, so an edit is little more than the rows themselves.
  */

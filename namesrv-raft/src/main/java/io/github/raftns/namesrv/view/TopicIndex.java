@@ -8,13 +8,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * Topics and their rows: an immutable map like {@link ShardedMap}, but for millions of entries. What registrations bring
- * stays for good, and the collector moves it while every thread waits; that takes as long as there are objects. So a topic
- * has no object of its own: the names of a shard are bytes in one array, and rows are shared. It takes some 45 bytes
- * with a name of 20 characters.
+ * Maps each topic name to its {@link TopicRows}; it is immutable like {@link ShardedMap}, but made for millions of
+ * entries. What registrations bring stays for good, and the collector moves it while every thread waits; that takes as
+ * long as there are objects. So a topic has no object of its own: the names of a shard are bytes in one array, and rows
+ * are shared. It takes some 45 bytes with a name of 20 characters.
  *
- * <p>A shard is an array for the same reason: its {@linkplain NamePage names}, and behind them the rows of each. A lookup
- * that finds its topic creates nothing.
+ * <p>A shard is an array for the same reason: its {@linkplain NamePage names}, and behind them the rows of each. A
+ * lookup that finds its topic creates nothing.
  *
  * <p>An index may be read by any thread; an {@link Edit} belongs to the thread that made it.
  */

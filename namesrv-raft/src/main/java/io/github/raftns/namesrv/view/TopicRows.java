@@ -8,12 +8,13 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * What each broker name reports of a topic, sorted by broker name; without the name of the topic, so that the thousands
- * of topics of one registration, which are mostly alike, share one instance.
+ * Holds what each broker name reports of one topic, sorted by broker name. It omits the topic's name, so that the
+ * thousands of topics of one registration, which are mostly alike, share one instance.
  *
  * <p>A topic whose route was asked for has {@linkplain #ofOne() its own}, with the bodies encoded from it. They are a
- * cache, not state: they remember the faces and options they were encoded from, and a reader takes them only when its own
- * view has those. So readers of different views may overwrite each other's cache, and each still gets what its view says.
+ * cache, not state: they remember the group summaries and options they were encoded from, and a reader takes them only
+ * when its own view has those. So readers of different views may overwrite each other's cache, and each still gets what
+ * its view says.
  */
 final class TopicRows {
     private final BrokerName[] brokers;
@@ -77,7 +78,7 @@ final class TopicRows {
     /** The first row whose broker name has a live member; -1 when there is none. */
     int firstRouted(RouteView view) {
         for (int i = 0; i < brokers.length; i++) {
-            if (view.face(brokers[i]) != null) {
+            if (view.summary(brokers[i]) != null) {
                 return i;
             }
         }
@@ -103,7 +104,8 @@ final class TopicRows {
         if (known != null && known.holdFor(topic, this, view)) {
             return known;
         }
-        RouteBodies fresh = new RouteBodies(faces(view), view.configuration().routeOptions(topic), view.routeBasis());
+        RouteBodies fresh =
+                new RouteBodies(summaries(view), view.configuration().routeOptions(topic), view.routeBasis());
         bodies = fresh;
         return fresh;
     }
@@ -122,11 +124,11 @@ final class TopicRows {
     }
 
     /** By row; null where the broker name has no live member. */
-    private BrokerGroupSummary[] faces(RouteView view) {
-        BrokerGroupSummary[] faces = new BrokerGroupSummary[brokers.length];
+    private BrokerGroupSummary[] summaries(RouteView view) {
+        BrokerGroupSummary[] summaries = new BrokerGroupSummary[brokers.length];
         for (int i = 0; i < brokers.length; i++) {
-            faces[i] = view.face(brokers[i]);
+            summaries[i] = view.summary(brokers[i]);
         }
-        return faces;
+        return summaries;
     }
 }

@@ -7,7 +7,8 @@ import io.github.raftns.rpc.model.TopicMapping;
 import io.github.raftns.rpc.model.TopicName;
 
 /**
- * What a broker name reports of a topic, without the topic's name: thousands of topics have the same, and share it.
+ * Holds the queue counts, permission and flags that one broker name reports of a topic. It omits the topic's name, so
+ * that thousands of topics can share one instance.
  *
  * @param mapping null for all but static topics
  */

@@ -16,12 +16,13 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The topics whose routes were other ones after any entry of a batch than they were before it; some that were not may
- * be among them.
+ * Finds the topics whose routes changed with any entry of a batch, for the watches. The result may also hold some that
+ * did not change.
  *
- * <p>Comparing the views before and after the batch would miss a route that changed and changed back, and whoever saw
- * the state between, on a node whose batches were other ones, would never hear that it ended. So every row is held
- * against the one before the batch. Most registrations change a data version or a revision alone; they touch nothing.
+ * <p>Comparing only the views before and after the batch would miss a route that changed and changed back. A client
+ * that saw the state in between, on a node with other batch boundaries, would never learn that it ended. So every
+ * changed row is compared with the row before the batch. Most registrations change only a data version or a revision
+ * and touch no topic.
  */
 public final class TouchedTopics implements RouteChange.Visitor {
     private final RouteView before;
@@ -134,9 +135,9 @@ public final class TouchedTopics implements RouteChange.Visitor {
             configuration.items(KvNamespace.ORDER_TOPIC_CONFIG).keySet().forEach(key -> topics.add(new TopicName(key)));
         } else if (change.setting() == ClusterSetting.SUPPORT_ACTING_MASTER) {
             before.groupMap().forEach((name, group) -> {
-                if (group.face() != null
-                        && group.face().group().actingMaster()
-                        && !group.face().group().hasMaster()) {
+                if (group.summary() != null
+                        && group.summary().group().actingMaster()
+                        && !group.summary().group().hasMaster()) {
                     groups.add(name);
                 }
             });

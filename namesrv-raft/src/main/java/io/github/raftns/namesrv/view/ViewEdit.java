@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Lays a batch of changes over a view and gives its successor. Costs are linear in the batch: each topic, group and
- * namespace that it touches is copied once, however many of its rows change. Rows of one batch may come in any order.
- * The removal of a row that is not there changes nothing.
+ * Applies a batch of changes to a {@link RouteView} and builds the next one. Costs are linear in the batch: each topic,
+ * group and namespace that it touches is copied once, however many of its rows change. Rows of one batch may come in
+ * any order. The removal of a row that is not there changes nothing.
  *
  * <p>Used by {@link RouteViewHolder} for one batch, on its thread.
  */
@@ -136,7 +136,7 @@ final class ViewEdit implements RouteChange.Visitor {
                 + tombstoneWeightChange
                 + nextConfiguration.weightBytes()
                 - before.configuration().weightBytes();
-        boolean facesChanged = false;
+        boolean summariesChanged = false;
         boolean presenceChanged = false;
         for (GroupEdit edit : groups.values()) {
             GroupView old = edit.before();
@@ -146,10 +146,10 @@ final class ViewEdit implements RouteChange.Visitor {
             } else if (old != null) {
                 nextGroups.remove(edit.name());
             }
-            BrokerGroupSummary oldFace = old == null ? null : old.face();
-            BrokerGroupSummary freshFace = fresh == null ? null : fresh.face();
-            facesChanged |= !Objects.equals(oldFace, freshFace);
-            presenceChanged |= (oldFace == null) != (freshFace == null);
+            BrokerGroupSummary oldSummary = old == null ? null : old.summary();
+            BrokerGroupSummary freshSummary = fresh == null ? null : fresh.summary();
+            summariesChanged |= !Objects.equals(oldSummary, freshSummary);
+            presenceChanged |= (oldSummary == null) != (freshSummary == null);
             brokerCount += (fresh == null ? 0 : fresh.members().size())
                     - (old == null ? 0 : old.members().size());
             weight += (fresh == null ? 0 : fresh.weightBytes()) - (old == null ? 0 : old.weightBytes());
@@ -173,10 +173,10 @@ final class ViewEdit implements RouteChange.Visitor {
                 sessions.freeze(),
                 brokerCount,
                 weight,
-                !facesChanged && nextConfiguration.sameRouteOptions(before.configuration())
+                !summariesChanged && nextConfiguration.sameRouteOptions(before.configuration())
                         ? before.routeBasis()
                         : new RouteBasis(),
-                facesChanged ? new LazyBody() : before.clusterInfoBody(),
+                summariesChanged ? new LazyBody() : before.clusterInfoBody(),
                 presenceChanged ? new LazyBody() : before.topicListBody(),
                 nextConfiguration);
     }

@@ -1,7 +1,16 @@
 /**
- * The window on the state: immutable routes whose bodies are encoded when first asked for after a change.
+ * Holds the immutable in-memory copy of the replicated state from which lookups are answered.
  *
- * <p>Owns one volatile reference to the current view. The apply thread publishes; any thread reads, without locks. May
- * know {@code command}, {@code rpc.codec}, {@code rpc.message} and {@code rpc.model}.
+ * <p>After each batch of log entries the apply thread passes the changed rows to {@code RouteViewHolder.publish}. A
+ * {@code ViewEdit} applies them to the current {@code RouteView}, through one {@code GroupEdit} for each broker name
+ * and one {@code TopicEdit} for each topic, and builds the next view, which shares all that did not change. The holder
+ * then swaps its one volatile reference, and from that moment a registration is visible.
+ *
+ * <p>A lookup takes the view from the holder and calls {@code RouteView.route}. That finds the topic's
+ * {@code TopicRows} in the {@code TopicIndex} and returns the bytes cached in {@code RouteBodies}. The first lookup
+ * after a change has {@code RouteAssembly} build the route from the rows and from each broker name's
+ * {@code BrokerGroupSummary}, and encodes it.
+ *
+ * <p>Only the apply thread publishes; any thread reads, without locks.
  */
 package io.github.raftns.namesrv.view;

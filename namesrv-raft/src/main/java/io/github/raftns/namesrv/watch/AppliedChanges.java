@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What was applied and not looked at yet: all that the apply thread does for watchers is to add to it. Two threads,
- * under a lock that is held for a few instructions.
+ * Buffers the changes that the apply thread has published until the watch thread takes them. Adding to it is all that
+ * the apply thread does for watchers. The two threads share it under a lock that is held for a few instructions.
  */
 final class AppliedChanges {
     private final int rowsMax;
@@ -24,7 +24,7 @@ final class AppliedChanges {
      */
     record Applied(RouteView before, List<RouteChange> changes, RouteView after) {}
 
-    /** @param rowsMax changes that may wait; with more, what has changed is forgotten, and that it is */
+    /** @param rowsMax changes that may wait; beyond that they are dropped and only the fact of the loss is kept */
     AppliedChanges(int rowsMax) {
         this.rowsMax = rowsMax;
     }
@@ -45,7 +45,7 @@ final class AppliedChanges {
         }
     }
 
-    /** The state is another one. */
+    /** Records that the whole state was replaced, so that the changes are unknown. */
     synchronized void reset(RouteView to) {
         after = to;
         lose();

@@ -12,33 +12,34 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The messages of one round, all of one view. Equal ones are encoded once: watchers of the same topics, which is most
- * of them after a change, share the bytes. Used by the thread of the {@link WatchManager}.
+ * Encodes the messages of one round of notifications, all from the same route view. Equal ones are encoded once:
+ * watchers of the same topics, which is most of them after a change, share the bytes. Used by the thread of the
+ * {@link WatchManager}.
  */
 final class NotificationRound {
     private final RouteView view;
     private final Map<TopicName, TopicChange> changes = new HashMap<>();
-    private final Map<Letter, OutgoingRequest> letters = new HashMap<>();
+    private final Map<MessageKey, OutgoingRequest> requests = new HashMap<>();
 
-    private record Letter(long watch, Watch.Message message) {}
+    private record MessageKey(long watch, Watch.Message message) {}
 
     NotificationRound(RouteView view) {
         this.view = view;
     }
 
     OutgoingRequest request(long watch, Watch.Message message) {
-        return letters.computeIfAbsent(new Letter(watch, message), this::encode);
+        return requests.computeIfAbsent(new MessageKey(watch, message), this::encode);
     }
 
-    private OutgoingRequest encode(Letter letter) {
-        RoutesChanged.Builder said = RoutesChanged.newBuilder()
-                .setWatch(letter.watch())
-                .setIndex(letter.message().index())
-                .setReset(letter.message().reset())
-                .setMore(letter.message().more());
-        letter.message().topics().forEach(topic -> said.addChanges(changes.computeIfAbsent(topic, this::change)));
-        OutgoingRequest request = request(said.build());
-        return letter.message().oneway() ? request.asOneway() : request;
+    private OutgoingRequest encode(MessageKey key) {
+        RoutesChanged.Builder changed = RoutesChanged.newBuilder()
+                .setWatch(key.watch())
+                .setIndex(key.message().index())
+                .setReset(key.message().reset())
+                .setMore(key.message().more());
+        key.message().topics().forEach(topic -> changed.addChanges(changes.computeIfAbsent(topic, this::change)));
+        OutgoingRequest request = request(changed.build());
+        return key.message().oneway() ? request.asOneway() : request;
     }
 
     private TopicChange change(TopicName topic) {
@@ -48,12 +49,13 @@ final class NotificationRound {
                 .build();
     }
 
-    /** Says that this node tells nothing more. */
+    /** Returns the message that tells a watcher that this node has ended its watch. */
     static OutgoingRequest ending(long watch) {
         return request(RoutesChanged.newBuilder().setWatch(watch).setEnded(true).build());
     }
 
-    private static OutgoingRequest request(RoutesChanged said) {
-        return OutgoingRequest.of(RequestCode.ROUTES_CHANGED, new TreeMap<>(), EncodedBody.owning(said.toByteArray()));
+    private static OutgoingRequest request(RoutesChanged changed) {
+        return OutgoingRequest.of(
+                RequestCode.ROUTES_CHANGED, new TreeMap<>(), EncodedBody.owning(changed.toByteArray()));
     }
 }

@@ -7,43 +7,44 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Brings tasks of many threads to one, which runs all that there is in one turn. News go first: whoever asks again and
- * again delays others that ask, but nobody who waits to be told.
+ * Passes tasks from many threads to the watch thread, which runs all that are queued each time it wakes. Events
+ * (applied changes, watchers' answers) run before requests, so a client that floods requests delays other requests but
+ * no notification.
  *
- * <p>It has no bound of its own: whoever adds to it has one.
+ * <p>The queue is unbounded; each producer has its own limit.
  */
 final class TaskQueue {
-    /** How long news may lie that nobody waits for. Waking the thread for each costs more than what it then does. */
-    private static final Duration UNHURRIED = Duration.ofMillis(10);
+    /** How long a deferred event may wait. Waking the thread for each would cost more than handling it. */
+    private static final Duration DEFERRAL = Duration.ofMillis(10);
 
     private final Timers thread;
-    private final Runnable afterNews;
-    private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
+    private final Runnable afterEvents;
+    private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();
     private final Queue<Runnable> requests = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean woken = new AtomicBoolean();
     private final AtomicBoolean wakingLater = new AtomicBoolean();
 
     /**
-     * @param thread whose tasks all run on the one thread
-     * @param afterNews run there whenever all news of the moment are in
+     * @param thread runs all its tasks on the watch thread
+     * @param afterEvents runs there each time the queued events have been handled
      */
-    TaskQueue(Timers thread, Runnable afterNews) {
+    TaskQueue(Timers thread, Runnable afterEvents) {
         this.thread = thread;
-        this.afterNews = afterNews;
+        this.afterEvents = afterEvents;
     }
 
-    void news(Runnable task) {
-        news.add(task);
+    void event(Runnable task) {
+        events.add(task);
         wake();
     }
 
-    /** News that many bring at the same time and nobody waits for: they are taken together, a moment later. */
-    void unhurriedNews(Runnable task) {
-        news.add(task);
+    /** Queues an event that comes in bursts and is not urgent; such events are handled together a moment later. */
+    void deferredEvent(Runnable task) {
+        events.add(task);
         if (wakingLater.compareAndSet(false, true)) {
-            thread.after(UNHURRIED, () -> {
+            thread.after(DEFERRAL, () -> {
                 wakingLater.set(false);
-                turn();
+                drain();
             });
         }
     }
@@ -55,19 +56,19 @@ final class TaskQueue {
 
     private void wake() {
         if (woken.compareAndSet(false, true)) {
-            thread.after(Duration.ZERO, this::turn);
+            thread.after(Duration.ZERO, this::drain);
         }
     }
 
-    /** On the one thread. */
-    void turn() {
+    /** Runs all queued tasks. Watch thread only. */
+    void drain() {
         woken.set(false);
         Runnable request;
         do {
-            for (Runnable task = news.poll(); task != null; task = news.poll()) {
+            for (Runnable task = events.poll(); task != null; task = events.poll()) {
                 task.run();
             }
-            afterNews.run();
+            afterEvents.run();
             request = requests.poll();
             if (request != null) {
                 request.run();

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Every topic once, in the order in which they were last touched. Whoever reads on from where he stopped hears of all
- * that changed since, however long he took, and whoever reads from the beginning has the full picture; so nothing need
- * be kept for anybody but a position.
+ * Lists each topic once, ordered by when its route last changed (was "touched"). A reader that continues from its
+ * position learns of every topic that changed since, however long it took, and one that reads from the beginning gets a
+ * full snapshot. So a watch needs to keep nothing but a position.
  *
- * <p>Topics that have a route are never forgotten, and the table's own bound is theirs. Of those that have none any more
- * the last few are remembered: whoever stopped before an older one left must begin anew.
+ * <p>Topics that have a route are never dropped; the route table's own limit bounds them. Of topics that lost their
+ * route only the latest are kept, and a reader whose position is before a dropped one must start over.
  *
- * <p>It rests until somebody reads, and takes no memory then. Owned by one thread.
+ * <p>The log is suspended while there are no readers and then takes no memory. Owned by one thread.
  */
 final class TopicChangeLog {
     /** Before everything. */
@@ -37,7 +37,7 @@ final class TopicChangeLog {
     private long known = BEGINNING; // all that was touched after this position is here
     private long knownIndex; // and all after this index
     private long index;
-    private boolean resting = true;
+    private boolean suspended = true;
 
     private static final class Touch {
         private final long position;
@@ -66,23 +66,25 @@ final class TopicChangeLog {
         this.goneMax = goneMax;
     }
 
-    /** Nobody reads: all is forgotten, and no topic that is touched from now on is remembered. */
-    void rest() {
-        if (!resting) {
+    /** Drops everything and records no changes until the next {@link #restart}; for when there are no readers. */
+    void suspend() {
+        if (!suspended) {
             clear();
-            resting = true;
+            suspended = true;
         }
     }
 
-    /** Whether it wants a {@link #restart} before it is read. */
-    boolean isResting() {
-        return resting;
+    /** Whether it needs a {@link #restart} before it is read. */
+    boolean isSuspended() {
+        return suspended;
     }
 
-    /** What changed up to this index is unknown; every position of before is. */
+    /**
+     * Starts over with the routed topics. Changes up to this index become unknown, and all earlier positions invalid.
+     */
     void restart(long atIndex, Collection<TopicName> routed) {
         clear();
-        resting = false;
+        suspended = false;
         touches = new ArrayList<>(routed.size());
         end++; // whoever had read everything has not read what is lost
         known = end;
@@ -175,7 +177,7 @@ final class TopicChangeLog {
     /**
      * What follows a position.
      *
-     * @param goneSince topics that had lost their route by this position are left out: the reader never heard of them
+     * @param goneSince topics that had lost their route by this position are left out: the reader never received them
      */
     Page read(long position, long goneSince, int topicsMax) {
         List<TopicName> topics = new ArrayList<>();

@@ -5,30 +5,32 @@ import io.github.raftns.rpc.server.Peer;
 import java.util.List;
 
 /**
- * One watch, and how far it was told: a position in the {@link TopicChangeLog} and no message, so it takes the same memory
- * however slow its watcher is. Owned by the thread of the {@link WatchManager}.
+ * Tracks one client's watch and how far it has been notified. It keeps a position in the {@link TopicChangeLog} and no
+ * queue of messages, so it takes the same memory however slow its watcher is. Owned by the thread of the
+ * {@link WatchManager}.
  *
  * <pre>
- * state      is told                              leaves when                          to
+ * state      is sent                              leaves when                          to
  * AHEAD      nothing: it knows more than we do    this node has applied as much        FOLLOWING
- *                                                 that takes too long                  PICTURE
- * PICTURE    all topics, from the beginning       everything is told                   FOLLOWING
- * FOLLOWING  what was touched since               that is not known any more           PICTURE
+ *                                                 that takes too long                  SNAPSHOT
+ * SNAPSHOT   all topics, from the beginning       everything is sent                   FOLLOWING
+ * FOLLOWING  what was touched since               that is not known any more           SNAPSHOT
  * </pre>
  */
 final class Watch {
     /**
-     * So many changes after an answer want none: with ten thousand watchers, answers cost the node as much as what it
-     * tells. The next one wants it, and so does a beat; whoever does not read has no more than these waiting.
+     * How many notifications in a row may go oneway after an answer: with ten thousand watchers, answers cost the node
+     * as much as the notifications. The next one needs an answer, as does a heartbeat, so no more than these pile up
+     * for a watcher that does not read.
      */
     private static final int ONEWAY_MAX = 8;
 
-    /** What names more topics wants an answer. */
+    /** A message with more topics than this needs an answer. */
     private static final int ONEWAY_TOPICS_MAX = 8;
 
     private enum State {
         AHEAD,
-        PICTURE,
+        SNAPSHOT,
         FOLLOWING
     }
 
@@ -38,24 +40,24 @@ final class Watch {
     private final long begunNanos;
 
     private State state;
-    private long position; // all that was touched up to here was told, and answered where that was wanted
-    private long goneSince; // what had no route at this position was never told, and need not be taken back
-    private boolean reset; // the next message is the first of a picture
-    private boolean due; // of named topics: there may be something to tell
+    private long position; // every change up to here was sent, and answered where required
+    private long goneSince; // topics without a route at this position were never sent, and need no removal
+    private boolean reset; // the next message is the first of a snapshot
+    private boolean due; // of named topics: there may be something to send
     private long index; // the watcher knows every change up to it
-    private Message underWay; // null when the watcher has answered
-    private long toldNanos;
+    private Message inFlight; // null when the watcher has answered
+    private long notifiedNanos;
     private int oneways; // since the last answer
 
     /**
-     * What a watcher is told at once.
+     * One notification.
      *
-     * @param topics some or none
-     * @param reset forget what was told before
-     * @param more the picture is not whole yet
-     * @param index every change up to it is told; 0 while there is more
-     * @param next what is told when this is answered
-     * @param oneway it is taken to be heard once it is sent: it is little, and either arrives or the connection ends
+     * @param topics the changed topics; may be empty
+     * @param reset the watcher must drop what it received before
+     * @param more the snapshot is not complete yet
+     * @param index every change up to this index has been sent; 0 while there is more
+     * @param next the watch's position once this message is delivered
+     * @param oneway it counts as delivered once sent: it is small, and either arrives or the connection ends
      */
     record Message(List<TopicName> topics, boolean reset, boolean more, long index, long next, boolean oneway) {
         Message(List<TopicName> topics, boolean reset, boolean more, long index, long next) {
@@ -73,7 +75,7 @@ final class Watch {
         this.number = number;
         this.topics = topics;
         this.begunNanos = nowNanos;
-        this.toldNanos = nowNanos;
+        this.notifiedNanos = nowNanos;
     }
 
     Peer peer() {
@@ -95,7 +97,7 @@ final class Watch {
         return 1 + (topics == null ? 0 : topics.size());
     }
 
-    /** Goes on after an index, or with a picture, where there is none or what changed since is not known. */
+    /** Continues after an index, or starts with a snapshot if there is no index or the changes since are unknown. */
     void begin(TopicChangeLog log, long afterIndex) {
         index = afterIndex;
         if (afterIndex > log.index()) {
@@ -104,7 +106,7 @@ final class Watch {
         }
         long known = afterIndex == 0 ? TopicChangeLog.UNKNOWN : log.after(afterIndex);
         if (known == TopicChangeLog.UNKNOWN) {
-            beginAnew(log);
+            beginSnapshot(log);
         } else {
             state = State.FOLLOWING;
             position = known;
@@ -113,9 +115,9 @@ final class Watch {
         }
     }
 
-    /** Everything is to be told. */
-    void beginAnew(TopicChangeLog log) {
-        state = State.PICTURE;
+    /** Starts over with a snapshot of all watched topics. */
+    void beginSnapshot(TopicChangeLog log) {
+        state = State.SNAPSHOT;
         position = TopicChangeLog.BEGINNING;
         goneSince = log.end();
         reset = true;
@@ -124,7 +126,7 @@ final class Watch {
 
     /** Whether its watcher knows more than this node does; if the node has caught up meanwhile, it goes on. */
     boolean isAhead(TopicChangeLog log) {
-        if (state == State.AHEAD && underWay == null && index <= log.index()) {
+        if (state == State.AHEAD && inFlight == null && index <= log.index()) {
             begin(log, index);
         }
         return state == State.AHEAD;
@@ -133,56 +135,56 @@ final class Watch {
     /**
      * One of its topics was touched.
      *
-     * @param before the end of the log until then: a watch that had nothing due was told all up to it
+     * @param before the end of the log until then: a watch that had nothing due has been sent everything up to it
      */
     void touched(long before) {
-        if (!due && underWay == null) {
+        if (!due && inFlight == null) {
             position = before;
         }
         due = true;
     }
 
-    /** Whether it can be told something, and has not been yet. */
+    /** Whether it has something to send and no message in flight. */
     boolean isDue(TopicChangeLog log) {
-        return underWay == null && state != State.AHEAD && (due || (topics == null && position < log.end()));
+        return inFlight == null && state != State.AHEAD && (due || (topics == null && position < log.end()));
     }
 
     /** Whether its watcher has not answered the last message. */
     boolean isWaiting() {
-        return underWay != null;
+        return inFlight != null;
     }
 
     long begunNanos() {
         return begunNanos;
     }
 
-    /** When it was told something, or began. */
-    long toldNanos() {
-        return toldNanos;
+    /** When the last message was sent, or the watch began. */
+    long notifiedNanos() {
+        return notifiedNanos;
     }
 
     /**
-     * What it is to be told now, though it be nothing but the index. {@link #answered} or {@link #unsaid} follows, unless
-     * it is oneway.
+     * Returns the next message, even if it holds only the index. Unless it is oneway, the caller must follow up with
+     * {@link #answered} or {@link #undelivered}.
      */
-    Message tell(TopicChangeLog log, int topicsMax, long nowNanos) {
+    Message takeMessage(TopicChangeLog log, int topicsMax, long nowNanos) {
         if (state != State.AHEAD && !log.knowsSince(Math.max(position, goneSince))) {
-            beginAnew(log);
+            beginSnapshot(log);
         }
         Message message =
                 state == State.AHEAD ? new Message(List.of(), false, false, index, position) : next(log, topicsMax);
         due = false;
-        toldNanos = nowNanos;
-        if (isLittle(message) && oneways < ONEWAY_MAX) {
+        notifiedNanos = nowNanos;
+        if (isSmall(message) && oneways < ONEWAY_MAX) {
             oneways++;
-            heard(message);
+            delivered(message);
             return message.asOneway();
         }
-        underWay = message;
+        inFlight = message;
         return message;
     }
 
-    private static boolean isLittle(Message message) {
+    private static boolean isSmall(Message message) {
         int topics = message.topics().size();
         return topics > 0 && topics <= ONEWAY_TOPICS_MAX && !message.reset() && !message.more();
     }
@@ -197,32 +199,32 @@ final class Watch {
             return new Message(touched, reset, false, log.index(), log.end());
         }
         TopicChangeLog.Page page = log.read(position, goneSince, topicsMax);
-        boolean more = state == State.PICTURE && page.next() < log.end();
-        // what is still to be told may have changed before as well, where only its last change is kept
+        boolean more = state == State.SNAPSHOT && page.next() < log.end();
+        // what is still to be sent may have changed before as well, where only its last change is kept
         long toldUpTo = page.next() < log.end() ? index : log.index();
         return new Message(page.topics(), reset, more, more ? 0 : toldUpTo, page.next());
     }
 
-    /** The watcher has heard the last message. */
+    /** Records that the watcher has answered the last message. */
     void answered() {
-        heard(underWay);
+        delivered(inFlight);
         // not all from the same number, lest the answers of all be wanted at the same change
-        oneways = isLittle(underWay) ? 0 : (int) (peer.connectionId() % (ONEWAY_MAX + 1));
-        underWay = null;
+        oneways = isSmall(inFlight) ? 0 : (int) (peer.connectionId() % (ONEWAY_MAX + 1));
+        inFlight = null;
     }
 
-    private void heard(Message message) {
+    private void delivered(Message message) {
         position = message.next();
         reset = false;
         if (!message.more()) {
             index = message.index();
-            state = state == State.PICTURE ? State.FOLLOWING : state;
+            state = state == State.SNAPSHOT ? State.FOLLOWING : state;
         }
     }
 
-    /** The last message could not be sent, or not be answered: what it said is due again. */
-    void unsaid() {
-        underWay = null;
+    /** Records that the last message could not be sent or was not answered; its content is due again. */
+    void undelivered() {
+        inFlight = null;
         due = true;
     }
 }

@@ -3,20 +3,21 @@ package io.github.raftns.namesrv.watch;
 import java.time.Duration;
 
 /**
- * What watchers may cost.
+ * Holds the limits on the memory, traffic and time that watches may cost a node.
  *
- * @param watchesOfConnection one more is refused
- * @param topicsOfWatch one that names more is refused; who wants many watches all
- * @param topicsMax topics named by all watches of the node, each watch counted as one more; what goes beyond is busy
- * @param topicsOfMessage of a long list, so many are told at once
- * @param goneMax topics without a route that are remembered, so that a watch can go on where it was
- * @param unseenMax changes that may wait to be looked at; with more, every watch begins anew
- * @param messagesOfSecond sent at most, however much changes; a message of 2 KiB more counts as two. Changes that come
- *     meanwhile are told together
- * @param beat a watcher that was told nothing for so long is told how far this node is
- * @param answerMax who does not answer for so long is hung up on
- * @param unwatchedMax how long a node without any watch remembers what changed, for those that come back
- * @param aheadMax how long a watcher that knows more than this node is kept waiting before it begins anew
+ * @param watchesOfConnection watches on one connection; one more is refused
+ * @param topicsOfWatch topics that one watch may name; a client that needs more should watch all topics
+ * @param topicsMax topics named by all watches of the node, each watch counted as one more; beyond it the reply is
+ *     {@code SYSTEM_BUSY}
+ * @param topicsOfMessage topics in one message
+ * @param goneMax topics without a route that are remembered, so that a watch can resume where it was
+ * @param unseenMax changes that may wait for the watch thread; with more, every watch starts over
+ * @param messagesOfSecond messages sent per second at most; each further 2 KiB of a message counts as another. Changes
+ *     that come meanwhile are sent together
+ * @param heartbeat a watcher that got no message for this long is sent the node's applied index
+ * @param answerMax a watcher that does not answer for this long is disconnected
+ * @param unwatchedMax how long a node without any watch keeps recording changes, for watchers that come back
+ * @param aheadMax how long a watcher that is ahead of this node waits before it starts over with a snapshot
  */
 public record WatchLimits(
         int watchesOfConnection,
@@ -26,7 +27,7 @@ public record WatchLimits(
         int goneMax,
         int unseenMax,
         int messagesOfSecond,
-        Duration beat,
+        Duration heartbeat,
         Duration answerMax,
         Duration unwatchedMax,
         Duration aheadMax) {
@@ -76,7 +77,7 @@ public record WatchLimits(
                 goneMax,
                 unseenMax,
                 messagesOfSecond,
-                beat,
+                heartbeat,
                 answerMax,
                 unwatchedMax,
                 aheadMax);

@@ -29,17 +29,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells watchers which routes have changed, each on its own connection and when it is ready: a watcher that is slow
- * hears less often, of more at once, and costs nobody else anything.
+ * Notifies watchers of the routes that have changed, each on its own connection and at its own pace. A slow watcher
+ * gets fewer, larger messages and does not delay the others.
  *
- * <p>All state belongs to the one thread of {@link Ports#thread}. The apply thread, event loops and the answers of
- * watchers leave their news in an {@link TaskQueue}.
+ * <p>All state belongs to the one thread of {@link Ports#thread}. The apply thread and the event loops post to it
+ * through a {@link TaskQueue}.
  */
 public final class WatchManager {
-    /** How often it looks for watches that need a beat, or were left out. */
-    private static final Duration LOOK = Duration.ofMillis(250);
+    /** How often it checks for watches that need a heartbeat or a retry. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-    /** Watches with much to hear that get a message in one round, after all that have little. */
+    /** How many watches with a long backlog get a message in one round, after all the others. */
     private static final int BEHIND_OF_ROUND = 64;
 
     /** What a message may hold beside its first bytes before it counts twice. */
@@ -51,7 +51,7 @@ public final class WatchManager {
 
     private final Ports ports;
     private final WatchLimits limits;
-    private final TaskQueue inbox;
+    private final TaskQueue tasks;
     private final AppliedChanges applied;
     private final TopicChangeLog log;
     private final WatchRegistry registry = new WatchRegistry();
@@ -65,7 +65,7 @@ public final class WatchManager {
 
     /**
      * @param thread a thread of its own
-     * @param isolated whether this node hears no leader, and what it tells may be old
+     * @param isolated whether this node has lost contact with the leader, so that its routes may be stale
      * @param routesChanged run whenever some did; returns at once
      */
     public record Ports(
@@ -75,24 +75,24 @@ public final class WatchManager {
             Runnable routesChanged,
             NodeMetrics meters) {}
 
-    /** @param view what the node shows now; what follows it is told by {@link #applied} */
+    /** @param view the current view; later changes arrive through {@link #applied} */
     public WatchManager(RouteView view, Ports ports, WatchLimits limits) {
         this.ports = ports;
         this.limits = limits;
         this.view = view;
-        this.inbox = new TaskQueue(ports.thread(), this::tellThoseDue);
+        this.tasks = new TaskQueue(ports.thread(), this::notifyDueWatches);
         this.applied = new AppliedChanges(limits.unseenMax());
         this.log = new TopicChangeLog(limits.goneMax());
         this.nextRoundNanos = ports.clock().nanoTime();
         this.watchedNanos = nextRoundNanos;
     }
 
-    /** Begins to look after watches by itself; until the handle is cancelled. */
+    /** Starts the periodic check of all watches, which runs until the handle is cancelled. */
     public Timers.Timer start() {
-        return ports.thread().every(LOOK, this::look);
+        return ports.thread().every(POLL_INTERVAL, this::poll);
     }
 
-    // --- news; any thread
+    // --- events; any thread
 
     /**
      * Apply thread, once the view after the changes is published. Returns at once.
@@ -101,19 +101,19 @@ public final class WatchManager {
      */
     public void applied(RouteView before, List<RouteChange> changes, RouteView after) {
         applied.add(before, changes, after);
-        inbox.news(this::takeApplied);
+        tasks.event(this::takeApplied);
     }
 
-    /** Apply thread: the state is another one, and nobody knows what has changed. */
+    /** Apply thread: the whole state was replaced, so the changes are unknown. */
     public void reset(RouteView after) {
         applied.reset(after);
-        inbox.news(this::takeApplied);
+        tasks.event(this::takeApplied);
     }
 
     /** The connection has ended. Its event loop, as {@link #watch}. */
     public void closed(Peer peer) {
-        // in line behind what the peer asked for: a watch that began after its end would never end
-        inbox.request(() -> registry.ofConnection(peer.connectionId()).forEach(this::end));
+        // queued behind the peer's requests: a watch that began after this would never end
+        tasks.request(() -> registry.ofConnection(peer.connectionId()).forEach(this::end));
     }
 
     /**
@@ -121,25 +121,25 @@ public final class WatchManager {
      *
      * @param topics null for all
      * @param afterIndex the watcher knows every change up to it; 0 = it knows nothing
-     * @param reply called once, before the watcher is told anything
+     * @param reply called once, before the watcher is sent any notification
      */
     public void watch(Peer peer, long number, Set<TopicName> topics, long afterIndex, Consumer<Response> reply) {
         int asked = 1 + (topics == null ? 0 : topics.size());
         if (asked > limits.topicsOfWatch() + 1) {
             reply.accept(Response.error(
                     ResponseCode.SYSTEM_ERROR,
-                    "a watch may name " + limits.topicsOfWatch() + " topics; watch all instead"));
+                    "a watch may name " + limits.topicsOfWatch() + " topics at most; watch all topics instead"));
         } else if (weight.addAndGet(asked) > limits.topicsMax()) {
             weight.addAndGet(-asked);
             reply.accept(FrameworkReplies.busy());
         } else {
-            inbox.request(() -> reply.accept(begin(peer, number, topics, afterIndex, asked)));
+            tasks.request(() -> reply.accept(begin(peer, number, topics, afterIndex, asked)));
         }
     }
 
     /** Ends a watch, if there is one. */
     public void end(Peer peer, long number, Consumer<Response> reply) {
-        inbox.request(() -> {
+        tasks.request(() -> {
             Watch watch = registry.find(peer.connectionId(), number);
             if (watch != null) {
                 end(watch);
@@ -164,7 +164,7 @@ public final class WatchManager {
         long index = view.at().index().value();
         long before = log.end();
         if (taken.before() == null) {
-            if (!log.isResting()) {
+            if (!log.isSuspended()) {
                 log.restart(index, view.routedTopics());
             }
             registry.forEach(watch -> touched(watch, before));
@@ -175,7 +175,7 @@ public final class WatchManager {
         if (!touched.isEmpty()) {
             ports.routesChanged().run();
         }
-        if (log.isResting()) {
+        if (log.isSuspended()) {
             return;
         }
         for (TopicName topic : touched) {
@@ -203,27 +203,29 @@ public final class WatchManager {
         List<TopicName> named = topics == null ? null : registry.known(topics);
         Watch watch = new Watch(peer, number, named, ports.clock().nanoTime());
         registry.add(watch);
-        if (log.isResting()) {
+        if (log.isSuspended()) {
             log.restart(view.at().index().value(), view.routedTopics());
         }
         watch.begin(log, afterIndex);
         queue(watch);
         WatchReply reply = WatchReply.newBuilder()
                 .setIndex(log.index())
-                .setBeatMillis((int) limits.beat().toMillis())
+                .setBeatMillis((int) limits.heartbeat().toMillis())
                 .build();
         return Response.ok(EncodedBody.owning(reply.toByteArray()));
     }
 
     private Response refusal(Peer peer) {
         if (ports.isolated().getAsBoolean()) {
-            return Response.error(ResponseCode.BEHIND, "this node hears no leader");
+            return Response.error(
+                    ResponseCode.BEHIND, "this node has lost contact with the leader; watch another node");
         }
         return registry.watchesOf(peer.connectionId()) < limits.watchesOfConnection()
                 ? null
                 : Response.error(
                         ResponseCode.SYSTEM_ERROR,
-                        "this connection has " + limits.watchesOfConnection() + " watches, the most there may be");
+                        "this connection has " + limits.watchesOfConnection()
+                                + " watches, which is the limit; end one first");
     }
 
     private void end(Watch watch) {
@@ -233,14 +235,14 @@ public final class WatchManager {
         weight.addAndGet(-watch.weight());
     }
 
-    /** Once its turn has come, it is told what there is then. */
+    /** Queues the watch if it is due. Its message is built only when it is sent. */
     private void queue(Watch watch) {
         if (!watch.isAhead(log) && watch.isDue(log) && !behind.contains(watch)) {
             due.add(watch);
         }
     }
 
-    private void tellThoseDue() {
+    private void notifyDueWatches() {
         if (due.isEmpty() && behind.isEmpty()) {
             return;
         }
@@ -250,49 +252,51 @@ public final class WatchManager {
                 roundIsScheduled = true;
                 ports.thread().after(Duration.ofNanos(pause), () -> {
                     roundIsScheduled = false;
-                    inbox.turn();
+                    tasks.drain();
                 });
             }
             return;
         }
         NotificationRound round = new NotificationRound(view);
-        long units = tellAll(due, due.size(), round) + tellAll(behind, BEHIND_OF_ROUND, round);
+        long units = sendAll(due, due.size(), round) + sendAll(behind, BEHIND_OF_ROUND, round);
         nextRoundNanos = ports.clock().nanoTime() + units * NANOS_OF_SECOND / limits.messagesOfSecond();
     }
 
-    /** @return how much was told */
-    private long tellAll(Set<Watch> waiting, int max, NotificationRound round) {
+    /** @return how many units of the rate limit were used */
+    private long sendAll(Set<Watch> waiting, int max, NotificationRound round) {
         long units = 0;
         Iterator<Watch> next = waiting.iterator();
         for (int told = 0; told < max && next.hasNext(); told++) {
             Watch watch = next.next();
             next.remove();
-            units += watch.isWaiting() ? 0 : tell(watch, round);
+            units += watch.isWaiting() ? 0 : send(watch, round);
         }
         return units;
     }
 
-    private long tell(Watch watch, NotificationRound round) {
+    private long send(Watch watch, NotificationRound round) {
         Watch.Message message =
-                watch.tell(log, limits.topicsOfMessage(), ports.clock().nanoTime());
+                watch.takeMessage(log, limits.topicsOfMessage(), ports.clock().nanoTime());
         OutgoingRequest request = round.request(watch.number(), message);
         ports.meters().watchMessage(kind(message));
         if (message.oneway()) {
-            watch.peer().tell(request);
+            watch.peer().sendOneway(request);
         } else {
             watch.peer()
                     .ask(request, limits.answerMax())
-                    .thenAccept(answer -> heard(message, () -> answered(watch, message, answer)));
+                    .thenAccept(answer -> queueAnswer(message, () -> answered(watch, message, answer)));
         }
         return 1L + request.body().length() / UNIT_BYTES;
     }
 
-    /** Ten thousand answers at once are one piece of work; but who is being told a long list waits for the rest of it. */
-    private void heard(Watch.Message message, Runnable answered) {
+    /**
+     * Batches answers, of which ten thousand may come at once, unless the watcher waits for the rest of a long list.
+     */
+    private void queueAnswer(Watch.Message message, Runnable answered) {
         if (isFull(message)) {
-            inbox.news(answered);
+            tasks.event(answered);
         } else {
-            inbox.unhurriedNews(answered);
+            tasks.deferredEvent(answered);
         }
     }
 
@@ -308,7 +312,7 @@ public final class WatchManager {
     }
 
     private void answered(Watch watch, Watch.Message message, PeerAnswer answer) {
-        if (!isStanding(watch)) {
+        if (!isRegistered(watch)) {
             return;
         }
         switch (answer) {
@@ -326,55 +330,55 @@ public final class WatchManager {
                         watch.peer().remoteAddress(),
                         limits.answerMax().toMillis());
                 ports.meters().watchMessage(WatchMessage.UNANSWERED);
-                watch.unsaid();
+                watch.undelivered();
                 watch.peer().closeAfterReplies();
             }
-            case UNKNOWN -> watch.unsaid(); // the next look tries again, if the connection still stands
+            case UNKNOWN -> watch.undelivered(); // the next poll tries again, if the connection is still open
         }
     }
 
     @SuppressWarnings("ReferenceEquality") // another watch may have taken its number
-    private boolean isStanding(Watch watch) {
+    private boolean isRegistered(Watch watch) {
         return registry.find(watch.peer().connectionId(), watch.number()) == watch;
     }
 
-    private void look() {
+    private void poll() {
         long now = ports.clock().nanoTime();
         if (ports.isolated().getAsBoolean()) {
-            sendAway(registry.all());
+            endAndNotify(registry.all());
         }
-        registry.forEach(watch -> lookAfter(watch, now));
+        registry.forEach(watch -> check(watch, now));
         if (!registry.isEmpty()) {
             watchedNanos = now;
         } else if (now - watchedNanos > limits.unwatchedMax().toNanos()) {
-            log.rest();
+            log.suspend();
         }
-        inbox.turn();
+        tasks.drain();
     }
 
-    private void lookAfter(Watch watch, long now) {
+    private void check(Watch watch, long now) {
         if (watch.isWaiting()) {
             return;
         }
         if (watch.isAhead(log) && now - watch.begunNanos() > limits.aheadMax().toNanos()) {
-            watch.beginAnew(log); // it knows another history, or one that this node will not have soon
+            watch.beginSnapshot(log); // it knows another history, or one that this node will not have soon
         }
         queue(watch);
-        if (now - watch.toldNanos() > beatNanos(watch)) {
+        if (now - watch.notifiedNanos() > heartbeatNanos(watch)) {
             due.add(watch);
         }
     }
 
-    /** Between a half and the whole: watches that were told something together do not stay together. */
-    private long beatNanos(Watch watch) {
-        long half = limits.beat().toNanos() / 2;
-        return half + half / 64 * (watch.peer().connectionId() % 64) - LOOK.toNanos();
+    /** Returns between half the interval and all of it, so that the heartbeats of many watches spread out. */
+    private long heartbeatNanos(Watch watch) {
+        long half = limits.heartbeat().toNanos() / 2;
+        return half + half / 64 * (watch.peer().connectionId() % 64) - POLL_INTERVAL.toNanos();
     }
 
-    private void sendAway(Collection<Watch> watches) {
+    private void endAndNotify(Collection<Watch> watches) {
         for (Watch watch : watches) {
             end(watch);
-            // a connection that stays, as a broker speaks on it, too
+            // needed where the connection stays open because a broker uses it too
             watch.peer().ask(NotificationRound.ending(watch.number()), limits.answerMax());
         }
     }

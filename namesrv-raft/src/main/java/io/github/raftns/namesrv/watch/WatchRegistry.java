@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Every watch, by its connection and by the topics it names. Owned by one thread. */
+/** Indexes all watches by connection and by the topics that they name. Owned by one thread. */
 final class WatchRegistry {
     private final Map<Long, Map<Long, Watch>> connections = new HashMap<>();
     private final Map<TopicName, Listeners> byTopic = new HashMap<>();

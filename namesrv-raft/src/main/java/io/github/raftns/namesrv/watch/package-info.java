@@ -1,8 +1,12 @@
 /**
- * Tells those who watch routes which of them have changed (requests 29030 to 29032).
+ * Notifies native clients when the routes that they watch change. A client sends {@code WATCH} (code 29030) and
+ * {@code END_WATCH} (code 29031); the node sends {@code ROUTES_CHANGED} (code 29032).
  *
- * <p>Owns the watches, the order in which topics were last touched, and one thread. The apply thread and event loops
- * leave it their news and go on. May know {@code command}, {@code observe}, {@code view}, {@code rpc.message}, {@code
- * rpc.model}, {@code rpc.server}, {@code rpc.time} and {@code rpc.wire}.
+ * <p>{@code WatchManager} is the entry point. It keeps each {@code Watch} in the {@code WatchRegistry}. The apply
+ * thread hands its changes to {@code AppliedChanges}; the manager records the affected topics in the
+ * {@code TopicChangeLog}, where each watch holds only a position, and a {@code NotificationRound} encodes the messages.
+ *
+ * <p>All state belongs to the manager's one thread. The apply thread and the event loops post to it through the
+ * {@code TaskQueue} and never wait for it.
  */
 package io.github.raftns.namesrv.watch;

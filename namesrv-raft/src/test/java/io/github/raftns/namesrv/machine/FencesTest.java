@@ -100,7 +100,7 @@ class FencesTest {
     }
 
     @Test
-    void aVerdictOnAnOldEpochIsRefused() {
+    void anEvictionOnAnOldEpochIsRefused() {
         register(MASTER, 1);
         Epoch old = member(0).epoch();
         register(identity("c", "a", 0, "h2"), 1);
@@ -111,7 +111,7 @@ class FencesTest {
     }
 
     @Test
-    void aVerdictOfAnotherTermIsRefusedWhateverElseItSays() {
+    void anEvictionOfAnotherTermIsRefusedWhateverElseItSays() {
         register(MASTER, 1);
         Epoch epoch = member(0).epoch();
         Term judged = node.term();
@@ -128,7 +128,7 @@ class FencesTest {
     }
 
     @Test
-    void aVerdictOnNobodyIsRefused() {
+    void anEvictionOnNobodyIsRefused() {
         register(MASTER, 1);
         Epoch epoch = member(0).epoch();
 
@@ -192,7 +192,7 @@ class FencesTest {
     }
 
     @Test
-    void aFencedBrokerSaysGoodbyeAsAnyOther() {
+    void aFencedBrokerUnregistersAsAnyOther() {
         register(MASTER, 1);
         fence(0);
 

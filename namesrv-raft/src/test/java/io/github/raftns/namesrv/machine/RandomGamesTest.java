@@ -118,7 +118,7 @@ class RandomGamesTest {
     }
 
     @Property(tries = 200)
-    void aVerdictOnAnOldEpochOrOfAnotherTermIsRefused(
+    void anEvictionOnAnOldEpochOrOfAnotherTermIsRefused(
             @ForAll("games") List<SmallWorld.Move> game, @ForAll Random random) {
         Node node = play(game, random);
         for (MemberRecord member : node.members()) {

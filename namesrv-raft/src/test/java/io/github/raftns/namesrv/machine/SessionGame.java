@@ -229,7 +229,7 @@ final class SessionGame {
         }
     }
 
-    /** A leader finds a session idle at one time, and its verdict is logged at another. */
+    /** A leader finds a session idle at one time, and the eviction is logged at another. */
     private void judges() {
         if (judged != null) {
             Outcome outcome = append(judged);

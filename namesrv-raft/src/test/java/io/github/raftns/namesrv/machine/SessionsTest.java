@@ -130,7 +130,7 @@ class SessionsTest {
 
     /** They stand in rows of the state: a release that said it otherwise would come to another digest. */
     @Test
-    void refusalsInSessionsHaveTheirWordsForGood() {
+    void refusalsInSessionsKeepTheirTextForGood() {
         SessionId session = open();
 
         assertThat(write(session, 1, 1, putTopic("a")))

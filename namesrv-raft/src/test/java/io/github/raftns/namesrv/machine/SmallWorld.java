@@ -143,7 +143,7 @@ final class SmallWorld {
                         aim == null ? null : base(node, registration.broker().key(), aim),
                         complete,
                         time));
-        Arbitrary<Move> goodbye = Combinators.combine(registrations(), Arbitraries.of(Aim.class))
+        Arbitrary<Move> unregister = Combinators.combine(registrations(), Arbitraries.of(Aim.class))
                 .as((registration, aim) ->
                         node -> new UnregisterBroker(registration.broker(), epochAt(node, registration.broker(), aim)));
         Arbitrary<Move> expire = Combinators.combine(
@@ -191,7 +191,7 @@ final class SmallWorld {
                         topics.stream().sorted().distinct().toList()));
         return Arbitraries.frequencyOf(
                 net.jqwik.api.Tuple.of(10, register),
-                net.jqwik.api.Tuple.of(2, goodbye),
+                net.jqwik.api.Tuple.of(2, unregister),
                 net.jqwik.api.Tuple.of(3, expire),
                 net.jqwik.api.Tuple.of(3, fence),
                 net.jqwik.api.Tuple.of(2, unfence),
@@ -277,7 +277,7 @@ final class SmallWorld {
                 .orElse(Epoch.NONE));
     }
 
-    /** Whether a verdict was reached about what is there, or about what was. */
+    /** Whether an eviction was decided about what is there, or about what was. */
     enum Aim {
         TRUE,
         OLD;

@@ -347,7 +347,7 @@ class StateMachineTest {
     }
 
     @Test
-    void aGoodbyeOfTheRightEpochTakesTheMemberAndLeavesTheTopicsToTheOthers() {
+    void anUnregisterOfTheRightEpochTakesTheMemberAndLeavesTheTopicsToTheOthers() {
         register(MASTER, 1, topic("t1", 4));
         register(SLAVE, 1);
 
@@ -359,7 +359,7 @@ class StateMachineTest {
     }
 
     @Test
-    void aGoodbyeFindsTheMemberByItsAddressWhateverIdItSays() {
+    void anUnregisterFindsTheMemberByItsAddressWhateverIdItSays() {
         register(SLAVE, 1);
 
         assertApplied(node.append(new UnregisterBroker(identity("c", "a", 0, "h1"), new Epoch(1))), 0);
@@ -367,7 +367,7 @@ class StateMachineTest {
     }
 
     @Test
-    void aGoodbyeOfAnotherEpochIsRefused() {
+    void anUnregisterOfAnotherEpochIsRefused() {
         register(MASTER, 1);
         register(identity("other", "a", 0, "h0"), 1);
 
@@ -376,14 +376,14 @@ class StateMachineTest {
     }
 
     @Test
-    void aGoodbyeOfNobodyIsRefused() {
+    void anUnregisterOfNobodyIsRefused() {
         register(MASTER, 1);
 
         assertRefused(node.append(new UnregisterBroker(SLAVE, new Epoch(1))), Refusal.UNKNOWN_BROKER);
     }
 
     @Test
-    void withTheLastGoodbyeNothingOfTheNameStays() {
+    void withTheLastUnregisterNothingOfTheNameStays() {
         register(MASTER, 1, topic("t1", 4), topic("t2", 4));
         node.append(new DeleteTopic(T1, null));
         node.append(new ChangePermission(name("a"), false, 5));
@@ -413,7 +413,7 @@ class StateMachineTest {
     }
 
     @Test
-    void aVerdictOnABrokerThatHasRegisteredSinceIsRefused() {
+    void anEvictionOnABrokerThatHasRegisteredSinceIsRefused() {
         register(MASTER, 1);
         MemberRecord judged = member(0);
         register(MASTER, 2);

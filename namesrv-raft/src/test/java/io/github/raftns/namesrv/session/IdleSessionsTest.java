@@ -125,7 +125,7 @@ class IdleSessionsTest {
     }
 
     @Test
-    void aSessionUsedWhileItsEvictionIsUnderWayStays() {
+    void aSessionUsedWhileItsEvictionIsInFlightStays() {
         SessionId session = open();
         log.hold();
         time.advance(SOON);

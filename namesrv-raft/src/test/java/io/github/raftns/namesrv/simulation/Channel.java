@@ -205,7 +205,7 @@ final class Channel implements Peer {
     }
 
     @Override
-    public void tell(OutgoingRequest request) {
+    public void sendOneway(OutgoingRequest request) {
         throw new AssertionError("nobody watches here");
     }
 

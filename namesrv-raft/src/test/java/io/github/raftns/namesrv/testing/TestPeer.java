@@ -77,7 +77,7 @@ public final class TestPeer implements Peer {
     }
 
     @Override
-    public void tell(OutgoingRequest request) {
+    public void sendOneway(OutgoingRequest request) {
         throw new AssertionError("nobody watches here");
     }
 

@@ -290,7 +290,7 @@ class RouteViewTest {
     }
 
     @Test
-    void aRegistrationThatChangesNoFaceKeepsEveryBody() {
+    void aRegistrationThatChangesNoSummaryKeepsEveryBody() {
         publish(group("b1"), member("b1", 0, "h:1").put(1), topic("b1", "T"), topic("b1", "U"));
         EncodedBody body = view().route(new TopicName("T"), true, null).orElseThrow();
         EncodedBody clusters = view().clusterInfo();

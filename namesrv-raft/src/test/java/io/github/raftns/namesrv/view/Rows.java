@@ -109,7 +109,7 @@ final class Rows {
         return rows;
     }
 
-    /** A view of the same rows that shares nothing with this one: no entry, no face, no cached body. */
+    /** A view of the same rows that shares nothing with this one: no entry, no summary, no cached body. */
     static RouteView rebuilt(RouteView view) {
         RouteViewHolder views = new RouteViewHolder();
         views.reset(view.at(), view::forEachRow);

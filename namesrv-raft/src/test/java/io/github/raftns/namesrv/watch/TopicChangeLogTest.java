@@ -63,7 +63,7 @@ class TopicChangeLogTest {
             touchedSince.forEach(topic -> assertThat(log.lastTouch(topic)).isGreaterThan(position));
         });
         assertThat(readAll(log, TopicChangeLog.BEGINNING, log.end(), 2))
-                .as("a full picture")
+                .as("a full snapshot")
                 .containsExactlyInAnyOrderElementsOf(lastIndex.keySet().stream()
                         .filter(topic -> !goneAt.containsKey(topic))
                         .toList());

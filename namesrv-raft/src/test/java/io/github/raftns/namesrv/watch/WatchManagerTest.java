@@ -30,7 +30,7 @@ class WatchManagerTest {
     @Test
     void aWatchBeginsWithWhatThereIsAndGoesOnWithWhatChanges() {
         node.register(broker("b").with("T", "U"));
-        watcher.watch(node.desk, "T", "Nowhere");
+        watcher.watch(node.watches, "T", "Nowhere");
         node.settle();
 
         assertThat(watcher.reply().code()).isZero();
@@ -50,7 +50,7 @@ class WatchManagerTest {
     @Test
     void whatIsNotWatchedAndWhatChangesNoRouteIsNotTold() {
         node.register(broker("b").with("T", "U"));
-        watcher.watch(node.desk, "T");
+        watcher.watch(node.watches, "T");
         node.settle();
         int told = watcher.told().size();
 
@@ -65,7 +65,7 @@ class WatchManagerTest {
     @Test
     void whateverChangesARouteIsTold() {
         node.register(broker("b").with("T"));
-        watcher.watch(node.desk);
+        watcher.watch(node.watches);
         node.settle();
 
         node.append(new ChangePermission(new BrokerName("b"), false, 0));
@@ -84,13 +84,13 @@ class WatchManagerTest {
     @Test
     void aSlowWatcherHearsOfTheNewestOnceAndTakesTheSameMemory() {
         node.register(broker("b").with("T", "U"));
-        watcher.watch(node.desk, "T", "U").slow();
+        watcher.watch(node.watches, "T", "U").slow();
         node.settle();
         for (int queues = 5; queues < 500; queues++) {
             node.register(broker("b").with(List.of(Brokers.topic("T", queues))).versioned(queues));
         }
         node.settle();
-        assertThat(watcher.waiting()).as("messages under way").isEqualTo(1);
+        assertThat(watcher.waiting()).as("messages in flight").isEqualTo(1);
 
         watcher.answer();
         node.settle();
@@ -109,7 +109,7 @@ class WatchManagerTest {
         node.register(broker("b").with("T"));
         List<Watcher> watchers = new ArrayList<>();
         for (int i = 0; i < 80; i++) {
-            watchers.add(new Watcher(i).watch(node.desk, "T"));
+            watchers.add(new Watcher(i).watch(node.watches, "T"));
         }
         node.settle();
         for (int queues = 5; queues < 77; queues++) {
@@ -119,7 +119,7 @@ class WatchManagerTest {
                     .hasSizeBetween(1, 20);
         }
 
-        watcher.watch(node.desk, "T").slow();
+        watcher.watch(node.watches, "T").slow();
         node.settle();
         watcher.answer();
         node.settle();
@@ -134,7 +134,7 @@ class WatchManagerTest {
     @Test
     void whoCannotBeAskedIsNotToldWithoutEndEither() {
         node.register(broker("b").with("T"));
-        watcher.watch(node.desk, "T");
+        watcher.watch(node.watches, "T");
         node.settle();
         watcher.slow().deaf(true);
         for (int queues = 5; queues < 200; queues++) {
@@ -149,24 +149,24 @@ class WatchManagerTest {
     }
 
     @Test
-    void whoDoesNotAnswerIsHungUpOnAndNobodyElseWaitsForHim() {
+    void whoDoesNotAnswerIsDisconnectedAndDelaysNobodyElse() {
         node.register(broker("b").with("T"));
-        watcher.watch(node.desk).slow();
-        Watcher other = new Watcher(8).watch(node.desk);
+        watcher.watch(node.watches).slow();
+        Watcher other = new Watcher(8).watch(node.watches);
         node.settle();
         node.register(broker("c").with("T"));
         assertThat(other.tags()).isEqualTo(node.tags());
 
         watcher.stay(PeerAnswer.SILENT);
         node.settle();
-        assertThat(watcher.hangUps()).isEqualTo(1);
-        assertThat(other.hangUps()).isZero();
+        assertThat(watcher.disconnects()).isEqualTo(1);
+        assertThat(other.disconnects()).isZero();
     }
 
     @Test
     void whatCouldNotBeSentIsToldLater() {
         node.register(broker("b").with("T"));
-        watcher.watch(node.desk);
+        watcher.watch(node.watches);
         node.settle();
         watcher.deaf(true);
         node.register(broker("c").with("T"));
@@ -178,10 +178,10 @@ class WatchManagerTest {
     }
 
     @Test
-    void aLongPictureComesInPartsAndTopicsThatChangeMeanwhileAreInIt() {
+    void aLongSnapshotComesInPartsAndTopicsThatChangeMeanwhileAreInIt() {
         int topics = WatchLimits.DEFAULT.topicsOfMessage() * 5;
         node.register(broker("b").with(names(topics)));
-        watcher.watch(node.desk).slow();
+        watcher.watch(node.watches).slow();
         node.settle();
         for (int part = 1; part < 5; part++) {
             assertThat(watcher.answer()).isTrue();
@@ -200,11 +200,11 @@ class WatchManagerTest {
     }
 
     @Test
-    void aBrokerThatLeavesWithManyTopicsIsToldInPartsWithoutANewPicture() {
+    void aBrokerThatLeavesWithManyTopicsIsToldInPartsWithoutANewSnapshot() {
         int topics = WatchLimits.DEFAULT.topicsOfMessage() * 20;
         node.register(broker("b").with(names(topics)));
         node.register(broker("c").with("Stays"));
-        watcher.watch(node.desk);
+        watcher.watch(node.watches);
         node.settle();
         node.settle();
         assertThat(watcher.tags()).hasSize(topics + 1);
@@ -227,7 +227,7 @@ class WatchManagerTest {
     void anIndexIsToldWithTheLastOfAllThatChangedUpToIt() {
         String[] topics = names(WatchLimits.DEFAULT.topicsOfMessage() * 2);
         node.register(broker("b").with(topics));
-        watcher.watch(node.desk);
+        watcher.watch(node.watches);
         node.settle();
         node.settle();
         long known = node.index();
@@ -249,20 +249,20 @@ class WatchManagerTest {
     @Test
     void anotherNodeGoesOnWhereTheFirstStopped() {
         WatchedNode second = new WatchedNode();
-        Watcher other = new Watcher(8).watch(second.desk, "X");
+        Watcher other = new Watcher(8).watch(second.watches, "X");
         for (WatchedNode each : List.of(node, second)) {
             each.register(broker("b").with("T", "U"));
         }
-        watcher.watch(node.desk);
+        watcher.watch(node.watches);
         node.settle();
         for (WatchedNode each : List.of(node, second)) {
             each.register(broker("c").with("U"));
         }
         int told = watcher.told().size();
-        node.desk.closed(watcher);
+        node.watches.closed(watcher);
         second.register(broker("d").with("T"));
 
-        watcher.watch(second.desk);
+        watcher.watch(second.watches);
         second.settle();
         assertThat(watcher.told()).hasSize(told + 1);
         assertThat(watcher.last().getReset()).isFalse();
@@ -274,22 +274,22 @@ class WatchManagerTest {
     @Test
     void aNodeThatNobodyWatchesForLongRemembersNothingAndTellsAllAnew() {
         node.register(broker("b").with("T"));
-        watcher.watch(node.desk);
+        watcher.watch(node.watches);
         node.settle();
         long known = watcher.index();
-        node.desk.closed(watcher);
+        node.watches.closed(watcher);
         node.pass(WatchLimits.DEFAULT.unwatchedMax().minusSeconds(1));
         node.register(broker("c").with("U"));
 
-        Watcher inTime = new Watcher(8).knowsUpTo(known).watch(node.desk);
+        Watcher inTime = new Watcher(8).knowsUpTo(known).watch(node.watches);
         node.settle();
         assertThat(inTime.told()).noneMatch(RoutesChanged::getReset);
         assertThat(inTime.lastTopics()).containsExactly("U");
-        node.desk.closed(inTime);
+        node.watches.closed(inTime);
         node.pass(WatchLimits.DEFAULT.unwatchedMax().plusSeconds(1));
         node.register(broker("d").with("V"));
 
-        Watcher late = new Watcher(9).knowsUpTo(known).watch(node.desk);
+        Watcher late = new Watcher(9).knowsUpTo(known).watch(node.watches);
         node.settle();
         assertThat(late.last().getReset()).isTrue();
         assertThat(late.tags()).isEqualTo(node.tags());
@@ -299,7 +299,7 @@ class WatchManagerTest {
     void aNodeThatKnowsLessIsSilentUntilItHasCaughtUp() {
         node.register(broker("b").with("T"));
         watcher.knowsUpTo(node.index() + 2);
-        watcher.watch(node.desk);
+        watcher.watch(node.watches);
         node.settle();
         node.register(broker("c").with("T"));
         node.settle();
@@ -317,7 +317,7 @@ class WatchManagerTest {
     void whoKnowsAnotherHistoryBeginsAnewAfterAWhile() {
         node.register(broker("b").with("T"));
         watcher.knowsUpTo(1_000_000);
-        watcher.watch(node.desk);
+        watcher.watch(node.watches);
         node.pass(WatchLimits.DEFAULT.aheadMax().minusSeconds(1));
         assertThat(watcher.told()).isNotEmpty().noneMatch(RoutesChanged::getReset);
 
@@ -329,8 +329,8 @@ class WatchManagerTest {
     @Test
     void afterASnapshotWasLoadedEveryWatchBeginsAnewAlsoThoseThatOweAnAnswer() {
         node.register(broker("b").with("T"));
-        Watcher slow = new Watcher(8).watch(node.desk, "T").slow();
-        watcher.watch(node.desk, "T");
+        Watcher slow = new Watcher(8).watch(node.watches, "T").slow();
+        watcher.watch(node.watches, "T");
         node.settle();
         node.reset();
         node.settle();
@@ -345,33 +345,33 @@ class WatchManagerTest {
     @Test
     void whereNothingChangesTheIndexIsToldOftenEnough() {
         node.register(broker("b").with("T"));
-        watcher.watch(node.desk, "T");
+        watcher.watch(node.watches, "T");
         node.settle();
         int told = watcher.told().size();
         node.append(new MarkState());
-        node.pass(WatchLimits.DEFAULT.beat());
+        node.pass(WatchLimits.DEFAULT.heartbeat());
 
         assertThat(watcher.told()).hasSizeGreaterThan(told);
         assertThat(watcher.last().getChangesCount()).isZero();
         assertThat(watcher.index()).isEqualTo(node.index());
         int beats = watcher.told().size();
-        node.pass(WatchLimits.DEFAULT.beat().multipliedBy(10));
+        node.pass(WatchLimits.DEFAULT.heartbeat().multipliedBy(10));
         assertThat(watcher.told().size() - beats).isBetween(10, 25);
     }
 
     @Test
-    void aNodeThatHearsNoLeaderEndsItsWatchesAndTakesNone() {
-        watcher.watch(node.desk, "T");
+    void aNodeWithoutALeaderEndsItsWatchesAndTakesNone() {
+        watcher.watch(node.watches, "T");
         node.settle();
         node.isolated = true;
         node.pass(Duration.ofSeconds(1));
 
         assertThat(watcher.last().getEnded()).isTrue();
-        assertThat(node.desk.weight()).isZero();
-        watcher.watch(node.desk, "T");
+        assertThat(node.watches.weight()).isZero();
+        watcher.watch(node.watches, "T");
         node.settle();
         assertThat(watcher.reply().code()).isEqualTo(ResponseCode.BEHIND);
-        assertThat(node.desk.weight()).isZero();
+        assertThat(node.watches.weight()).isZero();
     }
 
     @Test
@@ -379,7 +379,7 @@ class WatchManagerTest {
         node.register(broker("b").with("T", "U"));
         List<Watcher> watchers = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
-            watchers.add(new Watcher(i).watch(node.desk, "T"));
+            watchers.add(new Watcher(i).watch(node.watches, "T"));
         }
         node.settle();
         node.register(broker("c").with("T", "U"));
@@ -392,80 +392,81 @@ class WatchManagerTest {
     @Test
     void anEndedWatchIsToldNothingMoreAndLeavesNothingBehind() {
         node.register(broker("b").with("T"));
-        watcher.watch(node.desk, "T").watch(node.desk);
+        watcher.watch(node.watches, "T").watch(node.watches);
         node.settle();
-        assertThat(node.desk.weight())
+        assertThat(node.watches.weight())
                 .as("the second took the place of the first")
                 .isEqualTo(1);
         int told = watcher.told().size();
 
-        node.desk.end(watcher, Watcher.NUMBER, reply -> assertThat(reply.code()).isZero());
+        node.watches.end(
+                watcher, Watcher.NUMBER, reply -> assertThat(reply.code()).isZero());
         node.settle();
         node.register(broker("c").with("T"));
         node.pass(Duration.ofMinutes(1));
 
         assertThat(watcher.told()).hasSize(told);
-        assertThat(node.desk.weight()).isZero();
+        assertThat(node.watches.weight()).isZero();
     }
 
     @Test
     void aWatchOfAConnectionThatClosedRightAfterItAskedLeavesNothingBehind() {
         node.register(broker("b").with("T"));
-        watcher.watch(node.desk, "T");
-        node.desk.closed(watcher); // both before the desk's thread had its turn
+        watcher.watch(node.watches, "T");
+        node.watches.closed(watcher); // both before the watch thread had its turn
         node.settle();
         int told = watcher.told().size();
         node.register(broker("c").with("T"));
         node.settle();
 
-        assertThat(node.desk.weight()).isZero();
+        assertThat(node.watches.weight()).isZero();
         assertThat(watcher.told()).hasSize(told);
     }
 
     @Test
     void tooManyTopicsOrWatchesAreRefusedAndAFullNodeIsBusy() {
         WatchedNode small = new WatchedNode(WatchLimits.DEFAULT.withTopicsMax(2_000));
-        watcher.watch(small.desk, names(1_025));
+        watcher.watch(small.watches, names(1_025));
         assertThat(watcher.reply().code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
-        watcher.watch(small.desk, names(1_024));
+        watcher.watch(small.watches, names(1_024));
         small.settle();
         assertThat(watcher.reply().code()).isZero();
 
-        Watcher other = new Watcher(8).watch(small.desk, names(1_024));
+        Watcher other = new Watcher(8).watch(small.watches, names(1_024));
         assertThat(other.reply().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
-        small.desk.closed(watcher);
+        small.watches.closed(watcher);
         small.settle();
-        other.watch(small.desk, names(1_024));
+        other.watch(small.watches, names(1_024));
         small.settle();
         assertThat(other.reply().code()).isZero();
 
         List<Integer> codes = new ArrayList<>();
         for (int number = 10; number < 20; number++) {
-            small.desk.watch(other, number, null, 0, reply -> codes.add(reply.code()));
+            small.watches.watch(other, number, null, 0, reply -> codes.add(reply.code()));
         }
         small.settle();
         assertThat(codes.subList(0, 3)).containsOnly(ResponseCode.SUCCESS);
         assertThat(codes.subList(3, 10)).containsOnly(ResponseCode.SYSTEM_ERROR);
-        assertThat(small.desk.weight()).isEqualTo(1_025 + 3);
+        assertThat(small.watches.weight()).isEqualTo(1_025 + 3);
     }
 
     /** Whoever begins and ends watches in a loop delays nobody who waits to be told. */
     @Test
-    void newsGoBeforeRequests() {
+    void eventsRunBeforeRequests() {
         node.register(broker("b").with("T"));
-        watcher.watch(node.desk, "T");
+        watcher.watch(node.watches, "T");
         node.settle();
         Watcher hostile = new Watcher(666);
         List<Map<String, String>> knownAtReplies = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
-            node.desk.watch(
+            node.watches.watch(
                     hostile, 1, Watcher.names("X" + i), 0, reply -> knownAtReplies.add(Map.copyOf(watcher.tags())));
         }
         node.log.append(new RegisterBroker(broker("c").with("T").registration(), null, true, 0));
         node.pass(Duration.ZERO);
 
         assertThat(knownAtReplies).hasSize(1_000).containsOnly(node.tags());
-        assertThat(node.desk.weight())
+        assertThat(node.watches.weight())
                 .as("the watcher's and the last of the others")
                 .isEqualTo(4);
     }

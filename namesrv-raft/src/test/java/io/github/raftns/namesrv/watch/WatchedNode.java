@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A machine, its view and the desk of its watchers, on manual time. */
+/** A machine, its view and its watch manager, on manual time. */
 final class WatchedNode {
     final InMemoryLog log = new InMemoryLog();
     final ManualTime time = new ManualTime();
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    final WatchManager desk;
+    final WatchManager watches;
     boolean isolated;
     private final List<RouteChange> unseen = new ArrayList<>();
     private RouteView unseenFrom;
@@ -33,19 +33,19 @@ final class WatchedNode {
     }
 
     WatchedNode(WatchLimits limits) {
-        desk = new WatchManager(
+        watches = new WatchManager(
                 log.window().view(),
                 new WatchManager.Ports(time, time, () -> isolated, () -> {}, new NodeMetrics(registry)),
                 limits);
         log.follow(this::follow);
-        desk.start();
+        watches.start();
     }
 
     private void follow(RouteView before, List<RouteChange> changes, RouteView after) {
         unseenFrom = unseenFrom == null ? before : unseenFrom;
         unseen.addAll(changes);
         if (!batching) {
-            desk.applied(unseenFrom, List.copyOf(unseen), after);
+            watches.applied(unseenFrom, List.copyOf(unseen), after);
             unseen.clear();
             unseenFrom = null;
         }
@@ -71,7 +71,7 @@ final class WatchedNode {
         return view().at().index().value();
     }
 
-    /** Applies an entry, and lets the desk's thread see it. */
+    /** Applies an entry, and lets the watch thread see it. */
     void append(Command command) {
         log.append(command);
         pass(Duration.ZERO);
@@ -83,7 +83,7 @@ final class WatchedNode {
 
     /** Another snapshot was loaded. */
     void reset() {
-        desk.reset(view());
+        watches.reset(view());
         pass(Duration.ZERO);
     }
 

@@ -34,12 +34,12 @@ final class Watcher implements Peer {
     private final List<RoutesChanged> told = new ArrayList<>();
     private final List<OutgoingRequest> requests = new ArrayList<>();
     private final Map<String, String> tags = new TreeMap<>();
-    private final Map<String, String> picture = new TreeMap<>();
+    private final Map<String, String> snapshot = new TreeMap<>();
     private final List<Response> replies = new ArrayList<>();
     private boolean prompt = true;
     private boolean deaf;
-    private int hangUps;
-    private boolean pictureUnderWay;
+    private int disconnects;
+    private boolean snapshotInProgress;
     private long index;
 
     Watcher(long id) {
@@ -50,17 +50,17 @@ final class Watcher implements Peer {
 
     /** Watches some topics, or all when none is named, from where he stopped. */
     Watcher watch(WatchManager manager, String... topics) {
-        pictureUnderWay = false;
+        snapshotInProgress = false;
         manager.watch(this, NUMBER, names(topics), index, replies::add);
         return this;
     }
 
     /** His connection breaks, and what is on its way is lost, or said before the node knows; he goes on at another. */
     void move(WatchedNode from, WatchedNode to, String... topics) {
-        from.desk.closed(this);
+        from.watches.closed(this);
         from.pass(Duration.ZERO);
         questions.clear();
-        watch(to.desk, topics);
+        watch(to.watches, topics);
     }
 
     static Set<TopicName> names(String... topics) {
@@ -113,11 +113,11 @@ final class Watcher implements Peer {
         told.add(message);
         Map<String, String> into = tags;
         if (message.getReset()) {
-            picture.clear();
-            pictureUnderWay = true;
+            snapshot.clear();
+            snapshotInProgress = true;
         }
-        if (pictureUnderWay) {
-            into = picture;
+        if (snapshotInProgress) {
+            into = snapshot;
         }
         for (TopicChange change : message.getChangesList()) {
             if (change.getTag().isEmpty()) {
@@ -130,10 +130,10 @@ final class Watcher implements Peer {
             assertThat(message.getIndex()).isZero();
             return;
         }
-        if (pictureUnderWay) {
-            pictureUnderWay = false;
+        if (snapshotInProgress) {
+            snapshotInProgress = false;
             tags.clear();
-            tags.putAll(picture);
+            tags.putAll(snapshot);
             index = message.getIndex(); // of another history, perhaps
         } else {
             index = Math.max(index, message.getIndex()); // less, where a message comes again as its answer was lost
@@ -187,8 +187,8 @@ final class Watcher implements Peer {
         return requests.get(requests.size() - 1);
     }
 
-    int hangUps() {
-        return hangUps;
+    int disconnects() {
+        return disconnects;
     }
 
     // --- the peer
@@ -206,7 +206,7 @@ final class Watcher implements Peer {
     }
 
     @Override
-    public void tell(OutgoingRequest request) {
+    public void sendOneway(OutgoingRequest request) {
         assertThat(request.oneway()).isTrue();
         take(request, new CompletableFuture<>());
     }
@@ -251,6 +251,6 @@ final class Watcher implements Peer {
 
     @Override
     public void closeAfterReplies() {
-        hangUps++;
+        disconnects++;
     }
 }

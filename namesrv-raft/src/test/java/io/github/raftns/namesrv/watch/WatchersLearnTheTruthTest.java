@@ -66,7 +66,7 @@ class WatchersLearnTheTruthTest {
             String[] topics = i == 0 ? new String[0] : TOPICS.subList(0, i + 1).toArray(String[]::new);
             Seat seat = new Seat(new Watcher(i).slow(), topics, new int[] {i % 2});
             seats.add(seat);
-            seat.watcher().watch(nodes.get(i % 2).desk, topics);
+            seat.watcher().watch(nodes.get(i % 2).watches, topics);
         }
         for (int step = 0; step < 150; step++) {
             if (random.nextInt(3) == 0) {

@@ -39,7 +39,7 @@ final class ClientChannel extends SimpleChannelInboundHandler<Frame> {
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
     private final Map<Integer, PendingCall> pending = new HashMap<>();
-    private final AskedOfUs askedOfUs;
+    private final InboundRequests askedOfUs;
     private int lastOpaque;
     private boolean closing;
 
@@ -48,7 +48,7 @@ final class ClientChannel extends SimpleChannelInboundHandler<Frame> {
         this.channel = channel;
         this.timers = timers;
         this.limits = limits;
-        this.askedOfUs = new AskedOfUs(channel);
+        this.askedOfUs = new InboundRequests(channel);
     }
 
     HostPort remote() {

@@ -18,9 +18,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Host names to all their addresses, on threads of its own: the platform's look-up blocks, for seconds when DNS is ill,
- * and must not hold an event loop. Address text is taken as it is. What a name meant last is kept, and holds while DNS
- * fails or hangs. Any thread.
+ * Resolves host names to all their addresses, on threads of its own: the platform's look-up blocks, for seconds when
+ * DNS is ill, and must not hold an event loop. Address text is taken as it is. What a name meant last is kept, and
+ * holds while DNS fails or hangs. Any thread.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
 public final class HostResolver implements AutoCloseable {
@@ -39,7 +39,7 @@ public final class HostResolver implements AutoCloseable {
     private final LookUp lookUp;
     private final ThreadPoolExecutor threads;
     /** Look-ups that have not ended: whoever asks for the same name meanwhile waits for the same one. */
-    private final Map<String, CompletableFuture<List<InetAddress>>> underWay = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<List<InetAddress>>> inFlight = new ConcurrentHashMap<>();
     /** Guarded by itself. */
     private final Map<String, List<InetAddress>> lastGood = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
@@ -71,11 +71,11 @@ public final class HostResolver implements AutoCloseable {
     /**
      * Looks the name up anew (within what the platform caches); returns at once.
      *
-     * @param patience after which the last good answer is taken instead, if there is one
+     * @param timeout after which the last good answer is taken instead, if there is one
      * @return at least one address; fails with {@link UnknownHostException} or {@link RejectedExecutionException} where no
      *     look-up of this name ever succeeded. May never complete when DNS hangs: the caller has a deadline
      */
-    public CompletableFuture<List<InetAddress>> resolve(String host, Duration patience) {
+    public CompletableFuture<List<InetAddress>> resolve(String host, Duration timeout) {
         InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
         if (literal != null) {
             return CompletableFuture.completedFuture(List.of(literal));
@@ -86,8 +86,8 @@ public final class HostResolver implements AutoCloseable {
             return sharedNoMore(fresh);
         }
         CompletableFuture<List<InetAddress>> either = fresh.exceptionally(fault -> last);
-        Timers.Timer impatience = timers.after(patience, () -> either.complete(last));
-        either.whenComplete((addresses, fault) -> impatience.cancel());
+        Timers.Timer fallback = timers.after(timeout, () -> either.complete(last));
+        either.whenComplete((addresses, fault) -> fallback.cancel());
         return either;
     }
 
@@ -106,14 +106,14 @@ public final class HostResolver implements AutoCloseable {
 
     private CompletableFuture<List<InetAddress>> fresh(String host) {
         CompletableFuture<List<InetAddress>> mine = new CompletableFuture<>();
-        CompletableFuture<List<InetAddress>> already = underWay.putIfAbsent(host, mine);
+        CompletableFuture<List<InetAddress>> already = inFlight.putIfAbsent(host, mine);
         if (already != null) {
             return already;
         }
         try {
             // whatever is thrown there ends the look-up: one that never ended would be waited for ever after
             CompletableFuture.supplyAsync(() -> ask(host), threads).whenComplete((addresses, fault) -> {
-                underWay.remove(host, mine); // first: whoever asks again when this one ends gets another one
+                inFlight.remove(host, mine); // first: whoever asks again when this one ends gets another one
                 if (fault == null) {
                     mine.complete(addresses);
                 } else {
@@ -121,7 +121,7 @@ public final class HostResolver implements AutoCloseable {
                 }
             });
         } catch (RejectedExecutionException tooMany) {
-            underWay.remove(host, mine);
+            inFlight.remove(host, mine);
             mine.completeExceptionally(tooMany);
         }
         return mine;
@@ -152,6 +152,6 @@ public final class HostResolver implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
-        underWay.values().forEach(each -> each.completeExceptionally(new RejectedExecutionException("closed")));
+        inFlight.values().forEach(each -> each.completeExceptionally(new RejectedExecutionException("closed")));
     }
 }

@@ -12,21 +12,21 @@ import java.util.Optional;
  * thread.
  */
 final class Refusals {
-    /** What the native transport says of a refusal, in the language of this machine; empty without that transport. */
-    private static final Optional<String> NATIVE_WORDS =
-            Epoll.isAvailable() ? Optional.of(words(Errors.ERROR_ECONNREFUSED_NEGATIVE)) : Optional.empty();
+    /** The native transport's message for a refusal, in the language of this machine; empty without that transport. */
+    private static final Optional<String> NATIVE_MESSAGE =
+            Epoll.isAvailable() ? Optional.of(message(Errors.ERROR_ECONNREFUSED_NEGATIVE)) : Optional.empty();
 
     private Refusals() {}
 
     static boolean isRefusal(Throwable failure) {
         return failure instanceof ConnectException
                 && !(failure instanceof ConnectTimeoutException)
-                && NATIVE_WORDS
+                && NATIVE_MESSAGE
                         .map(String.valueOf(failure.getMessage())::contains)
                         .orElse(true);
     }
 
-    private static String words(int error) {
+    private static String message(int error) {
         String method = "connect";
         String message = new Errors.NativeIoException(method, error).getMessage();
         return message.substring(message.indexOf(method) + method.length());

@@ -4,7 +4,7 @@ import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.message.Response;
 import java.util.concurrent.CompletionStage;
 
-/** Answers what the other end of a connection asks. */
+/** Answers the requests that a server sends over a client connection. */
 @FunctionalInterface
 public interface RequestAnswerer {
     /**

@@ -23,8 +23,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Makes connections. Owns those it made and the threads that look host names up; borrows event loops and timers. Any
- * thread.
+ * Opens connections to servers that speak the RocketMQ remoting protocol. Owns those it made and the threads that look
+ * host names up; borrows event loops and timers. Any thread.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // closing cannot fail in a way that anything could be done about
 public final class RpcClient implements AutoCloseable {

@@ -1,8 +1,9 @@
 /**
- * The client end: connect, send, match replies by opaque, one deadline a call, and let the holder of a
- * connection answer what the other end asks.
+ * Connects to servers that speak the RocketMQ remoting protocol and sends them requests. {@code RpcClient} looks the
+ * host up with {@code HostResolver} and returns an {@code RpcConnection}. Its {@code ClientChannel} matches each reply
+ * to its request by the opaque number and enforces one deadline for each call; {@code InboundRequests} answers what the
+ * server sends back.
  *
- * <p>Owns its connections. Any thread may call; results complete on event loops. May know {@code rpc.tls}, {@code rpc.transport}, {@code
- * rpc.codec}, {@code rpc.message}, {@code rpc.model} and {@code rpc.time}.
+ * <p>Any thread may call. The state of a connection belongs to its event loop, where results complete.
  */
 package io.github.raftns.rpc.client;

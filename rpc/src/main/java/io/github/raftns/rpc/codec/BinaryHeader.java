@@ -3,7 +3,7 @@ package io.github.raftns.rpc.codec;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.netty.buffer.ByteBuf;
 
-/** The binary form of a received header (protocol reference 1.3). Must be consumed to its last byte. */
+/** The binary form of a received header. Must be consumed to its last byte. */
 final class BinaryHeader {
     /** code (2), language (1), version (2), opaque (4), flags (4), remark length (4), ext-field length (4). */
     private static final int BYTES_MIN = 21;

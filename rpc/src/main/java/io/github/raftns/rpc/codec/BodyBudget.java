@@ -1,16 +1,16 @@
 package io.github.raftns.rpc.codec;
 
-/** Says while a body is unpacked whether there is room for what comes out of it. */
+/** Limits the memory that decoding a body may take. */
 @FunctionalInterface
 public interface BodyBudget {
-    /** There is always room. */
+    /** A budget without a limit. */
     BodyBudget UNLIMITED = bytes -> true;
 
     /**
-     * Takes room, before what it is for is kept.
+     * Reserves memory before it is used.
      *
-     * @param bytes of memory, about
-     * @return false when there is none; the body is given up then
+     * @param bytes an estimate
+     * @return false when the budget is used up; decoding then fails
      */
     boolean take(long bytes);
 }

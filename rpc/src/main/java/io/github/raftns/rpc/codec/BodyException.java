@@ -16,8 +16,8 @@ public final class BodyException extends IOException {
         MALFORMED,
         /** Over a limit, by size or by count. */
         TOO_LARGE,
-        /** Its {@link BodyBudget} has no room for it now. */
-        NO_ROOM
+        /** Its {@link BodyBudget} is used up for now. */
+        NO_MEMORY
     }
 
     private final Kind kind;

@@ -14,7 +14,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The body of a reply to 106 ({@code ClusterInfo}), in the legacy dialect for every client, as in stock. Any thread.
+ * Encodes and decodes {@code ClusterInfo}, the reply body of {@code CLUSTER_INFO} (code 106), in the legacy dialect for
+ * every client, as in stock. Any thread.
  */
 public final class ClusterInfoBody {
     private static final int GROUP_BYTES = 192;

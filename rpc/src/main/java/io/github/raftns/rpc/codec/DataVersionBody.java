@@ -6,7 +6,10 @@ import io.github.raftns.rpc.model.EncodedBody;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** The JSON of a {@link DataVersion}: body of 322 and of its reply, and part of every registration. */
+/**
+ * Encodes and decodes the JSON of a {@link DataVersion}, which is the body of {@code QUERY_DATA_VERSION} (code 322) and
+ * of its reply, and part of every registration.
+ */
 public final class DataVersionBody {
     /** Three numbers and their names. */
     private static final int PLAIN_MAX = 256;

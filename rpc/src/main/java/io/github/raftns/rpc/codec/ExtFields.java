@@ -39,7 +39,7 @@ public final class ExtFields {
 
     /** Collects the fields of one header; refuses more than the limit. */
     static final class Collector {
-        /** Room for three fields, which is more than most lookups have. */
+        /** Capacity for three fields, which is more than most lookups have. */
         private static final int USUAL = 6;
 
         private final int limit;

@@ -1,8 +1,8 @@
 package io.github.raftns.rpc.codec;
 
 /**
- * Bytes that are no frame, or one there is no room for. Nothing after them on the same channel can be trusted, so the
- * channel is closed.
+ * Signals bytes that are not a valid frame, or a frame that exceeds a limit. Nothing after them on the same channel can
+ * be trusted, so the channel is closed.
  */
 public final class FrameException extends Exception {
     private static final long serialVersionUID = 1L;

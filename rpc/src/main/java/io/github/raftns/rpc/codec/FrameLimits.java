@@ -1,7 +1,7 @@
 package io.github.raftns.rpc.codec;
 
 /**
- * How much of a frame is accepted before anything is believed of it.
+ * Holds the size limits that a received frame is checked against.
  *
  * @param frameBytesMax largest value of a frame's length field, in bytes; stock's default and ours is 16 MiB
  * @param headerBytesMax largest header, in bytes. Stock has no limit below the frame's; ours is 64 KiB: the longest
@@ -24,7 +24,7 @@ public record FrameLimits(int frameBytesMax, int headerBytesMax, int extFieldsMa
     public FrameLimits {
         if (unfinishedBytesMax < frameBytesMax) {
             throw new IllegalArgumentException("unfinishedBytesMax " + unfinishedBytesMax
-                    + " has no room for one frame of " + frameBytesMax + " bytes");
+                    + " is too small for one frame of " + frameBytesMax + " bytes");
         }
         if (frameBytesMax < 1024 || headerBytesMax < 256 || extFieldsMax < 16) {
             throw new IllegalArgumentException("frame limits too small: at least 1024 frame bytes, 256 header bytes and"

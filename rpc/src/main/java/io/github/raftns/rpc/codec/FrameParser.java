@@ -5,10 +5,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
 /**
- * One frame's bytes to a {@link Frame}. Every length is checked before it is used, and the only thing that leaves on
- * bad input is {@link FrameException}. Called by the transport's splitter on event loops; stateless.
+ * Parses one frame's bytes into a {@link Frame}. Every length is checked before it is used, and the only thing that
+ * leaves on bad input is {@link FrameException}. Called by the transport's splitter on event loops; stateless.
  *
- * <p>Layout (protocol reference 1.1): length (4), type (1), header length (3), header, body.
+ * <p>Layout: length (4), type (1), header length (3), header, body.
  */
 public final class FrameParser {
     private final FrameLimits limits;

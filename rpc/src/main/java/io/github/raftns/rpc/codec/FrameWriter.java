@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * Header and body to the bytes of one frame, in one buffer that fits them exactly. The body goes from its own bytes
+ * Writes a header and a body as one frame, in one buffer that fits them exactly. The body goes from its own bytes
  * straight into that buffer: the one copy that a socket needs anyway.
  */
 final class FrameWriter {

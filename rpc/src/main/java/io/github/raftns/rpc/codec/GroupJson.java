@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** {@code BrokerData} and its address map, which several bodies hold. */
+/** Reads and writes {@code BrokerData} and its address map, which several bodies hold. */
 final class GroupJson {
-    /** Room for one address with its key; a guess that spares growing, not a limit. */
+    /** Bytes for one address with its key; a guess that spares growing, not a limit. */
     static final int ADDRESS_BYTES = 32;
 
     private GroupJson() {}

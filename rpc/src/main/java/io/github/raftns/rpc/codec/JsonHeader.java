@@ -6,7 +6,7 @@ import io.github.raftns.rpc.message.HeaderForm;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 
-/** The JSON form of a received header (protocol reference 1.2). Unknown members are skipped; absent numbers are 0. */
+/** The JSON form of a received header. Unknown members are skipped; absent numbers are 0. */
 final class JsonHeader {
     private static final int USUAL_BYTES = 1 << 10;
 

@@ -2,7 +2,7 @@ package io.github.raftns.rpc.codec;
 
 import java.nio.charset.StandardCharsets;
 
-/** Texts that come again and again: none is built anew for them. Any thread. */
+/** Returns shared strings for texts that recur in headers, so that none is allocated for them. Any thread. */
 final class KnownTexts {
     private static final int PLACES = 128;
 

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The items of one namespace ({@code KVTable}): body of replies to 219 and 103, in the legacy dialect. Any thread. */
+/**
+ * Encodes and decodes the items of one namespace ({@code KVTable}) in the legacy dialect, as the reply body of
+ * {@code LIST_KV} (code 219) and {@code REGISTER_BROKER} (code 103). Any thread.
+ */
 public final class KvTableBody {
     private static final int ITEM_BYTES = 64;
 

@@ -19,9 +19,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /**
- * How much more than standard JSON is read. Peers use lenient parsers and writers, so headers may have bare names and
- * single quotes, and bodies bare (integer) names. Bodies may <em>not</em> have single quotes: {@link
- * RegistrationFingerprint} relies on a double quote inside a string being escaped.
+ * Creates JSON parsers that accept the non-standard JSON of RocketMQ peers. Peers use lenient parsers and writers, so
+ * headers may have bare names and single quotes, and bodies bare (integer) names. Bodies may <em>not</em> have single
+ * quotes: {@link RegistrationFingerprint} relies on a double quote inside a string being escaped.
  */
 final class LenientJson {
     private static final StreamReadConstraints CONSTRAINTS = StreamReadConstraints.builder()

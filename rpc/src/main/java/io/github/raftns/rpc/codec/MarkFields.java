@@ -6,7 +6,10 @@ import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.model.Epoch;
 import java.time.Duration;
 
-/** Our own ext-fields of a marked request. Strict, unlike stock's: nobody but our own client sends them. */
+/**
+ * Reads the native ext-fields of a request from a raftns client. Strict, unlike stock's: nobody but our own client
+ * sends them.
+ */
 final class MarkFields {
     private MarkFields() {}
 
@@ -22,13 +25,13 @@ final class MarkFields {
 
     private static Freshness freshness(FieldReader fields) throws InvalidField {
         String asked = fields.text(Marker.READ);
-        if (asked == null || asked.equals(Freshness.LOCAL_WORD)) {
+        if (asked == null || asked.equals(Freshness.LOCAL_VALUE)) {
             return Freshness.LOCAL;
         }
-        Duration patience = Duration.ofMillis(number(fields, Marker.PATIENCE, Freshness.USUAL_PATIENCE.toMillis()));
-        return asked.equals(Freshness.LINEARIZABLE_WORD)
-                ? Freshness.linearizable(patience)
-                : Freshness.atLeast(number(fields, Marker.READ, 0), patience);
+        Duration timeout = Duration.ofMillis(number(fields, Marker.PATIENCE, Freshness.DEFAULT_TIMEOUT.toMillis()));
+        return asked.equals(Freshness.LINEARIZABLE_VALUE)
+                ? Freshness.linearizable(timeout)
+                : Freshness.atLeast(number(fields, Marker.READ, 0), timeout);
     }
 
     private static Epoch epoch(FieldReader fields) throws InvalidField {

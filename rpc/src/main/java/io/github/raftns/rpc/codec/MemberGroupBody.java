@@ -8,8 +8,8 @@ import io.github.raftns.rpc.model.EncodedBody;
 import java.util.SortedMap;
 
 /**
- * The body of a reply to 901 ({@code BrokerMemberGroup}), in the legacy dialect for every client, as in stock. Any
- * thread.
+ * Encodes {@code BrokerMemberGroup}, the reply body of {@code MEMBER_GROUP} (code 901), in the legacy dialect for every
+ * client, as in stock. Any thread.
  */
 public final class MemberGroupBody {
     private MemberGroupBody() {}

@@ -11,9 +11,12 @@ import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Configuration as properties text in UTF-8: body of 318 and of the reply to 319. Any thread. */
+/**
+ * Encodes and decodes configuration as properties text in UTF-8: the body of {@code UPDATE_CONFIG} (code 318) and the
+ * reply body of {@code READ_CONFIG} (code 319). Any thread.
+ */
 public final class PropertiesBody {
-    /** Of a body of 318; all keys of a node take about 3,000. */
+    /** Of the body of an update; all keys of a node take about 3,000. */
     static final int BYTES_MAX = 64 << 10;
 
     private PropertiesBody() {}

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.zip.CRC32;
 
 /**
- * The body of a registration (103) to a {@link TopicTable}: JSON of 4.9 and 5.x, plain or in the compressed layout.
- * Bounded by {@link BodyLimits}; whatever the bytes are, the only exception is {@link BodyException}. Any thread; a big
- * body takes tens of milliseconds, so call it off the event loops.
+ * Decodes the body of {@code REGISTER_BROKER} (code 103) into a {@link TopicTable}: JSON of 4.9 and 5.x, plain or in
+ * the compressed layout. Bounded by {@link BodyLimits}; whatever the bytes are, the only exception is
+ * {@link BodyException}. Any thread; a big body takes tens of milliseconds, so call it off the event loops.
  */
 public final class RegistrationBodyDecoder {
     /** V3_0_11: before it the body is the topic wrapper itself. */
@@ -95,7 +95,7 @@ public final class RegistrationBodyDecoder {
             }
         } catch (BodyException known) {
             throw known;
-        } catch (IOException | IllegalArgumentException unreadable) { // the nouns refuse what they cannot be
+        } catch (IOException | IllegalArgumentException unreadable) { // the value types refuse what is not valid
             throw new BodyException(
                     BodyException.Kind.MALFORMED, "registration body: " + LenientJson.problem(unreadable), unreadable);
         }
@@ -127,7 +127,7 @@ public final class RegistrationBodyDecoder {
         }
     }
 
-    /** When one body is read a second time, what the first reading kept makes room for the same again. */
+    /** When a body is read a second time, the memory reserved by the first reading is used again. */
     private static final class RepeatedTakes implements BodyBudget {
         private final BodyBudget budget;
         private long taken;

@@ -6,8 +6,9 @@ import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicTable;
 
 /**
- * The body of a registration (103) as a 5.x broker sends it, plain JSON. Equal tables give equal bytes, so the version of
- * mappings, into which brokers write the time of day, is always 0; nobody reads it. Any thread.
+ * Encodes the body of {@code REGISTER_BROKER} (code 103) as a 5.x broker sends it, plain JSON. Equal tables give equal
+ * bytes, so the version of mappings, into which brokers write the time of day, is always 0; nobody reads it. Any
+ * thread.
  */
 public final class RegistrationBodyEncoder {
     private static final int TOPIC_BYTES = 160;

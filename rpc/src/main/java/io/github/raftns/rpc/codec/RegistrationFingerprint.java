@@ -11,8 +11,9 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
 /**
- * 128 bits that two registrations of one broker do not share unless they say the same. They cover the sender's version,
- * every header field that means something and every byte of the body, except
+ * Identifies a registration by 128 bits, so that an unchanged repeat is recognised without parsing it. Two
+ * registrations of one broker share these bits only if they say the same. They cover the sender's version, every header
+ * field that means something and every byte of the body, except
  *
  * <ul>
  *   <li>the digits of the time of day that a 5.x broker stamps into {@code mappingDataVersion} at each repeat, and
@@ -26,11 +27,11 @@ import java.util.zip.CRC32C;
  * before their topics, so it is looked for in the beginning alone. A compressed body has no such stamp and is covered
  * whole.
  *
- * <p>The beginning, where brokers write the version of their table, is read here, for two checksums of 32 bits. The rest
- * counts by its length and by the CRC-32 that the sender has put into {@code bodyCrc32}, and is not read at all: it was
- * compared with that sum when the fingerprint was remembered. So a broker that changes its table and says so is always
- * noticed; one that changes only what stands behind the beginning, and leaves length and version as they were, is missed
- * in one of 2^31 cases. A broker that sets out to deceive the checksums deceives its own registration alone.
+ * <p>The beginning, where brokers write the version of their table, is read here, for two checksums of 32 bits. The
+ * rest counts by its length and by the CRC-32 that the sender has put into {@code bodyCrc32}, and is not read at all:
+ * it was compared with that sum when the fingerprint was remembered. So a broker that changes its table and says so is
+ * always noticed; one that changes only what stands behind the beginning, and leaves length and version as they were,
+ * is missed in one of 2^31 cases. A broker that sets out to deceive the checksums deceives its own registration alone.
  *
  * <p>Neither the body is copied nor its topic table parsed. Any thread.
  */

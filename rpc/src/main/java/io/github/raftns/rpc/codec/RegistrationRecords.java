@@ -9,7 +9,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * The layout inside a compressed registration body (protocol reference 3.5): counted and length-prefixed records. One
+ * The layout inside a compressed registration body: counted and length-prefixed records. One
  * thread, one body.
  */
 final class RegistrationRecords {

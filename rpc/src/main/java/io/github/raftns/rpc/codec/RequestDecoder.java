@@ -42,15 +42,16 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * A frame to a request. Total: whatever the header says, the result is a value that can be answered, never an
- * exception. Called by the server end on event loops; stateless.
+ * Decodes a received frame into a typed {@link Request}, by a switch on its request code; a new code needs a case there
+ * (see {@link Request}). It never throws: an unknown code becomes an {@link UnsupportedRequest}, so every frame can be
+ * answered. Called by the server on event loops; stateless.
  *
  * <p>Stock accepts requests without their required fields and mostly answers success; here they become
  * {@link InvalidRequest}. Booleans are lenient as stock's are; a number that cannot be read is invalid even where the
  * field is optional.
  */
 public final class RequestDecoder {
-    /** V4_9_4, the first version that can only read standard JSON (protocol reference 3.1). */
+    /** V4_9_4, the first version that can only read standard JSON. */
     private static final int STANDARD_JSON_VERSION = 401;
 
     private RequestDecoder() {}

@@ -6,7 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.SortedMap;
 
-/** A request of ours to the bytes of its frame. Called on event loops; stateless. */
+/** Encodes an outgoing request as a frame. Called on event loops; stateless. */
 public final class RequestEncoder {
     private RequestEncoder() {}
 

@@ -3,7 +3,7 @@ package io.github.raftns.rpc.codec;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.model.EncodedBody;
 
-/** A frame to the response it holds. Total. Called by the client end on event loops; stateless. */
+/** Decodes a received frame into a response; it never throws. Called by the client on event loops; stateless. */
 public final class ResponseDecoder {
     private ResponseDecoder() {}
 

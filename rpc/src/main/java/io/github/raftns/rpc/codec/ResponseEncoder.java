@@ -5,7 +5,7 @@ import io.github.raftns.rpc.message.Response;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 
-/** A response to the bytes of its frame, in the form its request came in. Called on event loops; stateless. */
+/** Encodes a response as a frame, in the header format of its request. Called on event loops; stateless. */
 public final class ResponseEncoder {
     private ResponseEncoder() {}
 

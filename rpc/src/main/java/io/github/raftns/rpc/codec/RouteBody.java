@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/** The body of a reply to 105 ({@code TopicRouteData}). Equal routes give equal bytes. Any thread. */
+/**
+ * Encodes and decodes {@code TopicRouteData}, the reply body of {@code LOOKUP_ROUTE} (code 105). Equal routes give
+ * equal bytes. Any thread.
+ */
 public final class RouteBody {
     private static final int GROUP_BYTES = 128;
     private static final int QUEUES_BYTES = 112;

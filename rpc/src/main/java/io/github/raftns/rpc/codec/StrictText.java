@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.nio.charset.StandardCharsets;
 
-/** UTF-8 that is refused when broken: replaced by question marks, two different names would become one. */
+/** Decodes UTF-8 and refuses malformed bytes: replaced by question marks, two different names would become one. */
 final class StrictText {
     private static final char REPLACEMENT = '\uFFFD';
 

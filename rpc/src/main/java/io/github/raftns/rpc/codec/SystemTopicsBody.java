@@ -4,7 +4,7 @@ import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.EncodedBody;
 import java.util.Collection;
 
-/** The body of a reply to 304, in the legacy dialect. Any thread. */
+/** Encodes the reply body of {@code SYSTEM_TOPICS} (code 304), in the legacy dialect. Any thread. */
 public final class SystemTopicsBody {
     private static final int NAME_BYTES = 32;
 

@@ -47,7 +47,7 @@ final class TableCollector {
 
     void topic(String name, TopicNumbers numbers) throws BodyException {
         TopicName topic = topicName(name, "topicConfigTable");
-        takeRoom(HeapBytes.ofTopic(topic));
+        reserve(HeapBytes.ofTopic(topic));
         configs.put(
                 topic,
                 new TopicConfig(
@@ -60,7 +60,7 @@ final class TableCollector {
     }
 
     void mapping(TopicMapping mapping) throws BodyException {
-        takeRoom(HeapBytes.ofMapping(mapping));
+        reserve(HeapBytes.ofMapping(mapping));
         mappings.put(mapping.topic(), mapping);
         checkMappings(mappings.size());
     }
@@ -92,9 +92,10 @@ final class TableCollector {
         }
     }
 
-    private void takeRoom(long bytes) throws BodyException {
+    private void reserve(long bytes) throws BodyException {
         if (!budget.take(bytes)) {
-            throw new BodyException(BodyException.Kind.NO_ROOM, "there is no memory for the table of this body now");
+            throw new BodyException(
+                    BodyException.Kind.NO_MEMORY, "there is no memory for the topic table of this body now");
         }
     }
 

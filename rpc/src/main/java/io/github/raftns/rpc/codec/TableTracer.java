@@ -5,10 +5,11 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
 /**
- * Goes along a table that is nearly written like a former one, and takes its imprint. One thread, one table.
+ * Compares a topic table with the {@link TopicChecksums} of the broker's previous one while it is read, and records the
+ * new checksums. One thread, one table.
  *
- * <p>A topic is looked for where the former table goes on, and the further ahead the more were not found since: so it is
- * found behind others that were changed, added or left out.
+ * <p>A topic is looked for where the former table goes on, and the further ahead the more were not found since: so it
+ * is found behind others that were changed, added or left out.
  */
 final class TableTracer {
     private static final int FIRST_CAPACITY = 16;

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A list of texts. */
+/** Reads a JSON array of strings. */
 final class TextListJson {
     private TextListJson() {}
 

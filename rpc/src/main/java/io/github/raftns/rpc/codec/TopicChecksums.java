@@ -1,7 +1,7 @@
 package io.github.raftns.rpc.codec;
 
 /**
- * How the topics of a table were written: length and checksum of each, in their order. A broker with thousands of topics
+ * Holds the length and checksum of each topic's JSON in a registration, in order. A broker with thousands of topics
  * changes few at a time and writes the others as before, so that those need not be read again
  * ({@link RegistrationBodyDecoder#decodeChanges}). Twelve bytes a topic. Immutable.
  *

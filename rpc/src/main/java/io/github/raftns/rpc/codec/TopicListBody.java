@@ -8,7 +8,10 @@ import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The body of a reply to 206 ({@code TopicList}), in the legacy dialect, in the order given. Any thread. */
+/**
+ * Encodes and decodes {@code TopicList}, the reply body of {@code ALL_TOPICS} (code 206), in the legacy dialect, in the
+ * order given. Any thread.
+ */
 public final class TopicListBody {
     private static final int NAME_BYTES = 32;
 

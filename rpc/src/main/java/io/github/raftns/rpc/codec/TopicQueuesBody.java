@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The body of 217: a {@code TopicRouteData} of which only {@code queueDatas} counts. Any thread. */
+/**
+ * Decodes the body of {@code REGISTER_TOPIC} (code 217): a {@code TopicRouteData} of which only {@code queueDatas}
+ * counts. Any thread.
+ */
 public final class TopicQueuesBody {
     /** Entries of one topic, one for each broker name; a cluster has some hundreds. */
     static final int ENTRIES_MAX = 10_000;

@@ -1,6 +1,10 @@
 /**
- * Bytes to messages and back: frame header in both forms, bodies, the inflating of compressed ones, all bounded.
+ * Converts between bytes and the messages of {@code rpc.message}, within fixed size limits. {@code FrameParser} reads a
+ * frame and its JSON or binary header, and {@code RequestDecoder} turns it into a request. The topic table of a
+ * registration is decoded later, and only if needed: {@code RegistrationFingerprint} recognises a repeat, and
+ * {@code RegistrationBodyDecoder} parses the rest. The {@code *Body} classes encode and decode the other bodies, and
+ * {@code ResponseEncoder} writes the reply.
  *
- * <p>Owns nothing. Any thread. Knows Netty buffers, Jackson streaming, {@code rpc.message} and {@code rpc.model}.
+ * <p>The package keeps no state between calls that a caller can see. Each class says which threads may use it.
  */
 package io.github.raftns.rpc.codec;

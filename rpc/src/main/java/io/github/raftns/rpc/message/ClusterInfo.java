@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * All broker groups, and which clusters name them.
+ * Lists all broker groups and the clusters that they belong to.
  *
  * @param groups sorted, unmodifiable
  * @param clusters sorted, unmodifiable; a group is listed under each cluster that one of its members registered for

@@ -1,8 +1,6 @@
 package io.github.raftns.rpc.message;
 
-/**
- * 106: all clusters and brokers.
- */
+/** Asks for all clusters and brokers: {@code CLUSTER_INFO} (code 106). */
 public record ClusterInfoRequest() implements Request {
     @Override
     public <R> R accept(RequestVisitor<R> visitor) {

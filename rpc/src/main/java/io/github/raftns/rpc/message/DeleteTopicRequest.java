@@ -5,7 +5,7 @@ import io.github.raftns.rpc.model.TopicName;
 import java.util.Objects;
 
 /**
- * 216: removes a topic from the table.
+ * Removes a topic from the route table: {@code DELETE_TOPIC} (code 216).
  *
  * @param cluster null = from all clusters
  */

@@ -1,6 +1,6 @@
 package io.github.raftns.rpc.message;
 
-/** The answers that do not depend on any state, with stock's texts where it has some; several places give them. */
+/** Builds the replies that depend on no state, with the stock NameServer's texts where it has any. */
 public final class FrameworkReplies {
     /** Remark of a {@code SYSTEM_BUSY} given because queues are full. */
     public static final String OVERLOADED = "[OVERLOAD]system busy, start flow control for a while";
@@ -21,8 +21,9 @@ public final class FrameworkReplies {
     }
 
     /**
-     * To a stock peer whose fields make no request. No lookup may be answered with an error (design R5); as in stock, one
-     * without a possible topic hears that there is none.
+     * To a stock peer whose request is invalid. A lookup never gets another error than "no such topic", because a stock
+     * producer reacts to any error code by auto-creating the topic. As in stock, a lookup without a valid topic name
+     * gets that reply.
      */
     public static Response invalid(InvalidRequest request) {
         return request.code() == RequestCode.LOOKUP_ROUTE

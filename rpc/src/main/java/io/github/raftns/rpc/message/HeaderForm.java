@@ -1,6 +1,6 @@
 package io.github.raftns.rpc.message;
 
-/** The two forms of a frame header; the number is the frame's type byte. */
+/** Lists the two encodings of a frame header; the number is the frame's type byte. */
 public enum HeaderForm {
     JSON(0),
     BINARY(1);

@@ -4,9 +4,7 @@ import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 
-/**
- * 904: a sign of life.
- */
+/** Reports that a broker is alive, without its topic table: {@code HEARTBEAT} (code 904). */
 public record HeartbeatRequest(ClusterName cluster, BrokerName name, BrokerAddress address) implements Request {
     @Override
     public <R> R accept(RequestVisitor<R> visitor) {

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What another node answered.
+ * Holds the response to a request that this side sent.
  *
  * @param remark null when none was sent
  * @param extFields sorted, unmodifiable; empty when none were sent

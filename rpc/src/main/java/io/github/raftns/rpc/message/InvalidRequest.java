@@ -1,7 +1,7 @@
 package io.github.raftns.rpc.message;
 
 /**
- * A frame whose header was sound but whose fields make no request: a required one is missing or cannot be read.
+ * Stands for a frame with a sound header in which a required field is missing or cannot be read.
  *
  * @param problem names the field and what was expected; becomes the remark of the error reply
  */

@@ -1,13 +1,13 @@
 package io.github.raftns.rpc.message;
 
 /**
- * Names of the ext-fields that native clients and nodes exchange. A stock peer never sends or sees one of them. In a
+ * Names the ext-fields that native clients and nodes exchange. A stock peer never sends or sees one of them. In a
  * request they count only beside {@link #REQUEST}; one that cannot be read is answered with code 1 and its name.
  */
 public final class Marker {
     /**
      * In a request: any value asks for the fields below. A marked request may be answered with our own codes, a lookup
-     * (105) too: 17 says that there surely is no such topic, {@link ResponseCode#BEHIND} that the node cannot tell.
+     * too: code 17 says that there surely is no such topic, {@link ResponseCode#BEHIND} that the node cannot tell.
      */
     public static final String REQUEST = "raftns";
 
@@ -59,15 +59,17 @@ public final class Marker {
      */
     public static final String LOWEST = "raftnsLowest";
     /**
-     * In the reply to a marked registration (103): the epoch that it stands under, decimal; left out when another broker
-     * has taken its place since. In a heartbeat (904, 322) or goodbye (104): the epoch it speaks for. In a registration:
-     * its table holds only what has changed of that one, under a new data version. Where there is no such registration
-     * any more all of them are answered {@link ResponseCode#UNKNOWN_EPOCH}, and nothing is changed.
+     * The registration epoch, decimal. In the reply to a marked registration it is the epoch that the broker is
+     * registered under; it is left out when another broker has taken its place since. In {@code HEARTBEAT} (code 904),
+     * {@code QUERY_DATA_VERSION} (code 322) and {@code UNREGISTER_BROKER} (code 104) it names the registration that is
+     * meant. In a registration it says that the table holds only the changes to that registration, under a new data
+     * version. If the registration no longer exists, all of these are answered {@link ResponseCode#UNKNOWN_EPOCH} and
+     * nothing is changed.
      */
     public static final String EPOCH = "raftnsEpoch";
     /**
-     * In the reply to a marked registration or heartbeat: milliseconds until the next beat, as the node suggests; never
-     * more than a third of the silence that the broker asks to be tolerated.
+     * In the reply to a marked registration or heartbeat: milliseconds until the next heartbeat, as the node suggests;
+     * never more than a third of the silence that the broker asks to be tolerated.
      */
     public static final String BEAT = "raftnsBeat";
 

@@ -4,8 +4,8 @@ import io.github.raftns.rpc.model.Epoch;
 import java.util.Objects;
 
 /**
- * What a marked request says in our own ext-fields ({@link Marker}). Each means something to some requests only; others
- * pass over it.
+ * Holds the values of the native ext-fields ({@link Marker}) of one request. Each means something to some requests
+ * only; others pass over it.
  *
  * @param freshness of a read
  * @param tag of the route that the asker has; null when it has none

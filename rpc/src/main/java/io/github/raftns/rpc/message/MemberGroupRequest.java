@@ -3,9 +3,7 @@ package io.github.raftns.rpc.message;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 
-/**
- * 901: the members of one broker group.
- */
+/** Asks for the members of one broker group: {@code MEMBER_GROUP} (code 901). */
 public record MemberGroupRequest(ClusterName cluster, BrokerName name) implements Request {
     @Override
     public <R> R accept(RequestVisitor<R> visitor) {

@@ -3,7 +3,7 @@ package io.github.raftns.rpc.message;
 import io.github.raftns.rpc.model.EncodedBody;
 
 /**
- * One of the native codes; its body is protobuf (see {@code native.proto}).
+ * Carries a request with one of raftns's own codes, whose body is a protobuf message of {@code native.proto}.
  *
  * @param body a copy, owned by the request
  */

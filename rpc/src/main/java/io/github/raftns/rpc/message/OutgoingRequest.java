@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A request that this side sends. Deliberately generic: whoever asks knows which fields a code wants.
+ * Holds a request that this side sends. Deliberately generic: whoever asks knows which fields a code wants.
  *
  * @param extFields sorted, unmodifiable, no null value; empty leaves {@code extFields} out of the header
  * @param body empty = no body
@@ -30,9 +30,9 @@ public record OutgoingRequest(int code, SortedMap<String, String> extFields, Enc
         return new OutgoingRequest(code, extFields, body, false);
     }
 
-    /** One that no program knows. Whoever is there says so, and whoever has gone or hangs says nothing. */
-    public static OutgoingRequest ofNobody() {
-        return of(RequestCode.OF_NOBODY, Collections.emptySortedMap());
+    /** Returns a liveness probe: a request with a code that no program knows. A live peer answers "not supported". */
+    public static OutgoingRequest probe() {
+        return of(RequestCode.PROBE, Collections.emptySortedMap());
     }
 
     public OutgoingRequest asOneway() {

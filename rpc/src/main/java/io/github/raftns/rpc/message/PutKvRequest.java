@@ -4,9 +4,7 @@ import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvValue;
 import java.util.Objects;
 
-/**
- * 100: sets one item of the key-value configuration.
- */
+/** Sets one item of the key-value configuration: {@code PUT_KV} (code 100). */
 public record PutKvRequest(KvKey item, KvValue value) implements WriteRequest {
     public PutKvRequest {
         Objects.requireNonNull(item, "item");

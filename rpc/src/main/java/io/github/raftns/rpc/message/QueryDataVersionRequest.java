@@ -4,7 +4,8 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.DataVersion;
 
 /**
- * 322: is this still the version you know? Also a sign of life.
+ * Asks whether the NameServer still has this data version of a broker: {@code QUERY_DATA_VERSION} (code 322). It also
+ * counts as a heartbeat.
  *
  * @param version null when the body is absent
  */

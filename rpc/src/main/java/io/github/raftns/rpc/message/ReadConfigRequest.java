@@ -1,8 +1,6 @@
 package io.github.raftns.rpc.message;
 
-/**
- * 319: the configuration that holds.
- */
+/** Asks for the configuration in effect: {@code READ_CONFIG} (code 319). */
 public record ReadConfigRequest() implements Request {
     @Override
     public <R> R accept(RequestVisitor<R> visitor) {

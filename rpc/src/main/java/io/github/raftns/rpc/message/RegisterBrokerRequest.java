@@ -5,7 +5,8 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import java.nio.ByteBuffer;
 
 /**
- * 103. The topic table is not decoded here: most registrations are repeats, which are recognised by their bytes.
+ * Registers a broker and its topics: {@code REGISTER_BROKER} (code 103). The topic table is not decoded here: most
+ * registrations are repeats, which are recognised by their bytes.
  *
  * @param haServerAddress null when not sent
  * @param heartbeatTimeoutMillis 0 when not sent

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * 217: puts a topic on broker names that are registered already, without a registration.
+ * Adds a topic to broker names that are registered already: {@code REGISTER_TOPIC} (code 217).
  *
  * @param queues of each broker name, each name once, sorted by it; unmodifiable; empty puts nothing
  */

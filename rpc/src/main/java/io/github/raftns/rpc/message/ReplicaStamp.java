@@ -5,7 +5,7 @@ import io.github.raftns.rpc.model.Term;
 import java.util.Objects;
 
 /**
- * Where in the replicated history an answer was given (design R3).
+ * Tells a native client which node answered and at which point of the replicated log. Stock peers never get it.
  *
  * @param node id of the answering node
  * @param leader {@code id@host:port} of the leader's remoting address, empty when none is known

@@ -1,6 +1,23 @@
 package io.github.raftns.rpc.message;
 
-/** A decoded request. The family is closed: a handler that forgets one does not compile. */
+/**
+ * Represents a decoded request. The interface is sealed, so a {@link RequestVisitor} that misses a kind does not
+ * compile.
+ *
+ * <p>To add a request:
+ *
+ * <ol>
+ *   <li>Add its code to {@link RequestCode}.
+ *   <li>Write a record that implements this interface and add it to the {@code permits} list. A write that may join a
+ *       session implements {@link WriteRequest} instead, and goes into its list.
+ *   <li>Add a method for it to {@link RequestVisitor}.
+ *   <li>Add a case to the switch in {@code rpc.codec.RequestDecoder}.
+ *   <li>Handle it in {@code namesrv.handler.RequestRouter}; the compiler names every other visitor.
+ * </ol>
+ *
+ * <p>A native request with a protobuf body needs no record and no visitor method: the decoder's case makes it a
+ * {@link NativeRequest}, which the router dispatches by its code.
+ */
 public sealed interface Request
         permits RegisterBrokerRequest,
                 UnregisterBrokerRequest,

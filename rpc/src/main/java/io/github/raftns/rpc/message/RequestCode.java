@@ -1,6 +1,9 @@
 package io.github.raftns.rpc.message;
 
-/** Request codes: RocketMQ's own (from its public protocol) and, from 29000 on, the native ones. */
+/**
+ * Lists the request codes: RocketMQ's own and, from 29000 on, raftns's native ones. {@link Request} says how to add
+ * one.
+ */
 public final class RequestCode {
     public static final int PUT_KV = 100;
     public static final int GET_KV = 101;
@@ -29,10 +32,10 @@ public final class RequestCode {
     public static final int MIN_BROKER_ID_CHANGED = 905;
 
     /**
-     * Sent to brokers: no release knows this code, so a process that works answers code 3, at once and without work. On
-     * a broker's own port it does so without a log line.
+     * Sent to brokers as a liveness probe. No release knows this code, so a working broker at once answers code 3 (not
+     * supported). On its own listening port it does so without a log line.
      */
-    public static final int OF_NOBODY = 20_001;
+    public static final int PROBE = 20_001;
 
     /** Native: what this node is and how far it is. */
     public static final int NODE_STATUS = 29001;
@@ -55,9 +58,9 @@ public final class RequestCode {
     public static final int CLOSE_SESSION = 29011;
     /** Native: the routes of many topics in one round trip. */
     public static final int LOOKUP_TOPICS = 29020;
-    /** Native: from now on, tell of route changes on this connection. */
+    /** Native: start sending route changes on this connection. */
     public static final int WATCH = 29030;
-    /** Native: stop telling of them. */
+    /** Native: stop sending them. */
     public static final int END_WATCH = 29031;
     /** Native, sent to watchers, who answer it: which topics have changed. */
     public static final int ROUTES_CHANGED = 29032;

@@ -3,7 +3,7 @@ package io.github.raftns.rpc.message;
 import java.util.Objects;
 
 /**
- * The part of a request's header that every request has.
+ * Holds the header fields that every request has.
  *
  * @param version ordinal of the sender's RocketMQ version
  * @param opaque the sender's number for this request, echoed in its reply
@@ -16,7 +16,7 @@ public record RequestHeader(int code, int version, int opaque, boolean oneway, H
         Objects.requireNonNull(form, "form");
     }
 
-    /** Whether it carries our marker ({@link Marker#REQUEST}): its reply may hold our codes and fields (design R3). */
+    /** Whether it carries our marker ({@link Marker#REQUEST}): its reply may hold our codes and fields. */
     public boolean marked() {
         return marks != null;
     }

@@ -1,6 +1,6 @@
 package io.github.raftns.rpc.message;
 
-/** One method a kind of request. */
+/** Dispatches a {@link Request} by its type. A new kind of request needs a method here. */
 public interface RequestVisitor<R> {
     R on(RegisterBrokerRequest request);
 

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What is answered to a request.
+ * Holds the reply to a request.
  *
  * @param remark error text, null on success
  * @param extFields null leaves {@code extFields} out of the header, an empty map writes {@code {}}: stock does the one

@@ -1,6 +1,9 @@
 package io.github.raftns.rpc.message;
 
-/** Response codes as stock peers know them, and from 29100 on ours, which only requests that carry one of our ext-fields get. */
+/**
+ * Lists the response codes: RocketMQ's own and, from 29100 on, the native ones, which are sent only in reply to
+ * requests that carry a native ext-field.
+ */
 public final class ResponseCode {
     public static final int SUCCESS = 0;
     public static final int SYSTEM_ERROR = 1;
@@ -13,13 +16,13 @@ public final class ResponseCode {
     /** Native: this node does not lead and could not reach the leader; the stamp names it. */
     public static final int NOT_LEADER = 29100;
 
-    /** Native: the node could not reach the freshness asked for within the patience of the request. */
+    /** Native: the node could not reach the freshness asked for within the timeout of the request. */
     public static final int BEHIND = 29101;
     /** Native: the route still has the tag the request names; no body. */
     public static final int NOT_CHANGED = 29102;
     /**
-     * Native, to a heartbeat, a goodbye or an update that names an epoch: the broker is surely not registered under it
-     * any more. A node that does not know that epoch yet answers {@link #BEHIND}.
+     * Native, to a heartbeat, an unregister request or an update that names an epoch: the broker is surely not
+     * registered under it any more. A node that does not know that epoch yet answers {@link #BEHIND}.
      */
     public static final int UNKNOWN_EPOCH = 29103;
     /**

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One broker group as clients see it ({@code BrokerData} on the wire).
+ * Describes one broker group as clients see it ({@code BrokerData} on the wire).
  *
  * @param addresses by number; sorted, unmodifiable
  * @param zone null when none is known; it is then left out of the body

@@ -5,7 +5,7 @@ import io.github.raftns.rpc.model.Permission;
 import java.util.Objects;
 
 /**
- * The queues that one broker group holds of a topic ({@code QueueData} on the wire).
+ * Describes the queues that one broker group holds of a topic ({@code QueueData} on the wire).
  *
  * @param permission what clients may do, which can be less than the broker reported
  */

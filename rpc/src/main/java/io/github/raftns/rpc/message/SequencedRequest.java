@@ -3,7 +3,10 @@ package io.github.raftns.rpc.message;
 import io.github.raftns.rpc.model.WriteNumber;
 import java.util.Objects;
 
-/** Native: a write that carries {@link Marker#SESSION} and its companions, to be applied once however often it comes. */
+/**
+ * Wraps a native client's write with its session and sequence number ({@link Marker#SESSION}), so that it is applied
+ * once however often it is sent.
+ */
 public record SequencedRequest(WriteNumber number, WriteRequest write) implements Request {
     public SequencedRequest {
         Objects.requireNonNull(number, "number");

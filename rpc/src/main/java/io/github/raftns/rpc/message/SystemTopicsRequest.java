@@ -1,7 +1,8 @@
 package io.github.raftns.rpc.message;
 
 /**
- * 304: the names of clusters and broker names, which are topics of the system, and the address of one broker.
+ * Asks for the system topics: {@code SYSTEM_TOPICS} (code 304). The reply holds all cluster and broker names and the
+ * address of one broker.
  */
 public record SystemTopicsRequest() implements Request {
     @Override

@@ -1,8 +1,6 @@
 package io.github.raftns.rpc.message;
 
-/**
- * 206: the names of all topics.
- */
+/** Asks for the names of all topics: {@code ALL_TOPICS} (code 206). */
 public record TopicListRequest() implements Request {
     @Override
     public <R> R accept(RequestVisitor<R> visitor) {

@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Where one topic lives ({@code TopicRouteData} on the wire). Lists stay in the order given; whoever builds a route
- * sorts them by broker name, so that equal states give equal bytes.
+ * Describes the brokers and queues of one topic ({@code TopicRouteData} on the wire). Lists stay in the order given;
+ * whoever builds a route sorts them by broker name, so that equal states give equal bytes.
  *
  * @param groups unmodifiable
  * @param queues unmodifiable

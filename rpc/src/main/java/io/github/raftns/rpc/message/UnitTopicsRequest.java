@@ -2,7 +2,7 @@ package io.github.raftns.rpc.message;
 
 import java.util.Objects;
 
-/** 311, 312 and 313: topics by the unit bits of their system flags. */
+/** Asks for topics by the unit bits of their system flags; {@link Kind} lists the three request codes. */
 public record UnitTopicsRequest(Kind kind) implements Request {
     private static final int UNIT = 1;
     private static final int UNIT_SUB = 2;
@@ -18,11 +18,13 @@ public record UnitTopicsRequest(Kind kind) implements Request {
 
     /** Which topics are asked for. */
     public enum Kind {
-        /** 311: unit topics. */
+        /** {@code UNIT_TOPICS} (code 311): unit topics. */
         UNIT_TOPICS,
-        /** 312: topics with unit subscriptions. */
+        /** {@code UNIT_SUBSCRIBED_TOPICS} (code 312): topics with unit subscriptions. */
         UNIT_SUBSCRIBED,
-        /** 313: topics with unit subscriptions that are no unit topics. */
+        /**
+         * {@code UNIT_SUBSCRIBED_NOT_UNIT_TOPICS} (code 313): topics with unit subscriptions that are no unit topics.
+         */
         UNIT_SUBSCRIBED_NOT_UNIT;
 
         /** Whether a topic with these system flags is one of them. */

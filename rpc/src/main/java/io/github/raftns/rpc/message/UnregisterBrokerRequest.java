@@ -2,9 +2,7 @@ package io.github.raftns.rpc.message;
 
 import io.github.raftns.rpc.model.BrokerIdentity;
 
-/**
- * 104: a broker says goodbye.
- */
+/** Unregisters a broker that is shutting down: {@code UNREGISTER_BROKER} (code 104). */
 public record UnregisterBrokerRequest(BrokerIdentity broker) implements Request {
     @Override
     public <R> R accept(RequestVisitor<R> visitor) {

@@ -1,8 +1,6 @@
 package io.github.raftns.rpc.message;
 
-/**
- * A code that this server does not serve.
- */
+/** Stands for a request whose code this server does not serve. */
 public record UnsupportedRequest(int code) implements Request {
     @Override
     public <R> R accept(RequestVisitor<R> visitor) {

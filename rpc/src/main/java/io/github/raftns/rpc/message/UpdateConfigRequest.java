@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * 318: changes configuration.
+ * Changes the configuration: {@code UPDATE_CONFIG} (code 318).
  *
  * @param properties as the body's text says, unescaped; sorted, unmodifiable
  */

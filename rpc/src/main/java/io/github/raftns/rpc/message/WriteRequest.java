@@ -1,5 +1,8 @@
 package io.github.raftns.rpc.message;
 
-/** A request that changes the state and may join a session: 100, 102, 205, 216, 217 and 327. */
+/**
+ * Marks the requests that change the state and may be sent within a session: key-value puts and deletes, permission
+ * changes, and the creation and deletion of topics.
+ */
 public sealed interface WriteRequest extends Request
         permits PutKvRequest, DeleteKvRequest, ChangePermissionRequest, DeleteTopicRequest, RegisterTopicRequest {}

@@ -1,7 +1,14 @@
 /**
- * What travels: requests and responses, one file each, as immutable values.
+ * Defines the requests and responses of the RocketMQ remoting protocol, and raftns's native additions, as immutable
+ * values. {@code rpc.codec} converts them from and to bytes.
  *
- * <p>Owns the request and response codes. Any thread. Knows {@code rpc.model} only; bytes are the business of
- * {@code rpc.codec}. A body that a request carries is a borrowed view of the receive buffer (see each message).
+ * <p>A received frame becomes a {@code RequestHeader} and a {@code Request}, which a {@code RequestVisitor} dispatches;
+ * the reply is a {@code Response}. {@code RequestCode} and {@code ResponseCode} list the codes, and {@code Request}
+ * says how to add one. A native client marks its requests with the ext-fields named in {@code Marker}.
+ * {@code OutgoingRequest}, {@code IncomingResponse} and {@code IncomingRequest} are the untyped forms for sending and
+ * forwarding.
+ *
+ * <p>Any thread may use the values, but the body of a {@code RegisterBrokerRequest} is a view of the receive buffer
+ * that is valid only while the handler runs.
  */
 package io.github.raftns.rpc.message;

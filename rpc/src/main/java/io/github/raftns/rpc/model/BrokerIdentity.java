@@ -2,7 +2,10 @@ package io.github.raftns.rpc.model;
 
 import java.util.Objects;
 
-/** How a broker introduces itself in 103, 104 and 322. */
+/**
+ * Identifies the broker that sends {@code REGISTER_BROKER} (code 103), {@code UNREGISTER_BROKER} (code 104) or
+ * {@code QUERY_DATA_VERSION} (code 322).
+ */
 public record BrokerIdentity(ClusterName cluster, BrokerName name, BrokerId id, BrokerAddress address) {
     public BrokerIdentity {
         Objects.requireNonNull(cluster, "cluster");

@@ -1,6 +1,9 @@
 package io.github.raftns.rpc.model;
 
-/** The index of the log entry that created a registration; it fences every later verdict on it (design D6). */
+/**
+ * Identifies one registration of a broker by the index of the log entry that created it. Every later expiry, fence or
+ * unregister names the epoch, and is refused if the broker has registered anew since.
+ */
 public record Epoch(long index) implements Comparable<Epoch> {
     public static final Epoch NONE = new Epoch(0);
 

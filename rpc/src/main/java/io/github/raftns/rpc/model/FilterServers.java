@@ -22,7 +22,7 @@ public record FilterServers(boolean said, List<String> addresses) {
             Names.checkText("filterServer", address);
         }
         if (!said && !addresses.isEmpty()) {
-            throw new IllegalArgumentException("filter servers listed but not said");
+            throw new IllegalArgumentException("filter servers are listed, but marked as not reported");
         }
     }
 

@@ -1,8 +1,6 @@
 package io.github.raftns.rpc.model;
 
-/**
- * A network address in words: host name or literal, and port. Parsing never resolves a name.
- */
+/** Holds an unresolved network address: host name or literal, and port. Parsing never resolves a name. */
 public record HostPort(String host, int port) {
     /** @throws IllegalArgumentException when the host is blank or the port is not in 1..65535 */
     public HostPort {

@@ -1,7 +1,8 @@
 package io.github.raftns.rpc.model;
 
 /**
- * The rules for names, addresses and other text that arrive from outside; the door asks the same ones as the values do.
+ * Checks names, addresses and other text that arrive from outside. Request decoding and the value types apply the same
+ * rules.
  */
 public final class Names {
     /** Characters; far above what brokers use (topics: 127, retry topics: 262), low enough to bound a row. */

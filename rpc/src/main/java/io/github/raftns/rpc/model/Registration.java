@@ -3,7 +3,7 @@ package io.github.raftns.rpc.model;
 import java.util.Objects;
 
 /**
- * A decoded registration: all that a broker says of itself in one 103.
+ * Holds all that a broker reports in one {@code REGISTER_BROKER} (code 103), decoded.
  *
  * @param haServerAddress null when not sent
  * @param heartbeatTimeoutMillis how long silence is tolerated; 0 when not sent (then 120 s holds)

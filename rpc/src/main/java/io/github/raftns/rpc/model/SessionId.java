@@ -1,6 +1,6 @@
 package io.github.raftns.rpc.model;
 
-/** The index of the log entry that opened a writer's session; it never comes back (design D17). */
+/** Identifies a writer's session by the index of the log entry that opened it, so an id is never reused. */
 public record SessionId(long index) implements Comparable<SessionId> {
     /** @throws IllegalArgumentException when no entry has the index */
     public SessionId {

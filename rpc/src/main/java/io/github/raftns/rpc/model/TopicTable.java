@@ -8,7 +8,7 @@ import java.util.Objects;
 
 /**
  * The decoded body of a registration. It does not say whether it is the broker's whole table, one topic or one chunk of
- * a split table; nothing may be concluded from a topic's absence (design D7).
+ * a split table; nothing may be concluded from a topic's absence.
  *
  * @param topics sorted by name, no name twice, unmodifiable
  */

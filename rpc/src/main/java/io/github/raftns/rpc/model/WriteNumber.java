@@ -3,13 +3,13 @@ package io.github.raftns.rpc.model;
 import java.util.Objects;
 
 /**
- * Which write of which session this is: the same at every repeat, so that it is applied once (design D17).
+ * Identifies one write of one session. It is the same in every retry, so that the write is applied once.
  *
  * @param sequence chosen by the writer, from 1 on; each write has its own
  * @param lowest the lowest sequence whose outcome the writer still wants to know; may have grown at a repeat
  */
 public record WriteNumber(SessionId session, long sequence, long lowest) {
-    /** Writes of one session that may be under way at once. Part of what the log means: it may only ever grow. */
+    /** Writes of one session that may be in flight at once. Part of the log format: it may only ever grow. */
     public static final int WINDOW = 32;
 
     /** @throws IllegalArgumentException when the sequence is not within the window that begins at the lowest */

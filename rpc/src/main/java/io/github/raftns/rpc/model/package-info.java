@@ -1,6 +1,7 @@
 /**
- * The nouns of the domain as immutable values: names, addresses, versions, topic configurations, registrations.
+ * Defines the domain's immutable value types: names, addresses, data versions, topic configurations and registrations.
+ * Each is validated when it is made, and any thread may use it.
  *
- * <p>Owns nothing that changes. Any thread. Knows the JDK and nothing else, so that every other room may know it.
+ * <p>The package depends only on the JDK, so every other package may use it.
  */
 package io.github.raftns.rpc.model;

@@ -5,7 +5,7 @@ import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
 
-/** One request on its way: what was asked, by whom, and the way back. */
+/** Gives a {@link RequestHandler} one decoded request, its sender, and the means to reply. */
 public interface Call {
     RequestHeader header();
 
@@ -27,8 +27,8 @@ public interface Call {
     void reply(Response response);
 
     /**
-     * Gives this request up without an answer and closes its channel once every other pending request on it was
-     * answered: what moves a stock client to another node at the least cost (protocol reference 6.4). Any thread.
+     * Drops this request without a reply and closes its channel once every other pending request on it was answered.
+     * That is the cheapest way to make a stock client move to another node. Any thread.
      */
     void closeInstead();
 }

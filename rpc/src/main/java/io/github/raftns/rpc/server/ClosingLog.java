@@ -9,8 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps strangers from filling the log: of one server's connections that end for the same kind of reason, one is told,
- * and every {@link #WINDOW} after it how many more there were, until there is a window without any. Any thread.
+ * Rate-limits the log lines about connections that the server closes, so that clients cannot flood the log. For each
+ * kind of reason the first close is logged, and then a count every {@link #WINDOW} until a window passes without any.
+ * Any thread.
  */
 final class ClosingLog {
     /** Long enough that an attack of hours is readable, short enough that its end is seen. */
@@ -20,7 +21,7 @@ final class ClosingLog {
 
     /** Why a connection ends that might have gone on. */
     enum Kind {
-        BEGINNING("refused"),
+        PREAMBLE("refused"),
         TLS("TLS failed"),
         FRAME("frame refused"),
         IDLE("nothing was sent or received"),
@@ -40,19 +41,19 @@ final class ClosingLog {
         }
     }
 
-    private final Map<Kind, Long> leftOut = new EnumMap<>(Kind.class); // of the open windows; guarded by this
+    private final Map<Kind, Long> suppressed = new EnumMap<>(Kind.class); // of the open windows; guarded by this
 
     /**
-     * Whether this one is to be told; if not, it is counted.
+     * Whether this close should be logged; if not, it is counted.
      *
      * @param loop runs the window's end
      */
-    boolean tells(Kind kind, EventLoop loop) {
+    boolean shouldLog(Kind kind, EventLoop loop) {
         synchronized (this) {
-            if (leftOut.computeIfPresent(kind, (same, count) -> count + 1) != null) {
+            if (suppressed.computeIfPresent(kind, (same, count) -> count + 1) != null) {
                 return false;
             }
-            leftOut.put(kind, 0L);
+            suppressed.put(kind, 0L);
         }
         next(kind, loop);
         return true;
@@ -66,9 +67,9 @@ final class ClosingLog {
     private void windowEnds(Kind kind, EventLoop loop) {
         long more;
         synchronized (this) {
-            more = leftOut.remove(kind);
+            more = suppressed.remove(kind);
             if (more > 0) {
-                leftOut.put(kind, 0L);
+                suppressed.put(kind, 0L);
             }
         }
         if (more > 0) {

@@ -1,7 +1,7 @@
 package io.github.raftns.rpc.server;
 
 /**
- * How an accepted connection ended.
+ * Tells the handler which side closed a connection.
  *
  * @param byPeer whether the other side began the close, with an end of its stream or a reset; false for every close
  *     that this server decided on, whatever the other side did after that, and for connections that the network gave up

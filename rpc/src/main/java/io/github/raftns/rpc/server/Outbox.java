@@ -12,8 +12,8 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.GenericFutureListener;
 
 /**
- * What one connection sends, in the order in which it is given. Replies wait for each other: those that are given while
- * the channel is read until that ends, others until its event loop has done what it has to do already. The small ones
+ * Writes the outgoing frames of one connection in order, batching small replies. A reply given while the channel is
+ * being read waits until the read ends; any other waits until the event loop has run its queued tasks. The small ones
  * then go out in one buffer by one write, since for them a write costs more than the bytes; large ones go as they are.
  *
  * <p>What waits here is not among the channel's unsent bytes yet. It is less than a batch of {@link #BATCH_BYTES_MAX}

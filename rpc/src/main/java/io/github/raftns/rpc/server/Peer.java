@@ -4,15 +4,14 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
-/** The other end of one accepted connection. */
+/** Represents the client or broker at the other end of one accepted connection. */
 public interface Peer {
     /** Unique within this process. */
     long connectionId();
 
     /**
-     * Who this is, for logs: the address the connection comes from; where that is a proxy that said for whom it speaks,
-     * the address it named, and {@code via} its own. Nobody is let do anything for an address, as every peer may name
-     * one.
+     * The peer's address, for logs. Behind a proxy that sent a PROXY header it is the announced address, followed by
+     * {@code via} and the proxy's own. Never grant anything by it, since any peer may announce any address.
      */
     String remoteAddress();
 
@@ -26,9 +25,9 @@ public interface Peer {
     void execute(Runnable task);
 
     /**
-     * Asks this peer something over its own connection; what it says is not looked at. Nothing is asked before it has
-     * asked something itself, nor beyond eight questions without an answer. A question is traffic: a connection over
-     * which the peer is asked again and again does not become idle.
+     * Sends a request to this peer over its own connection and reports whether it answered; the answer's content is
+     * ignored. Nothing is sent before the peer has sent a request itself, nor while eight requests are unanswered.
+     * These requests count as traffic, so they keep the connection from becoming idle.
      *
      * @param request not oneway
      * @return completes on the event loop, at the latest after the timeout, and never exceptionally. Any thread
@@ -36,12 +35,12 @@ public interface Peer {
     CompletionStage<PeerAnswer> ask(OutgoingRequest request, Duration timeout);
 
     /**
-     * Tells this peer something over its own connection, in order with what it is asked. It arrives, or the connection
-     * ends. Nothing holds back who tells more than the peer reads: what was not read waits in memory.
+     * Sends a oneway request to this peer over its own connection, in order with those of {@link #ask}. It arrives, or
+     * the connection ends. There is no backpressure: what the peer does not read waits in memory.
      *
      * @param request oneway
      */
-    void tell(OutgoingRequest request);
+    void sendOneway(OutgoingRequest request);
 
     /** Stops reading, answers what is pending, then closes. Any thread. */
     void closeAfterReplies();

@@ -1,6 +1,6 @@
 package io.github.raftns.rpc.server;
 
-/** What came of asking a peer on its own connection. */
+/** Says whether a peer answered a request that the server sent over the peer's own connection. */
 public enum PeerAnswer {
     /** It answered, whatever it said. */
     ANSWERED,

@@ -8,8 +8,8 @@ import io.netty.handler.codec.haproxy.HAProxyMessageDecoder;
 import java.util.List;
 
 /**
- * Looks whether a connection begins with a PROXY header, puts its reader in place if so, and leaves. One channel's
- * event loop.
+ * Checks whether a connection begins with a PROXY protocol header, installs its decoder if so, and removes itself from
+ * the pipeline. One channel's event loop.
  *
  * <p>A frame begins with its length. One that began with {@code P} would have 1.25 GiB, which no limit allows. One that
  * begins with a carriage return has at least 208 MiB, so it is there whole only long after the twelve bytes that tell a

@@ -9,7 +9,10 @@ import io.netty.handler.codec.haproxy.HAProxyMessage;
 import io.netty.handler.codec.haproxy.HAProxyProtocolException;
 import io.netty.handler.codec.haproxy.HAProxyProxiedProtocol.AddressFamily;
 
-/** Tells the connection for whom a proxy speaks, and leaves. One channel's event loop. */
+/**
+ * Passes the client address of a PROXY header to the connection, then removes itself from the pipeline. One channel's
+ * event loop.
+ */
 final class ProxyHeaderHandler extends SimpleChannelInboundHandler<HAProxyMessage> {
     private static final String VERSION_1 = "a PROXY header of version 1 that cannot be read";
     private static final String VERSION_1_FORM =
@@ -45,8 +48,8 @@ final class ProxyHeaderHandler extends SimpleChannelInboundHandler<HAProxyMessag
         context.fireExceptionCaught(thrown instanceof DecoderException ? refusal(thrown) : thrown);
     }
 
-    private BeginningRefused refusal(Throwable thrown) {
-        return new BeginningRefused("it begins with "
+    private PreambleRefused refusal(Throwable thrown) {
+        return new PreambleRefused("it begins with "
                 + (isVersion1
                         ? VERSION_1 + reason(thrown) + VERSION_1_FORM
                         : VERSION_2 + reason(thrown) + VERSION_2_FORM));

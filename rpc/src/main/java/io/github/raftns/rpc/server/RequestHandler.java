@@ -1,6 +1,6 @@
 package io.github.raftns.rpc.server;
 
-/** What a server does with requests. */
+/** Handles the requests that an {@link RpcServer} receives, and learns of connections that open and close. */
 public interface RequestHandler {
     /**
      * Called on the channel's event loop; must not block. The request's body view is valid only until this returns. The

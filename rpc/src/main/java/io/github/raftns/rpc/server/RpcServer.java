@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A listening server. Owns its listening socket and its connections; borrows the event loops. Made by the composition
- * root, which also closes it before the loops. Any thread.
+ * Listens on a port for the RocketMQ remoting protocol and passes each request to a {@link RequestHandler}. It owns its
+ * listening socket and its connections and borrows the event loops, so close it before them. Any thread.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // closing cannot fail in a way that anything could be done about
 public final class RpcServer implements AutoCloseable {

@@ -9,7 +9,7 @@ import io.github.raftns.rpc.message.Response;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** One request of one {@link ServerConnection}; remembers only whether it was settled. */
+/** Decodes one frame of a {@link ServerConnection} into a request and makes sure that it is answered at most once. */
 final class ServerCall implements Call {
     private final ServerConnection connection;
     private final RequestHeader header;
@@ -24,8 +24,8 @@ final class ServerCall implements Call {
         this.frame = frame;
     }
 
-    /** The frame goes back to where it came from. */
-    void letGoOfFrame() {
+    /** Drops the reference to the frame, whose buffer is released once the handler has returned. */
+    void releaseFrame() {
         frame = null;
     }
 

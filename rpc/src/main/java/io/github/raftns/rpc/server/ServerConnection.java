@@ -31,8 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One accepted connection. All its state belongs to its channel's event loop; what other threads ask for is carried
- * there.
+ * Serves one accepted connection: it passes requests to the handler, sends the replies, and stops reading while too
+ * many requests are unanswered or the peer reads too slowly. All its state belongs to its channel's event loop; what
+ * other threads ask for is carried there.
  *
  * <pre>
  * phase      frames are                 leaves when                                to
@@ -64,7 +65,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     private final ServerLimits limits;
     private final String socketAddress;
     private volatile String remoteAddress; // written on the event loop
-    private final PeerQuestions questions;
+    private final OutboundRequests outbound;
     private final Outbox outbox;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     /**
@@ -88,7 +89,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         this.id = id;
         this.channel = channel;
         this.outbox = new Outbox(channel, this::flushLater, this::written);
-        this.questions = new PeerQuestions(channel, outbox::send);
+        this.outbound = new OutboundRequests(channel, outbox::send);
         this.connections = connections;
         this.handler = handler;
         this.limits = limits;
@@ -136,7 +137,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         try {
             channel.eventLoop().execute(() -> {
                 if (phase == Phase.SERVING) {
-                    questions.ask(request, timeout, result);
+                    outbound.ask(request, timeout, result);
                 } else {
                     result.complete(PeerAnswer.UNKNOWN);
                 }
@@ -148,13 +149,13 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     }
 
     @Override
-    public void tell(OutgoingRequest request) {
+    public void sendOneway(OutgoingRequest request) {
         if (!request.oneway()) {
-            throw new IllegalArgumentException("a request that wants an answer must be asked");
+            throw new IllegalArgumentException("the request is not oneway; use ask");
         }
         execute(() -> {
             if (phase == Phase.SERVING) {
-                questions.tell(request);
+                outbound.sendOneway(request);
             }
         });
     }
@@ -194,8 +195,8 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     }
 
     private void answerOnLoop(RequestHeader header, Response response) {
-        boolean hasRoom = waiting.isEmpty() && channel.isWritable();
-        if (hasRoom || !channel.isActive()) {
+        boolean canWrite = waiting.isEmpty() && channel.isWritable();
+        if (canWrite || !channel.isActive()) {
             send(header, response);
         } else {
             waiting.add(new Answer(header, response));
@@ -284,7 +285,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
             connections.leave(this);
             connections.unread().caughtUp(this);
             waiting.clear();
-            questions.ended();
+            outbound.ended();
             guarded("closed", () -> handler.closed(this, new Ending(!closeIsOurs && !networkFailed)));
             ended.complete(null);
         }
@@ -296,7 +297,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
             return;
         }
         if (frame.header().isResponse()) {
-            questions.answered(frame.header().opaque());
+            outbound.answered(frame.header().opaque());
             return;
         }
         serve(frame, 0);
@@ -312,12 +313,12 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     /** Whether the handler took the request, as it does each of which no bytes are missing. */
     private boolean serve(Frame frame, int missingBytes) {
         outbox.readingBegins();
-        questions.peerSpoke();
+        outbound.onPeerRequest();
         ServerCall call = new ServerCall(this, frame);
         int answers = call.header().oneway() ? 0 : 1;
         inFlight += answers;
         boolean taken = dispatch(call, missingBytes);
-        call.letGoOfFrame();
+        call.releaseFrame();
         if (!taken) {
             inFlight -= answers;
         } else if (inFlight >= limits.inFlightMax()) {
@@ -381,7 +382,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     /** Any thread; later, as it may be this very connection in the middle of a reply. */
     private void endUnread() {
         execute(() -> {
-            if (channel.isOpen() && tells(ClosingLog.Kind.UNREAD)) {
+            if (channel.isOpen() && shouldLog(ClosingLog.Kind.UNREAD)) {
                 LOG.warn(
                         "closing connection from {}: {}, and all such hold over {} bytes",
                         remoteAddress,
@@ -397,13 +398,13 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         if (event instanceof FrameBeginning beginning) {
             begins(beginning);
         } else if (event instanceof IdleStateEvent) {
-            if (tells(ClosingLog.Kind.IDLE)) {
+            if (shouldLog(ClosingLog.Kind.IDLE)) {
                 LOG.info(
                         "closing connection from {}: {} for {}", remoteAddress, ClosingLog.Kind.IDLE, limits.idleMax());
             }
             closeOurselves();
         } else if (event instanceof SslCloseCompletionEvent close && close.isSuccess()) {
-            close(); // the peer's goodbye; it is to TLS what the end of the stream is to the socket
+            close(); // TLS close_notify: the peer's end of the stream
         } else {
             context.fireUserEventTriggered(event);
         }
@@ -412,8 +413,8 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable thrown) {
         Throwable cause = thrown.getCause() instanceof SSLException ? thrown.getCause() : thrown;
-        if (cause instanceof BeginningRefused) {
-            refuse(ClosingLog.Kind.BEGINNING, cause);
+        if (cause instanceof PreambleRefused) {
+            refuse(ClosingLog.Kind.PREAMBLE, cause);
         } else if (cause instanceof SSLException) {
             refuse(ClosingLog.Kind.TLS, cause);
         } else if (cause instanceof IOException) {
@@ -428,12 +429,12 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         } else if (cause instanceof OutOfMemoryError) {
             // of direct buffers (one of the heap ends the process): it hits whoever reads next, and a trace for each
             // says nothing
-            if (tells(ClosingLog.Kind.FAULT)) {
+            if (shouldLog(ClosingLog.Kind.FAULT)) {
                 LOG.error("closing connection from {}: {}", remoteAddress, cause.toString());
             }
             closeOurselves();
         } else {
-            if (tells(ClosingLog.Kind.FAULT)) {
+            if (shouldLog(ClosingLog.Kind.FAULT)) {
                 LOG.error("closing connection from {}: unexpected fault", remoteAddress, cause);
             }
             closeOurselves();
@@ -442,7 +443,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     /** Once for each connection, whatever follows. */
     private void refuse(ClosingLog.Kind kind, Throwable why) {
-        if (!closeIsOurs && tells(kind)) {
+        if (!closeIsOurs && shouldLog(kind)) {
             // of what is no TLS record, Netty's message holds all of it
             String reason = Printable.excerpt(String.valueOf(why.getMessage()));
             LOG.warn("closing connection from {}: {}: {}", remoteAddress, kind, reason);
@@ -451,11 +452,11 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         close();
     }
 
-    private boolean tells(ClosingLog.Kind kind) {
-        return connections.log().tells(kind, channel.eventLoop());
+    private boolean shouldLog(ClosingLog.Kind kind) {
+        return connections.log().shouldLog(kind, channel.eventLoop());
     }
 
-    // --- moves ---
+    // --- state transitions ---
 
     private void settled() {
         inFlight--;
@@ -465,7 +466,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         lingerIfDrained();
     }
 
-    /** To be called whenever its answer may be another. */
+    /** Turns reading on or off; call it whenever one of its conditions may have changed. */
     private void regulateReading() {
         if (phase != Phase.SERVING) {
             return;
@@ -481,7 +482,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         phase = Phase.DRAINING;
         closeIsOurs = true;
         channel.config().setAutoRead(false);
-        questions.ended(); // no answer is read any more, which says nothing about the peer
+        outbound.ended(); // no answer is read any more, which says nothing about the peer
         closeAfter(limits.drainMax().toNanos());
         lingerIfDrained();
     }
@@ -499,11 +500,12 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
             return;
         }
         SslHandler tls = channel.pipeline().get(SslHandler.class);
-        Future<?> goodbye = tls == null ? channel.newSucceededFuture() : tls.closeOutbound();
-        goodbye.addListener(said -> ((DuplexChannel) channel).shutdownOutput().addListener(shut -> {
-            channel.config().setAutoRead(true);
-            closeAfter(limits.lingerMax().toNanos());
-        }));
+        Future<?> closeNotify = tls == null ? channel.newSucceededFuture() : tls.closeOutbound();
+        closeNotify.addListener(
+                sent -> ((DuplexChannel) channel).shutdownOutput().addListener(shut -> {
+                    channel.config().setAutoRead(true);
+                    closeAfter(limits.lingerMax().toNanos());
+                }));
     }
 
     private void closeAfter(long nanos) {
@@ -514,7 +516,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         if (done.cause() instanceof IOException failure
                 && !(failure instanceof ClosedChannelException)
                 && !Resets.isReset(failure)) {
-            networkFailed = true; // told here alone: Netty closes the channel without a word
+            networkFailed = true; // seen only here: Netty closes the channel without an event
         }
     }
 

@@ -9,8 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The open connections of one server, and whether one more may come. Connections come and go on their event loops;
- * closing may be asked for by any thread; so all of it is under one lock, taken once or twice in a connection's life.
+ * Tracks the open connections of one server and refuses new ones above the limit. Connections come and go on their
+ * event loops; closing may be asked for by any thread; so all of it is under one lock, taken once or twice in a
+ * connection's life.
  */
 final class ServerConnections {
     private static final Logger LOG = LoggerFactory.getLogger(ServerConnections.class);
@@ -26,7 +27,7 @@ final class ServerConnections {
         this.unread = new UnreadReplies(limits.unreadBytesMax());
     }
 
-    /** Told of every connection that is closed for what it did. */
+    /** Rate-limits the log lines about connections that this server closes. */
     ClosingLog log() {
         return log;
     }
@@ -41,7 +42,7 @@ final class ServerConnections {
             return false;
         }
         if (open.size() >= max) {
-            if (log.tells(ClosingLog.Kind.CROWDED, loop)) {
+            if (log.shouldLog(ClosingLog.Kind.CROWDED, loop)) {
                 LOG.warn("{} connections are open, the most accepted; further ones are closed until one ends", max);
             }
             return false;

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * Every limit of a server, in one place.
+ * Holds the limits of an {@link RpcServer} on connections, requests in flight, buffers and time.
  *
  * @param frame how much of a frame is accepted
  * @param connectionsMax accepted connections at a time; one more is closed at once
@@ -13,8 +13,8 @@ import java.util.Objects;
  * @param inFlightResume at that many or fewer it is read again
  * @param writeBufferLowBytes bytes waiting to be sent to one channel: below this it is read again
  * @param writeBufferHighBytes above this it is not read
- * @param unreadBytesMax bytes waiting to be sent to all channels that are not read for that reason; more, and those that
- *     were not read for longest are closed
+ * @param unreadBytesMax bytes waiting to be sent to all channels that are not read for that reason; more, and those
+ *     that were not read for longest are closed
  * @param backlog connections the kernel may hold before they are accepted
  * @param idleMax a channel that neither sent nor got a byte for so long is closed
  * @param drainMax how long a channel that is to close after its replies may wait for them

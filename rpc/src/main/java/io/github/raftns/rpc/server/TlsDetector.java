@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Looks whether a connection begins with a TLS handshake, puts TLS in place if so, and leaves; or refuses what the mode
- * does not allow. One channel's event loop.
+ * Checks whether a connection begins with a TLS handshake, installs TLS if so, and removes itself from the pipeline. It
+ * refuses a connection that the TLS mode does not allow. One channel's event loop.
  *
  * <p>As in the stock server, the first byte alone decides: 22, the type of a handshake record. A frame that began with
  * it would have at least 352 MiB; a node's configuration allows less.
@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 @SuppressWarnings("FutureReturnValueIgnored") // what goes wrong in a pipeline is told to its handlers
 final class TlsDetector extends ByteToMessageDecoder {
     private static final byte HANDSHAKE_RECORD = 22;
-    /** Far more than a client says before it hears anything. */
+    /** Far more than a client sends before the server's first reply. */
     private static final int HELLO_BYTES_MAX = 64 << 10;
 
     private final ServerTls tls;
@@ -41,13 +41,13 @@ final class TlsDetector extends ByteToMessageDecoder {
             if (prepared.isDone()) {
                 shakeHands(context, in);
             } else if (in.readableBytes() > HELLO_BYTES_MAX) {
-                refuse(context, in, "more than a TLS handshake");
+                refuse(context, in, "more bytes than a TLS handshake needs");
             } else if (!waiting) {
                 waiting = true;
-                prepared.whenCompleteAsync((done, fault) -> lookAgain(context), context.executor());
+                prepared.whenCompleteAsync((done, fault) -> decodeAgain(context), context.executor());
             }
         } else if (tls.mode() == TlsMode.ENFORCING) {
-            refuse(context, in, "no TLS handshake, and this server demands one");
+            refuse(context, in, "no TLS handshake, and this server requires TLS");
         } else {
             context.pipeline().remove(this);
         }
@@ -59,12 +59,12 @@ final class TlsDetector extends ByteToMessageDecoder {
             context.pipeline().addAfter(context.name(), null, handler.get());
             context.pipeline().remove(this); // what was read goes to the next handler
         } else {
-            refuse(context, in, "a TLS handshake, and this server does none");
+            refuse(context, in, "a TLS handshake, and TLS is disabled on this server");
         }
     }
 
-    /** At what was read; the connection may have ended meanwhile. */
-    private void lookAgain(ChannelHandlerContext context) {
+    /** Decodes the buffered bytes again, unless the connection has ended meanwhile. */
+    private void decodeAgain(ChannelHandlerContext context) {
         if (!context.isRemoved()) {
             context.pipeline().fireChannelRead(Unpooled.EMPTY_BUFFER);
         }
@@ -73,6 +73,6 @@ final class TlsDetector extends ByteToMessageDecoder {
     private void refuse(ChannelHandlerContext context, ByteBuf in, String why) {
         refused = true;
         in.skipBytes(in.readableBytes());
-        context.fireExceptionCaught(new BeginningRefused("it begins with " + why));
+        context.fireExceptionCaught(new PreambleRefused("it begins with " + why));
     }
 }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The connections of one server whose peers do not read what they are sent, in the order in which they fell behind, and
- * what waits for them. Each is bounded by itself; a thousand together could still take the memory that all others need.
- * Any event loop; the lock is taken only for peers that are behind.
+ * Limits the total bytes that wait to be sent to peers that do not read, and picks the connections to close when there
+ * are too many. Each connection has its own limit, but a thousand together could still take the memory that all others
+ * need. Any event loop; the lock is taken only for peers that are behind.
  */
 final class UnreadReplies {
     /** Who alone holds this part of what all may hold is the first to go. */
@@ -50,7 +50,7 @@ final class UnreadReplies {
         }
     }
 
-    /** Or has gone. */
+    /** Stops counting a connection that has caught up or closed. */
     synchronized void caughtUp(ServerConnection connection) {
         Long unsentBytes = behind.remove(connection);
         if (unsentBytes != null) {

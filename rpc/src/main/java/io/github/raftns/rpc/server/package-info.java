@@ -1,9 +1,22 @@
 /**
- * The server end: listens, decodes, hands each request to one {@link io.github.raftns.rpc.server.RequestHandler},
- * writes replies in the form of the request, and asks a peer on its own connection whether it answers.
+ * Accepts connections that speak the RocketMQ remoting protocol, decodes their requests and writes the replies.
  *
- * <p>Owns the listening socket, the event loops and each channel's count of unanswered requests. Handlers are called on
- * event loops; replies may be given from any thread. May know {@code rpc.tls},
- * {@code rpc.transport}, {@code rpc.codec}, {@code rpc.message} and {@code rpc.model}.
+ * <p>A request, such as a broker's registration, takes this path:
+ *
+ * <ol>
+ *   <li>{@code RpcServer} accepts the connection and builds its Netty pipeline.
+ *   <li>{@code ProxyDetector} and {@code TlsDetector} inspect the first bytes for a PROXY header and a TLS handshake.
+ *   <li>{@code transport.FrameSplitter} cuts the bytes into frames.
+ *   <li>{@code ServerConnection} wraps each frame in a {@code ServerCall}, which has {@code codec.RequestDecoder} turn
+ *       it into a {@code message.Request}.
+ *   <li>The server's one {@code RequestHandler} gets the call. In a node that is {@code namesrv.handler.RequestRouter}.
+ *   <li>{@code Call.reply} sends the response through the connection's {@code Outbox}, in the header format of the
+ *       request.
+ * </ol>
+ *
+ * <p>The server can also send requests to a client over that client's connection ({@code Peer},
+ * {@code OutboundRequests}); probes and watch notifications do so.
+ *
+ * <p>The state of a connection belongs to its event loop. Handlers are called there and may reply from any thread.
  */
 package io.github.raftns.rpc.server;

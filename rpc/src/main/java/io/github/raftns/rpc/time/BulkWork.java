@@ -3,9 +3,9 @@ package io.github.raftns.rpc.time;
 import java.util.function.Supplier;
 
 /**
- * Work that keeps a core for many milliseconds, such as a table of thousands of topics. It has the lowest priority, so that
- * on a busy machine lookups, and collections of garbage that they wait for, come before it (decision 56). Heeded by a JVM
- * that passes priorities on to the kernel ({@code -XX:ThreadPriorityPolicy=1}). Any thread.
+ * Runs work that occupies a core for many milliseconds, such as parsing a table of thousands of topics. It has the
+ * lowest priority, so that on a busy machine lookups, and collections of garbage that they wait for, come before it.
+ * Heeded by a JVM that passes priorities on to the kernel ({@code -XX:ThreadPriorityPolicy=1}). Any thread.
  */
 public final class BulkWork {
     private BulkWork() {}

@@ -60,7 +60,7 @@ public final class SystemTime implements MonotonicClock, WallClock, Timers, Auto
         }
     }
 
-    /** Whatever escapes a periodic task ends it for good, without a word: an error too, and a logger that fails. */
+    /** Whatever escapes a periodic task ends it for good, silently: an error too, and a logger that fails. */
     @SuppressWarnings("IllegalCatch") // the edge of the timer thread
     private static Runnable guarded(Runnable task) {
         return () -> {

@@ -9,7 +9,7 @@ public interface Timers {
 
     /**
      * Runs the task again and again, the delay counted from the end of one run to the start of the next. A task that
-     * throws is logged and runs again: no periodic task can die of an exception (design A5).
+     * throws is logged and runs again: no periodic task can die of an exception.
      */
     Timer every(Duration delay, Runnable task);
 

@@ -1,7 +1,8 @@
 /**
- * Time as an argument: a monotonic clock, timers, and the one class that reads the machine's clocks. Also how
- * threads share the time of the cores: their priorities.
+ * Makes time injectable. Code takes a {@code MonotonicClock}, a {@code WallClock} or {@code Timers} as an argument;
+ * {@code SystemTime} implements them and is the only class that reads the machine's clocks, and tests use a manual
+ * implementation. {@code DaemonThreads} and {@code BulkWork} set thread priorities.
  *
- * <p>Owns the timer thread. Knows nothing of ours. Tests use a manual twin.
+ * <p>{@code SystemTime} owns one timer thread.
  */
 package io.github.raftns.rpc.time;

@@ -10,13 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TLS of one server. New connections get the newest context that was proven to work; those that are there keep
- * theirs. {@link #lookAgain} belongs to one thread; the rest any thread.
+ * Holds the TLS context of one server and reloads it when its files change. New connections get the newest context that
+ * was proven to work; those that are there keep theirs. {@link #lookAgain} belongs to one thread; the rest any thread.
  */
 public final class ServerTls {
     private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
 
-    /** What a look at the files came to. */
+    /** The result of checking the files for changes. */
     public enum Look {
         UNCHANGED,
         /** New connections get what the files hold now. */
@@ -110,8 +110,9 @@ public final class ServerTls {
     }
 
     /**
-     * The handler of a connection to a server like this one, whose certificate is not looked at: for questions that anybody
-     * may ask, and whose answers are no secret. Asked for one of its own it shows this server's. Empty when there is no TLS.
+     * The handler of a connection to a server like this one, whose certificate is not looked at: for requests that
+     * anybody may send, and whose answers are no secret. Asked for one of its own it shows this server's. Empty when
+     * there is no TLS.
      */
     public Optional<SslHandler> newClientHandler(ByteBufAllocator allocator) {
         return Optional.ofNullable(current).map(loaded -> loaded.client().newHandler(allocator));

@@ -49,7 +49,7 @@ final class TrialHandshake {
                 return (X509Certificate) asking.getSession().getPeerCertificates()[0];
             }
         }
-        throw new SSLException("the handshake does not come to an end");
+        throw new SSLException("the handshake does not finish");
     }
 
     /** What one side has to say now, as far as the other takes it. */

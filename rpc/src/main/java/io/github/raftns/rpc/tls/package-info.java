@@ -1,8 +1,9 @@
 /**
- * TLS of the server end: where the certificate comes from, and its renewal while connections come and go. And of a client
- * that asks servers like this one.
+ * Provides TLS for the server, and for a client that connects to such a server. {@code ServerTls} loads the certificate
+ * that {@code TlsSettings} names, proves it with a {@code TrialHandshake}, and reloads it when its files change while
+ * connections stay open.
  *
- * <p>Owns the context that new connections get; who looks for changed files is decided by the composition root.
- * Contexts are taken on event loops, files are read on the thread that asks for it. May know nothing of ours.
+ * <p>Event loops take the current context. Files are read on the thread that calls for a reload, which the node
+ * schedules.
  */
 package io.github.raftns.rpc.tls;

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What both ends of a connection have in common, from the socket inwards: idle watch, frames.
+ * Installs the handlers that server and client connections share: the idle timeout and the frame splitter.
  *
  * <p>The handler that an end puts behind it gets {@link io.github.raftns.rpc.codec.Frame}s to release, one
  * {@link io.github.raftns.rpc.codec.FrameException} at most, and an {@code IdleStateEvent} when nothing was read or

@@ -28,11 +28,12 @@ final class FrameSplitter extends ChannelDuplexHandler {
     /** What a channel's buffer may be without being counted, so that small requests in two pieces share no counter. */
     private static final int UNCOUNTED_BYTES = 4 << 10;
     /**
-     * The buffer of an unfinished frame has at most so many times the room that its bytes need: it seldom has to grow,
-     * and the length field alone takes no memory from anybody. A channel that has sent as long a frame before is believed
-     * while there is plenty for all, once its beginning was not enough: to move what is there costs as much as to read it.
+     * The buffer of an unfinished frame has at most so many times the capacity that its bytes need: it seldom has to
+     * grow, and the length field alone takes no memory from anybody. A channel that has sent as long a frame before is
+     * believed while there is plenty for all, once its beginning was not enough: to move what is there costs as much as
+     * to read it.
      */
-    private static final int ROOM_AHEAD = 4;
+    private static final int CAPACITY_AHEAD = 4;
     /** From here on a frame is read into its own buffer; about what a socket gives at once. */
     private static final int LARGE_FRAME_BYTES = 64 << 10;
     /**
@@ -90,8 +91,9 @@ final class FrameSplitter extends ChannelDuplexHandler {
 
     /**
      * The buffer of a large frame that is not there whole, with a count for whoever reads into it; null when there is
-     * none with room, when its beginning may be enough, or when what is read is not yet what is received. It grows when
-     * more has come, and never because more may: whoever sends nothing else would have memory that nobody counts.
+     * none with free space, when its beginning may be enough, or when what is read is not yet what is received. It
+     * grows when more has come, and never because more may: whoever sends nothing else would have memory that nobody
+     * counts.
      */
     ByteBuf unfinished() {
         return received != null && received.isWritable() && missingOfLarge() > 0 && !isToBeShown()
@@ -298,7 +300,7 @@ final class FrameSplitter extends ChannelDuplexHandler {
         } else {
             refuse(
                     context,
-                    new FrameException("a frame was not there whole within " + FRAME_TIMEOUT.toSeconds() + " s"));
+                    new FrameException("a frame did not arrive completely within " + FRAME_TIMEOUT.toSeconds() + " s"));
         }
     }
 
@@ -332,35 +334,35 @@ final class FrameSplitter extends ChannelDuplexHandler {
 
     private ByteBuf joined(ByteBufAllocator allocator, ByteBuf first, ByteBuf more) {
         try {
-            return withRoom(allocator, first, more.readableBytes()).writeBytes(more);
+            return withCapacity(allocator, first, more.readableBytes()).writeBytes(more);
         } finally {
             more.release();
         }
     }
 
-    /** The same bytes with room for so many more; in another buffer where the first has none. */
-    private ByteBuf withRoom(ByteBufAllocator allocator, ByteBuf first, int more) {
+    /** The same bytes with space for so many more; in another buffer where the first has none. */
+    private ByteBuf withCapacity(ByteBufAllocator allocator, ByteBuf first, int more) {
         if (first.writableBytes() >= more) {
             return first;
         }
-        ByteBuf all = allocator.ioBuffer(room(first, first.readableBytes() + more));
+        ByteBuf all = allocator.ioBuffer(capacity(first, first.readableBytes() + more));
         all.writeBytes(first);
         first.release();
         return all;
     }
 
     /** For so many bytes that are there: the whole frame, or a part of it when most of it is only promised. */
-    private int room(ByteBuf first, int bytesThere) {
+    private int capacity(ByteBuf first, int bytesThere) {
         if (first.readableBytes() < Integer.BYTES) {
             return bytesThere;
         }
         int frameBytes = first.getInt(first.readerIndex());
-        int room = frameBytes + Integer.BYTES;
+        int capacity = frameBytes + Integer.BYTES;
         boolean believed = frameBytes <= longestBytes && budget.isPlenty() && !isToBeShown();
-        while (!believed && room / ROOM_AHEAD >= bytesThere) {
-            room /= ROOM_AHEAD;
+        while (!believed && capacity / CAPACITY_AHEAD >= bytesThere) {
+            capacity /= CAPACITY_AHEAD;
         }
-        return Math.max(room, bytesThere);
+        return Math.max(capacity, bytesThere);
     }
 
     private void hold(int bytes) throws FrameException {

@@ -4,10 +4,9 @@ import io.github.raftns.rpc.codec.FrameLimits;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What the unfinished frames of all channels of one server or client share: how much memory they hold together, and
- * {@linkplain #turns() when} large ones are read. Counts the buffers of
- * what has arrived and not what a length field promises, so that a promise alone takes nothing from anybody. Any event
- * loop.
+ * Limits how much memory the unfinished frames of all channels of one server or client hold together, and decides
+ * {@linkplain #turns() when} large ones are read. Counts the buffers of what has arrived and not what a length field
+ * promises, so that a promise alone takes nothing from anybody. Any event loop.
  */
 public final class ReceiveBudget {
     private final long bytesMax;

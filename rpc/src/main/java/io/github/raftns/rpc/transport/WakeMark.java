@@ -9,13 +9,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How many bytes must have come before an event loop is woken for a channel: {@code SO_RCVLOWAT} of Linux. A large frame
- * comes in dozens of pieces, and to be woken for each costs as much as to read them. Whoever ends in the middle is
- * noticed all the same (<a href="https://man7.org/linux/man-pages/man7/socket.7.html">socket(7)</a>). One channel's event
- * loop.
+ * Sets how many bytes must have arrived before an event loop is woken for a channel: {@code SO_RCVLOWAT} of Linux. A
+ * large frame comes in dozens of pieces, and to be woken for each costs as much as to read them. Whoever ends in the
+ * middle is noticed all the same (<a href="https://man7.org/linux/man-pages/man7/socket.7.html">socket(7)</a>). One
+ * channel's event loop.
  *
- * <p>A kernel that has no room for so many bytes must wake earlier. Linux does since 4.18, and without a known case of
- * waiting for ever since 5.12 (<a href="https://github.com/torvalds/linux/commit/24adbc1676af">24adbc1676af</a>, <a
+ * <p>A kernel that has no buffer space for so many bytes must wake earlier. Linux does since 4.18, and without a known
+ * case of waiting for ever since 5.12 (<a
+ * href="https://github.com/torvalds/linux/commit/24adbc1676af">24adbc1676af</a>, <a
  * href="https://github.com/torvalds/linux/commit/f969dc5a8857">f969dc5a8857</a>); before that this does nothing.
  */
 final class WakeMark {

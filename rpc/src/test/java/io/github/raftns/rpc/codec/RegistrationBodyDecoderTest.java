@@ -356,7 +356,7 @@ class RegistrationBodyDecoderTest {
 
         assertThatExceptionOfType(BodyException.class)
                 .isThrownBy(() -> decoder.decode(ByteBuffer.wrap(deflated(records.array())), true, V5, 0, budget))
-                .satisfies(problem -> assertThat(problem.kind()).isEqualTo(BodyException.Kind.NO_ROOM));
+                .satisfies(problem -> assertThat(problem.kind()).isEqualTo(BodyException.Kind.NO_MEMORY));
         assertThat(asked.get()).isBetween(10, 100);
     }
 

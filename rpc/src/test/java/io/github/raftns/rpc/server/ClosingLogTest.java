@@ -34,9 +34,9 @@ class ClosingLogTest {
 
     @Test
     void ofOneKindOneIsToldAndTheOthersAreCounted() {
-        assertThat(log.tells(ClosingLog.Kind.FRAME, loop)).isTrue();
+        assertThat(log.shouldLog(ClosingLog.Kind.FRAME, loop)).isTrue();
         for (int i = 0; i < 1_000; i++) {
-            assertThat(log.tells(ClosingLog.Kind.FRAME, loop)).isFalse();
+            assertThat(log.shouldLog(ClosingLog.Kind.FRAME, loop)).isFalse();
         }
         assertThat(lines.list).isEmpty();
 
@@ -51,7 +51,7 @@ class ClosingLogTest {
     void anAttackThatGoesOnIsOneLineAWindow() {
         for (int window = 0; window < 6; window++) {
             for (int i = 0; i < 100; i++) {
-                log.tells(ClosingLog.Kind.TLS, loop);
+                log.shouldLog(ClosingLog.Kind.TLS, loop);
             }
             windowPasses();
         }
@@ -62,17 +62,17 @@ class ClosingLogTest {
 
     @Test
     void afterAQuietWindowTheNextIsToldAtOnce() {
-        log.tells(ClosingLog.Kind.TLS, loop);
+        log.shouldLog(ClosingLog.Kind.TLS, loop);
         windowPasses();
 
-        assertThat(log.tells(ClosingLog.Kind.TLS, loop)).isTrue();
+        assertThat(log.shouldLog(ClosingLog.Kind.TLS, loop)).isTrue();
         assertThat(lines.list).isEmpty();
     }
 
     @Test
     void oneKindDoesNotHideAnother() {
         for (ClosingLog.Kind kind : ClosingLog.Kind.values()) {
-            assertThat(log.tells(kind, loop)).isTrue();
+            assertThat(log.shouldLog(kind, loop)).isTrue();
         }
     }
 

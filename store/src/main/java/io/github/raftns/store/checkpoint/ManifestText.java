@@ -64,7 +64,7 @@ final class ManifestText {
                     value(lines.get(3), "digest"),
                     files);
         } catch (IllegalArgumentException e) {
-            throw new StoreFault("the manifest makes no sense: " + e.getMessage(), e);
+            throw new StoreFault("the manifest is invalid: " + e.getMessage(), e);
         }
     }
 
@@ -123,7 +123,7 @@ final class ManifestText {
     private static long number(String text) {
         long number = Long.parseLong(text);
         if (!Long.toString(number).equals(text)) {
-            throw new IllegalArgumentException("not a number as it is written: " + text);
+            throw new IllegalArgumentException("not a plain decimal number: " + text);
         }
         return number;
     }

@@ -163,7 +163,7 @@ public final class StateDirectory implements AutoCloseable {
         try {
             Disk.deleteTree(generation);
         } catch (StoreFault e) {
-            LOG.warn("{} is of no use any more but could not be deleted; the next start will try again", generation, e);
+            LOG.warn("{} is obsolete but could not be deleted; the next start will try again", generation, e);
         }
     }
 

@@ -1,7 +1,9 @@
 /**
- * Checkpoints as they travel: manifest, checksums, verification, and the swap of a whole store for another.
+ * Prepares store checkpoints for transfer between nodes and installs them. {@code CheckpointWriter} adds a
+ * {@code Manifest} with checksums to a checkpoint, {@code CheckpointVerifier} checks a received one against it, and
+ * {@code StateDirectory} atomically replaces the live store with it.
  *
- * <p>Owns the generations of a state directory. Sealing and verifying run on any thread, for checkpoints are immutable;
- * the writer of the state replaces it. May know {@code store}.
+ * <p>Checkpoints are immutable, so any thread may seal or verify one. Only the store's writer thread replaces the
+ * store.
  */
 package io.github.raftns.store.checkpoint;

@@ -11,7 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The port on a sorted map in memory, for tests and simulation: forgets everything at close but what was checkpointed.
+ * Implements {@link KeyValueStore} on a sorted map in memory, for tests and simulation; only what was checkpointed
+ * survives a close.
  *
  * <p>One writer thread replaces an immutable map; readers take the map as it is and never wait. Held to the same
  * contract test as the durable store.

@@ -1,6 +1,7 @@
 /**
- * The port on a sorted map, for tests and simulation.
+ * Implements {@code KeyValueStore} in memory, for tests and the simulation. {@code MemoryStore} keeps its rows in an
+ * immutable {@code SortedRows} and checkpoints them to a {@code RowsFile}.
  *
- * <p>Owns its map. One writer thread, any reader. May know {@code store}.
+ * <p>One thread writes; any thread reads.
  */
 package io.github.raftns.store.memory;

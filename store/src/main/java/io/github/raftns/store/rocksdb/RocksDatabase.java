@@ -60,7 +60,7 @@ final class RocksDatabase implements AutoCloseable {
         return new RocksDatabase(directory, natives, db, handles.get(1));
     }
 
-    /** The lock is the one failure an operator meets often enough to deserve its own words. */
+    /** The lock is the one failure an operator meets often enough to deserve its own message. */
     private static String explained(RocksDBException e) {
         String said = String.valueOf(e.getMessage());
         return said.contains("LOCK") || said.contains("lock hold by current process")

@@ -13,7 +13,7 @@ import org.rocksdb.Checkpoint;
 import org.rocksdb.RocksDBException;
 
 /**
- * The port on RocksDB, in one directory of its own.
+ * Implements {@link KeyValueStore} on RocksDB, in a directory of its own.
  *
  * <p>The write-ahead log is on and not synced: whatever {@link #write} returned from survives the death of the process.
  * A store that was closed, or handles that were, answer with {@link IllegalStateException}; native memory is freed when

@@ -1,7 +1,8 @@
 /**
- * The port on RocksDB.
+ * Implements {@code KeyValueStore} on RocksDB. {@code RocksStore} opens one database directory with the
+ * {@code RocksSettings}, after {@code DatabaseOrigin} has checked that raftns wrote it. No other package of this module
+ * imports {@code org.rocksdb}.
  *
- * <p>Owns one database directory. One writer thread, any reader. The only importer of {@code org.rocksdb}. May know
- * {@code store}.
+ * <p>One thread writes; any thread reads.
  */
 package io.github.raftns.store.rocksdb;

@@ -11,9 +11,9 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * A child program: carries frames between two tap devices, each a while after it came. Few kernels have the module that
- * delays by itself (netem); taps are in most. Arguments: the two devices, milliseconds for each way. Says {@code READY}
- * once it carries, and goes on until it is killed.
+ * Runs as a child process that forwards Ethernet frames between two tap devices with a fixed delay. Few kernels have
+ * the module that delays by itself (netem); taps are in most. Arguments: the two devices, milliseconds for each way.
+ * Says {@code READY} once it carries, and goes on until it is killed.
  *
  * <p>Two threads for each way: one reads, the other waits and writes.
  */
@@ -66,27 +66,27 @@ final class DelayedLink {
     }
 
     private static void carry(int from, int to, Duration delay) {
-        BlockingQueue<Frame> underWay = new ArrayBlockingQueue<>(FRAMES_MAX);
-        new Thread(() -> take(from, delay, underWay), "take-" + from).start();
-        new Thread(() -> give(to, underWay), "give-" + to).start();
+        BlockingQueue<Frame> inFlight = new ArrayBlockingQueue<>(FRAMES_MAX);
+        new Thread(() -> take(from, delay, inFlight), "take-" + from).start();
+        new Thread(() -> give(to, inFlight), "give-" + to).start();
     }
 
-    private static void take(int from, Duration delay, BlockingQueue<Frame> underWay) {
+    private static void take(int from, Duration delay, BlockingQueue<Frame> inFlight) {
         byte[] buffer = new byte[FRAME_BYTES_MAX];
         while (true) {
             int length = read(from, buffer, new NativeLong(buffer.length)).intValue();
-            boolean room =
-                    underWay.offer(new Frame(Arrays.copyOf(buffer, length), System.nanoTime() + delay.toNanos()));
-            if (!room) {
+            boolean queued =
+                    inFlight.offer(new Frame(Arrays.copyOf(buffer, length), System.nanoTime() + delay.toNanos()));
+            if (!queued) {
                 System.out.println("LOST a frame of " + length + " bytes");
             }
         }
     }
 
-    private static void give(int to, BlockingQueue<Frame> underWay) {
+    private static void give(int to, BlockingQueue<Frame> inFlight) {
         try {
             while (true) {
-                Frame frame = underWay.take();
+                Frame frame = inFlight.take();
                 DueTime.await(frame.dueNanos());
                 write(to, frame.bytes(), new NativeLong(frame.bytes().length));
             }

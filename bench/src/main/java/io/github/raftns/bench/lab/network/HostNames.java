@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What some child JVMs know of host names: a file of their own in place of DNS, which they read at every look-up, and which
- * can fail or hang as DNS does. Owned by the test thread.
+ * Replaces DNS for child JVMs with a hosts file that they read at every lookup and that can be made to fail or hang.
+ * Owned by the test thread.
  */
 public final class HostNames {
     private final Path file;

@@ -17,10 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Hosts of their own for brokers, as network namespaces on one switch, of which this machine is a host too. A host that
- * is cut off keeps its link: what it sends and what is sent to it is lost without a word to anybody, nothing is reset
- * or refused. All of it is gone when the processes that hold the namespaces are, however this JVM dies. Needs root;
- * owned by the test thread.
+ * Gives processes hosts of their own, as network namespaces on one bridge to which this machine is attached too. A host
+ * that is cut off keeps its link: what it sends and what is sent to it is silently dropped; nothing is reset or
+ * refused. All of it is gone when the processes that hold the namespaces are, however this JVM dies. Needs root; owned
+ * by the test thread.
  */
 public final class LabNetwork implements AutoCloseable {
     private static final String BRIDGE = "br0";
@@ -174,10 +174,10 @@ public final class LabNetwork implements AutoCloseable {
         }
 
         /**
-         * All it sends and all that is sent to it takes so much longer, until {@link #quicken()}. It gets a switch of its
-         * own, which a {@link DelayedLink} joins to that of the others.
+         * All it sends and all that is sent to it takes so much longer, until {@link #quicken()}. It gets a switch of
+         * its own, which a {@link DelayedLink} joins to that of the others.
          *
-         * @param delay for each way; a question and its answer take twice as much
+         * @param delay for each way; a round trip takes twice as long
          */
         public void slow(Duration delay) throws InterruptedException {
             onSwitch("ip", "link", "add", "aside" + number, "type", "bridge");
@@ -198,7 +198,7 @@ public final class LabNetwork implements AutoCloseable {
             onSwitch("ip", "link", "set", port, "master", "aside" + number);
         }
 
-        /** Ends {@link #slow}; what is still under way is lost. */
+        /** Ends {@link #slow}; what is still in flight is lost. */
         public void quicken() throws InterruptedException {
             onSwitch("ip", "link", "set", port, "master", BRIDGE);
             slowWire.orElseThrow().kill();

@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A file system in a file, mounted in a mount namespace of one process, so that it is gone when the process is. It can
- * be made to hang: whoever writes then waits in the kernel, as with a disk or a network storage that answers no more.
- * Needs root; owned by the test thread.
+ * Gives one process a loop-mounted file system in a mount namespace of its own, so that it is gone when the process is.
+ * It can be made to hang: whoever writes then waits in the kernel, as with a disk or a network storage that answers no
+ * more. Needs root; owned by the test thread.
  */
 public final class LoopDisk {
     private static final Path MEMORY = Path.of("/dev/shm");

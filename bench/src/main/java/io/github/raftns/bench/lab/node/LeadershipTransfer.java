@@ -10,9 +10,9 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 
 /**
- * Tells a node what a leader that hands over tells it: stand for election now. (JRaft's command service, which would
- * ask the leader to do so, is closed on our nodes.) The leader goes on until it hears of the new term. Owned by the
- * test thread.
+ * Makes a node start an election at once, with the message that a leader sends when it transfers leadership. (JRaft's
+ * command service, which would ask the leader to do so, is closed on our nodes.) The leader goes on until it learns of
+ * the new term. Owned by the test thread.
  */
 public final class LeadershipTransfer implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 5_000;
@@ -32,7 +32,7 @@ public final class LeadershipTransfer implements AutoCloseable {
         this.group = "raftns-" + cluster.nodes().get(0).clusterId();
     }
 
-    /** Returns once the node has said that it stands; it need not lead yet. */
+    /** Returns once the node has agreed to start the election; it need not lead yet. */
     public void from(RaftnsNode leader, RaftnsNode node) throws InterruptedException {
         TimeoutNowRequest request = TimeoutNowRequest.newBuilder()
                 .setGroupId(group)
@@ -45,10 +45,11 @@ public final class LeadershipTransfer implements AutoCloseable {
         try {
             Object answer = client.invokeSync(door, request, TIMEOUT_MILLIS);
             if (!(answer instanceof TimeoutNowResponse taken) || !taken.getSuccess()) {
-                throw new IllegalStateException("node " + node.id() + " does not stand: " + answer);
+                throw new IllegalStateException("node " + node.id() + " refused to start an election: " + answer);
             }
         } catch (RemotingException failure) {
-            throw new IllegalStateException("node " + node.id() + " was not told", failure);
+            throw new IllegalStateException(
+                    "node " + node.id() + " did not get the request to start an election", failure);
         }
     }
 

@@ -6,7 +6,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a node logs as events, over all its launches. Written by the reader thread of the node's child, read by the test. */
+/**
+ * Collects the {@code event=} lines that a node logs, over all its launches. Written by the reader thread of the node's
+ * child, read by the test.
+ */
 public final class LogEvents {
     private static final Pattern EVENT = Pattern.compile("\\bevent=([a-z-]+)(.*)");
     private static final Pattern TERM = Pattern.compile("\\bterm=(\\d+)");
@@ -40,7 +43,7 @@ public final class LogEvents {
         }
     }
 
-    /** The newest term that it spoke of. */
+    /** The newest term that the node has logged. */
     long term() {
         return all.stream()
                 .filter(event -> event.name().equals("leadership"))
@@ -48,7 +51,7 @@ public final class LogEvents {
                 .filter(Matcher::find)
                 .mapToLong(found -> Long.parseLong(found.group(1)))
                 .max()
-                .orElseThrow(() -> new AssertionError("node " + node + " speaks of no term"));
+                .orElseThrow(() -> new AssertionError("node " + node + " has logged no term"));
     }
 
     /** Those of that moment and later, in their order. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a node lives.
+ * Says where a node runs: its address, host name, namespace and data directory.
  *
  * @param host the address it listens on
  * @param name by which the other nodes and clients know that host

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The node's main class, on the class path and with the flags of the tests. */
+/** Describes the node's main class as a {@link JavaProgram}, with the class path and JVM flags of the tests. */
 final class NodeProgram {
     private static final String MAIN = "io.github.raftns.namesrv.node.NodeMain";
 

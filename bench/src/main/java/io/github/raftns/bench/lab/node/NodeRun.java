@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** One call of a node's main class that is expected to end by itself, its two output streams kept apart. Owned by the test thread. */
+/**
+ * Runs the node's main class for a command that is expected to exit by itself, and keeps its two output streams apart.
+ * Owned by the test thread.
+ */
 public final class NodeRun {
     private final ChildProcess child;
     private final Path errors;

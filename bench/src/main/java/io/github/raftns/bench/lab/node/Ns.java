@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Our administration tool in a process of its own. Owned by the test thread. */
+/** Runs the administration tool {@code ns} in a process of its own. Owned by the test thread. */
 public final class Ns {
     private static final String MAIN = "io.github.raftns.client.cli.NsMain";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    /** For each question, the first of which also loads the tool's classes, on cores that three tests share. */
-    private static final String PATIENCE = "20s";
+    /** For each request, the first of which also loads the tool's classes, on cores that three tests share. */
+    private static final String REQUEST_TIMEOUT = "20s";
 
     private Ns() {}
 
@@ -32,7 +32,7 @@ public final class Ns {
                 cluster.nodes().stream().map(node -> node.address().toString()).collect(Collectors.joining(","));
         Path home = lab.directory("ns");
         List<String> words = new ArrayList<>(List.of(command));
-        words.addAll(List.of("--address", addresses, "--timeout", PATIENCE));
+        words.addAll(List.of("--address", addresses, "--timeout", REQUEST_TIMEOUT));
         JavaProgram program =
                 new JavaProgram(TestJvm.classPath(), List.of("-Xmx128m", "-Duser.home=" + home), MAIN, words);
         ChildProcess child = lab.start("ns-" + command[0], home, program, Map.of());

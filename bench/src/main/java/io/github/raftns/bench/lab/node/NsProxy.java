@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** {@code ns proxy} in a process of its own: stock clients name its address and nothing else. Owned by the test thread. */
+/**
+ * Runs {@code ns proxy} in a process of its own, as the only NameServer address of stock clients. Owned by the test
+ * thread.
+ */
 public final class NsProxy {
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
 
@@ -38,7 +41,7 @@ public final class NsProxy {
         return new NsProxy(address, new RestartableProcess(lab, "ns-proxy", home, program, Map.of()));
     }
 
-    /** Waits until it has heard of a node, or has given up waiting for one. */
+    /** Waits until it has reached a node, or has given up waiting for one. */
     public void awaitReady() throws InterruptedException {
         process.current().awaitLine("a proxy that listens", line -> line.startsWith("proxy on "), READY_TIMEOUT);
     }

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Watches the log of a cluster until nothing more enters it. Owned by the test thread. */
+/** Waits until nothing more is appended to a cluster's Raft log. Owned by the test thread. */
 public final class QuietLog {
     private static final Duration POLL = Duration.ofMillis(500);
 

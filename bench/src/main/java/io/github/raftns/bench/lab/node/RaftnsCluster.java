@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Some nodes of ours that form one cluster. Owned by the test thread. */
+/** Runs a cluster of raftns nodes, each in a process of its own. Owned by the test thread. */
 public final class RaftnsCluster {
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -98,8 +98,8 @@ public final class RaftnsCluster {
         } catch (ConditionTimeoutException late) {
             StringBuilder states = new StringBuilder("not ready in time:");
             for (RaftnsNode node : nodes) {
-                String word = node.readyz().map(HttpResponse::body).orElse("does not answer");
-                states.append("\nnode ").append(node.id()).append(": ").append(word);
+                String state = node.readyz().map(HttpResponse::body).orElse("does not answer");
+                states.append("\nnode ").append(node.id()).append(": ").append(state);
             }
             for (RaftnsNode node : waitedFor) {
                 states.append('\n').append(node.process().current());
@@ -142,9 +142,9 @@ public final class RaftnsCluster {
                 .orElseThrow();
     }
 
-    /** The newest term that a node knows. Every node is heard; one whose word is late is asked again. */
+    /** The newest term that any node knows. It waits for every node, and asks a slow one again. */
     public long awaitTerm(Duration timeout) {
-        return await("a word of every node")
+        return await("an answer from every node")
                 .atMost(timeout)
                 .ignoreExceptionsMatching(AssertionError.class::isInstance)
                 .until(this::newestTerm, term -> true);

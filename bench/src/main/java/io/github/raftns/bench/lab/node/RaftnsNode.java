@@ -19,7 +19,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** One node of ours in a process of its own, on the class path and with the flags of the tests. Owned by the test thread. */
+/**
+ * Runs one raftns node in a process of its own, with the class path and JVM flags of the tests. Owned by the test
+ * thread.
+ */
 public final class RaftnsNode {
     private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(2);
 
@@ -166,12 +169,12 @@ public final class RaftnsNode {
         return "127.0.0.1:" + ports.httpPort();
     }
 
-    /** What its meters say now. */
+    /** Scrapes its metrics. */
     public ScrapedMetrics meters() throws InterruptedException {
         return get("/metrics")
                 .filter(answer -> answer.statusCode() == 200)
                 .map(answer -> ScrapedMetrics.parse(answer.body()))
-                .orElseThrow(() -> new AssertionError("no meters from node " + id()));
+                .orElseThrow(() -> new AssertionError("no metrics from node " + id()));
     }
 
     private Optional<HttpResponse<String>> get(String path) throws InterruptedException {

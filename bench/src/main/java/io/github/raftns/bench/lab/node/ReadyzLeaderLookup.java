@@ -6,7 +6,7 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the member {@code leader}, a node id, of the JSON a node's readiness endpoint answers. */
+/** Finds a node's leader by reading the field {@code leader} from the JSON of its readiness endpoint. */
 public final class ReadyzLeaderLookup implements LeaderLookup {
     private static final Pattern LEADER = Pattern.compile("\"leader\"\\s*:\\s*\"?(\\d+)");
 

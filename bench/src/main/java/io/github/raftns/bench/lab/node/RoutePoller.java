@@ -26,13 +26,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Asks every node for one topic's route over and over, as a client would, and keeps when which broker came into it and
- * went out of it. A node that does not answer changes nothing. A thread for each node writes; the test thread reads.
+ * Polls every node for one topic's route, as a client would, and records when each broker enters and leaves it. A node
+ * that does not answer changes nothing. A thread for each node writes; the test thread reads.
  */
 public final class RoutePoller implements AutoCloseable {
     private static final int ROUTE_OF_TOPIC = 105;
     private static final int CODE_NO_SUCH_TOPIC = 17;
-    /** Between two questions to one node: what is measured is so exact. */
+    /** Between two lookups at one node, and so the precision of the recorded times. */
     private static final Duration PERIOD = Duration.ofMillis(25);
 
     private static final int TIMEOUT_MILLIS = 1_000;
@@ -47,23 +47,23 @@ public final class RoutePoller implements AutoCloseable {
      */
     public record Change(int node, String broker, boolean in, long atNanos) {}
 
-    private final List<Eye> eyes;
+    private final List<NodePoller> pollers;
     private final ScheduledExecutorService threads;
     private final List<Future<?>> looks = new ArrayList<>();
 
-    private RoutePoller(List<Eye> eyes) {
-        this.eyes = eyes;
+    private RoutePoller(List<NodePoller> eyes) {
+        this.pollers = eyes;
         this.threads = Executors.newScheduledThreadPool(eyes.size());
     }
 
     public static RoutePoller begin(RaftnsCluster cluster, String topic) {
         byte[] question = RawClient.frame(ROUTE_OF_TOPIC, Map.of("topic", topic));
         RoutePoller watch = new RoutePoller(cluster.nodes().stream()
-                .map(node -> new Eye(node.id(), node.address(), question))
+                .map(node -> new NodePoller(node.id(), node.address(), question))
                 .toList());
-        for (Eye eye : watch.eyes) {
+        for (NodePoller poller : watch.pollers) {
             watch.looks.add(
-                    watch.threads.scheduleWithFixedDelay(eye::look, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS));
+                    watch.threads.scheduleWithFixedDelay(poller::poll, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS));
         }
         return watch;
     }
@@ -74,7 +74,7 @@ public final class RoutePoller implements AutoCloseable {
                 .atMost(timeout)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(POLL)
-                .until(() -> eyes.stream().allMatch(eye -> eye.present.containsAll(brokers)));
+                .until(() -> pollers.stream().allMatch(poller -> poller.present.containsAll(brokers)));
     }
 
     /** Waits until no node has any of these. */
@@ -83,16 +83,17 @@ public final class RoutePoller implements AutoCloseable {
                 .atMost(timeout)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(POLL)
-                .until(() -> eyes.stream().noneMatch(eye -> brokers.stream().anyMatch(eye.present::contains)));
+                .until(() ->
+                        pollers.stream().noneMatch(poller -> brokers.stream().anyMatch(poller.present::contains)));
     }
 
     /** All changes of that moment and later. */
     public List<Change> since(long nanos) {
         if (looks.stream().anyMatch(Future::isDone)) {
-            throw new AssertionError("nobody looks any more at one of " + this);
+            throw new AssertionError("polling has stopped for a node of " + this);
         }
         List<Change> all = new ArrayList<>();
-        eyes.forEach(eye -> eye.changes.stream()
+        pollers.forEach(poller -> poller.changes.stream()
                 .filter(change -> change.atNanos() - nanos >= 0)
                 .forEach(all::add));
         return all;
@@ -114,23 +115,23 @@ public final class RoutePoller implements AutoCloseable {
         threads.shutdownNow();
         try {
             if (!threads.awaitTermination(10L * TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException("still looking at " + this);
+                throw new IllegalStateException("still polling " + this);
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
-        eyes.forEach(Eye::hangUp);
+        pollers.forEach(NodePoller::disconnect);
     }
 
     @Override
     public String toString() {
         Map<Integer, Set<String>> held = new HashMap<>();
-        eyes.forEach(eye -> held.put(eye.node, eye.present));
+        pollers.forEach(poller -> held.put(poller.node, poller.present));
         return held.toString();
     }
 
-    /** On one node. */
-    private static final class Eye {
+    /** Polls one node. */
+    private static final class NodePoller {
         private final int node;
         private final HostPort address;
         private final byte[] question;
@@ -138,13 +139,13 @@ public final class RoutePoller implements AutoCloseable {
         private volatile Set<String> present = Set.of();
         private Optional<Socket> connection = Optional.empty();
 
-        Eye(int node, HostPort address, byte[] question) {
+        NodePoller(int node, HostPort address, byte[] question) {
             this.node = node;
             this.address = address;
             this.question = question;
         }
 
-        void look() {
+        void poll() {
             try {
                 Socket socket = connected();
                 socket.getOutputStream().write(question);
@@ -153,7 +154,7 @@ public final class RoutePoller implements AutoCloseable {
                     note(answer.body(), System.nanoTime());
                 }
             } catch (IOException silentOrGone) {
-                hangUp();
+                disconnect();
             }
         }
 
@@ -168,7 +169,7 @@ public final class RoutePoller implements AutoCloseable {
             return connection.get();
         }
 
-        private void hangUp() {
+        private void disconnect() {
             try {
                 if (connection.isPresent()) {
                     connection.get().close();

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One scrape of a node's meters.
+ * Holds one scrape of a node's metrics.
  *
  * @param values by name and labels, as they are printed
  */
@@ -28,7 +28,7 @@ public record ScrapedMetrics(Map<String, Double> values) {
         return of("raftns_applied_bytes");
     }
 
-    /** Brokers that this node, while it led, hid or removed without a word of theirs. */
+    /** Brokers that this node fenced or expired while it led. */
     public long removals() {
         return transitions("fenced") + transitions("expired") + transitions("hung_up") + transitions("refused");
     }
@@ -92,7 +92,7 @@ public record ScrapedMetrics(Map<String, Double> values) {
     public long of(String meter) {
         Double value = values.get(meter);
         if (value == null) {
-            throw new AssertionError("no meter " + meter + " among " + values.keySet());
+            throw new AssertionError("no metric " + meter + " among " + values.keySet());
         }
         return Math.round(value);
     }

@@ -10,8 +10,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The directory below the build directory that keeps what is slow to make (class paths, compiled drivers) from run to
- * run. One maker at a time: among threads by a lock, among test JVMs by a file lock, which ends with its JVM.
+ * Keeps what is slow to make (class paths, compiled drivers) below the build directory from run to run. One maker at a
+ * time: among threads by a lock, among test JVMs by a file lock, which ends with its JVM.
  */
 public final class BuildCache {
     private static final ReentrantLock WITHIN_THIS_JVM = new ReentrantLock();

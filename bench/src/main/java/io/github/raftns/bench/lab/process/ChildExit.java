@@ -1,4 +1,4 @@
 package io.github.raftns.bench.lab.process;
 
-/** How a short-lived child ended and what it printed. */
+/** Holds the exit code and the output of a short-lived child process. */
 public record ChildExit(int code, String output) {}

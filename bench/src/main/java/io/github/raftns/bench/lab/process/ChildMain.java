@@ -8,10 +8,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs inside every child JVM, beside the unmodified main class that it starts: ends the child when its parent is gone
- * (the pipe on standard input closes, however the parent died) and when its longest lifetime is over. Stands on the JDK
- * alone, since it is packed by itself into a jar of its own ({@link ChildMainJar}). No agent: with one the JVM shows it
- * every class, also those that it could take from an archive.
+ * Runs the real main class of every child JVM, and ends the child when its parent is gone (the pipe on standard input
+ * closes, however the parent died) or its maximum lifetime is over. Stands on the JDK alone, since it is packed by
+ * itself into a jar of its own ({@link ChildMainJar}). No agent: with one the JVM shows it every class, also those that
+ * it could take from an archive.
  */
 final class ChildMain {
     static final int PARENT_GONE = 90;

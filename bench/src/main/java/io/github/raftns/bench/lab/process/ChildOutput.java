@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The newest lines a child printed. Written by the child's reader thread, read by the test; guarded by its lock. Older
- * lines are only in the log file.
+ * Keeps the latest lines that a child process printed and lets a test wait for a line. Written by the child's reader
+ * thread, read by the test; guarded by its lock. Older lines are only in the log file.
  */
 public final class ChildOutput {
     private static final int LINES_MAX = 4_000;

@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * One operating-system process under test. It never outlives the test JVM (a shutdown hook kills it; a child JVM also
- * ends itself, see {@link ChildMain}) nor its longest lifetime. Every wait is for a line or for the exit, with a
- * deadline; a wait in vain fails the test with the end of the child's output.
+ * Runs one operating-system process under test and captures its output. It never outlives the test JVM (a shutdown hook
+ * kills it; a child JVM also ends itself, see {@link ChildMain}) nor its longest lifetime. Every wait is for a line or
+ * for the exit, with a deadline; a wait in vain fails the test with the end of the child's output.
  *
  * <p>Called by the test thread. A reader thread of its own owns the log file and calls the line listener.
  */
@@ -177,6 +177,6 @@ public final class ChildProcess {
         String state = isAlive() ? "running" : "exit code " + process.exitValue();
         String limit = overtime ? ", killed at the end of its longest lifetime" : "";
         return spec.name() + " (pid " + pid() + ", " + state + limit + ", all of it in " + spec.log()
-                + "), the last it said:\n" + output.tail(TAIL_LINES);
+                + "), its last lines:\n" + output.tail(TAIL_LINES);
     }
 }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A program to run as a child.
+ * Describes a program to run as a child process.
  *
  * @param name what failure messages call it
  * @param words the command line

@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** One short command of the operating system. */
+/** Runs a short operating-system command and returns its output. */
 public final class Command {
     private Command() {}
 

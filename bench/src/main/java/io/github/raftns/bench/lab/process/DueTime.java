@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 
-/** The moment when something is due. */
+/** Blocks the calling thread until a given time. */
 public final class DueTime {
     private DueTime() {}
 
@@ -17,7 +17,7 @@ public final class DueTime {
         }
     }
 
-    /** Lets the world go on for so long, or not at all when it is negative. */
+    /** Waits for this long, or not at all when it is negative. */
     public static void after(Duration time) {
         if (!time.isNegative()) {
             long begin = System.nanoTime();

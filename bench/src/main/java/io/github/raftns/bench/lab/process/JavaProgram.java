@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A Java main class to run as a child.
+ * Describes a Java main class to run as a child process.
  *
  * @param wrapper the command that runs the JVM, such as one that enters a namespace; it must turn into the JVM and not
  *     wait for it

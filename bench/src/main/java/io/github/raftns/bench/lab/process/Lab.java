@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Where one test runs its processes: a directory, a block of ports, and the list of all children, which end when the
- * lab is closed. Log files stay in the build directory, everything else goes.
+ * Gives one test a directory and a block of ports for its child processes, and kills them all when it is closed. Log
+ * files stay in the build directory, everything else goes.
  *
  * <p>Owned by the test thread.
  */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The jars a POM asks for, found by Maven once and then kept in the build directory. */
+/** Resolves the jars that a POM needs with Maven, once, and caches the class path in the build directory. */
 public final class MavenClassPath {
     private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
     private static final Duration RESOLVE_TIMEOUT = Duration.ofMinutes(5);

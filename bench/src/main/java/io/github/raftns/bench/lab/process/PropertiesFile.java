@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Writes what servers read: one {@code key=value} a line, sorted. */
+/** Writes a server's configuration file, with one {@code key=value} on each line, sorted. */
 public final class PropertiesFile {
     private PropertiesFile() {}
 

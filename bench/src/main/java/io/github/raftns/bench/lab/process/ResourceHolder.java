@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps up something of the operating system that must not outlive this JVM, however it dies: a shell makes it, waits
- * until our end of its pipe is closed, and undoes it. Owned by the test thread.
+ * Holds an operating-system resource, such as a namespace, that must not outlive this JVM however it dies: a shell
+ * creates it, waits until our end of its pipe is closed, and removes it. Owned by the test thread.
  */
 public final class ResourceHolder implements AutoCloseable {
     private static final String HELD = "held";

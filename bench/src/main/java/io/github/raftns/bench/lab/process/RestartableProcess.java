@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * A server under test: one program that is started, hurt and started again on the same directory and ports. Owned by
- * the test thread.
+ * Runs a server under test that can be killed, paused and started again on the same directory and ports. Owned by the
+ * test thread.
  */
 public final class RestartableProcess {
     private final Lab lab;

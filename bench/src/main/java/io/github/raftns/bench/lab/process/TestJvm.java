@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** What the lab knows of the JVM that runs the tests; the only reader of system properties here. */
+/**
+ * Provides the paths, flags and options of the JVM that runs the tests. No other class of the lab reads system
+ * properties.
+ */
 public final class TestJvm {
     private TestJvm() {}
 

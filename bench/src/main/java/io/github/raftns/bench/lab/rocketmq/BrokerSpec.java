@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A broker to start.
+ * Describes a stock broker to start.
  *
  * @param version of RocketMQ
  * @param cluster its cluster's name

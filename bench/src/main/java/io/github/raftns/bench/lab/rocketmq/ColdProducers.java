@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A process that makes one stock producer after the other, each without a route, and has it send to one topic. Written
- * by the child's reader thread, read by the test thread.
+ * Runs a process that creates one stock producer after another, each without a cached route, and has each send to one
+ * topic. Written by the child's reader thread, read by the test thread.
  */
 public final class ColdProducers {
     private static final String SENT = "SENT ";
     private static final String FAILED = "FAILED ";
 
-    /** How a producer says that a NameServer answered its question with a code. */
+    /** How a producer reports that a NameServer answered its lookup with an error code. */
     private static final List<String> TOLD_A_CODE = List.of("No route info", "CODE:", "code:");
 
     private final List<String> tries = new CopyOnWriteArrayList<>();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Starts one of our programs on a stock client. */
+/** Starts one of the {@link Drivers} programs as a child process. */
 public final class Driver {
     private Driver() {}
 

@@ -21,9 +21,9 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * The small programs of ours that use a stock client. They are compiled at run time against the class path of the
- * version they run on: on ours they would meet another Netty. Kept in the build directory by the digest of all that
- * went into them.
+ * Compiles the lab's small programs that drive a stock RocketMQ client. They are compiled at run time against the class
+ * path of the version they run on: on ours they would meet another Netty. Kept in the build directory by the digest of
+ * all that went into them.
  */
 public final class Drivers {
     private static final String PACKAGE = "io.github.raftns.bench.lab.driver";

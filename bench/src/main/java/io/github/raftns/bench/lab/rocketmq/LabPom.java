@@ -6,7 +6,10 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** The POMs that name what of RocketMQ runs on one class path: one for what must not share it. */
+/**
+ * Resolves the class path of a RocketMQ program from one of the lab's POMs. Programs that must not share a class path
+ * have separate POMs.
+ */
 final class LabPom {
     private LabPom() {}
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * One way in which a stock broker speaks with NameServers.
+ * Describes one broker of the compatibility matrix: its release, its header format and its way of registering.
  *
  * @param version of RocketMQ
  * @param binaryHeaders whether its frames have binary headers instead of JSON ones
@@ -72,7 +72,7 @@ public record MatrixBroker(RocketmqVersion version, boolean binaryHeaders, Regis
         return "v" + version.number().replace('.', '-') + "-" + headers + "-" + form;
     }
 
-    /** Whether its period brings a registration, and not a mere question. */
+    /** Whether its period brings a registration, and not only a data version query. */
     public boolean repeatsItsRegistration() {
         return registration != Registration.UNFORCED;
     }

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/** A stock producer and a stock consumer in one process that send and receive on many topics. Owned by the test thread. */
+/**
+ * Runs a stock producer and a stock consumer in one process, which send and receive on many topics. Owned by the test
+ * thread.
+ */
 public final class MessageRoundTrip {
     private static final int MESSAGES = 10;
 

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The unmodified {@code mqadmin} of one version. Its exit code is 0 even when the command failed, so look at the output
- * as well. Owned by the test thread.
+ * Runs the unmodified {@code mqadmin} of one RocketMQ release. Its exit code is 0 even when the command failed, so look
+ * at the output as well. Owned by the test thread.
  */
 public final class MqAdmin {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

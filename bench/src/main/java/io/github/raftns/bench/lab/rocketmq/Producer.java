@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 
 /**
- * A stock producer in a process of its own that sends numbered messages; a failed send is one whose caller was told so.
- * Written by the child's reader thread, read by the test thread.
+ * Runs a stock producer in a process of its own that sends numbered messages; a send counts as failed if the client
+ * reported so to its caller. Written by the child's reader thread, read by the test thread.
  */
 public final class Producer {
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);

@@ -10,9 +10,9 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * A stock push consumer in a process of its own that reads a topic from its beginning. Delivery is at least once, so
- * repeats count once; the producer's warm-up is not counted at all.
- * Written by the child's reader thread, read by the test thread.
+ * Runs a stock push consumer in a process of its own that reads a topic from its beginning. Delivery is at least once,
+ * so repeats count once; the producer's warm-up is not counted at all. Written by the child's reader thread, read by
+ * the test thread.
  */
 public final class PushConsumer {
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);

@@ -2,7 +2,7 @@ package io.github.raftns.bench.lab.rocketmq;
 
 import java.util.List;
 
-/** The RocketMQ releases that run, unmodified, beside our nodes, each with the class path its own POM asks for. */
+/** Lists the RocketMQ releases that the lab runs unmodified, each with the class path from its own POM. */
 public enum RocketmqVersion {
     V4_9_7("4.9.7"),
     V5_5_0("5.5.0");

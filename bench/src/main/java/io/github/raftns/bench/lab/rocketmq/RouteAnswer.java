@@ -1,10 +1,10 @@
 package io.github.raftns.bench.lab.rocketmq;
 
 /**
- * What a cold client got at its first and only ask.
+ * Holds the result of a {@link RouteProbe}'s one lookup.
  *
  * @param found whether there was a route
- * @param elapsedMillis of the ask alone, without the start of its JVM
+ * @param elapsedMillis of the lookup alone, without the start of its JVM
  * @param detail the queues, or the reason
  */
 public record RouteAnswer(boolean found, long elapsedMillis, String detail) {}

@@ -5,7 +5,7 @@ import io.github.raftns.bench.lab.process.Lab;
 import java.time.Duration;
 import java.util.List;
 
-/** A cold stock client, in a process of its own, that asks for a route once. */
+/** Runs a new stock client, in a process of its own, that looks up one route once. */
 public final class RouteProbe {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

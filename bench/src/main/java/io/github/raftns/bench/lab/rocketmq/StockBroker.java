@@ -26,8 +26,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An unmodified broker with small files. It does not create topics by itself, unless the specification says so: a
- * producer that was told the wrong thing about its topic then fails instead of inventing one. Owned by the test thread.
+ * Runs an unmodified RocketMQ broker, configured for small files, in a process of its own. It does not create topics by
+ * itself, unless the specification says so: a producer that was told the wrong thing about its topic then fails instead
+ * of inventing one. Owned by the test thread.
  */
 public final class StockBroker {
     private static final String CONFIG = "broker.properties";

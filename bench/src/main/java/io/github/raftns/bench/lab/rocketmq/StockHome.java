@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What every stock program gets: a home of its own, so that neither its files nor its logs meet those of others, and little memory. */
+/**
+ * Gives each stock program a small heap and a home directory of its own, so that files and logs of different programs
+ * stay apart.
+ */
 public final class StockHome {
     private static final String EMPTY_LOGBACK = "<configuration/>\n";
 

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** An unmodified NameServer. Owned by the test thread. */
+/** Runs an unmodified RocketMQ NameServer in a process of its own. Owned by the test thread. */
 public final class StockNameServer {
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
 

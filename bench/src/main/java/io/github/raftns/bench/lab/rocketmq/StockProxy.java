@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** The unmodified proxy of 5.5.0 in cluster mode, before the brokers of one cluster. Owned by the test thread. */
+/**
+ * Runs the unmodified RocketMQ 5.5.0 proxy in cluster mode, in front of the brokers of one cluster. Owned by the test
+ * thread.
+ */
 public final class StockProxy {
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 

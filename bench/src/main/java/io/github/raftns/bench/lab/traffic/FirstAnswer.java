@@ -7,7 +7,7 @@ import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.time.Duration;
 
-/** How long a server that was just started keeps its clients waiting. Any thread. */
+/** Measures how long a server that was just started takes to answer its first lookup. Any thread. */
 public final class FirstAnswer {
     private static final Duration POLL = Duration.ofMillis(10);
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(2);

@@ -13,18 +13,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps the room that nodes have for fresh reads full: it asks for a state that never comes, and again whenever one of these
- * questions has had its time. That costs a node next to nothing, but every read of others that would have to wait for a
- * moment is turned away as {@code SYSTEM_BUSY}. A thread for each connection, until it is closed.
+ * Keeps a node's queue of reads that wait for freshness full. It asks for a log index that never comes, and asks again
+ * whenever one of these reads times out. That costs the node next to nothing, but every other read that would have to
+ * wait is refused with {@code SYSTEM_BUSY}. It runs a thread for each connection until it is closed.
  */
 public final class HeldReadFlood implements AutoCloseable {
     private static final int CONNECTIONS_TO_A_NODE = 5;
-    /** Fewer than a node takes of one connection; together more than it has room for. */
+    /** Fewer than a node accepts from one connection; together more than its queue holds. */
     private static final int WAITING_OF_A_CONNECTION = 900;
 
     private static final long NEVER = Long.MAX_VALUE / 2;
     /** The most that a node gives. */
-    private static final int PATIENCE_MILLIS = 5_000;
+    private static final int TIMEOUT_MILLIS = 5_000;
 
     private final List<Socket> sockets = new ArrayList<>();
 
@@ -32,17 +32,17 @@ public final class HeldReadFlood implements AutoCloseable {
 
     /** Returns at once; they are full a moment later. */
     public static HeldReadFlood fill(List<HostPort> nodes) throws IOException {
-        HeldReadFlood room = new HeldReadFlood();
+        HeldReadFlood flood = new HeldReadFlood();
         for (HostPort node : nodes) {
             for (int number = 0; number < CONNECTIONS_TO_A_NODE; number++) {
                 Socket socket = new Socket(node.host(), node.port());
-                room.sockets.add(socket);
-                Thread thread = new Thread(() -> wait(socket), "waiting-room-" + node.port() + "-" + number);
+                flood.sockets.add(socket);
+                Thread thread = new Thread(() -> wait(socket), "held-read-" + node.port() + "-" + number);
                 thread.setDaemon(true);
                 thread.start();
             }
         }
-        return room;
+        return flood;
     }
 
     private static byte[] question(int patienceMillis) {
@@ -67,18 +67,18 @@ public final class HeldReadFlood implements AutoCloseable {
             OutputStream out = socket.getOutputStream();
             ByteArrayOutputStream first = new ByteArrayOutputStream();
             for (int number = 1; number <= WAITING_OF_A_CONNECTION; number++) {
-                // their time is up one after the other, or every five seconds a storm of questions would take the cores
-                first.writeBytes(question(PATIENCE_MILLIS * number / WAITING_OF_A_CONNECTION));
+                // their time is up one after the other, or every five seconds a burst of requests would take the cores
+                first.writeBytes(question(TIMEOUT_MILLIS * number / WAITING_OF_A_CONNECTION));
             }
             out.write(first.toByteArray());
-            byte[] question = question(PATIENCE_MILLIS);
+            byte[] question = question(TIMEOUT_MILLIS);
             int turnedAway = 0;
             while (true) {
                 if (RawClient.read(socket).code() == ResponseCode.SYSTEM_BUSY) {
                     turnedAway++;
                     continue;
                 }
-                // one has left the room: another one comes, and one of those that found none tries again
+                // one has timed out: another one is sent, and one of those that were refused tries again
                 out.write(question);
                 if (turnedAway > 0) {
                     turnedAway--;

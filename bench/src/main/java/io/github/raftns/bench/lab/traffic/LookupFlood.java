@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * More requests than one node can answer, over many connections: half of them read what they get, the others never read
- * a byte. A thread for each connection, until it is closed.
+ * Sends one node more lookups than it can answer, over many connections, of which half read their replies and half
+ * never read a byte. A thread for each connection, until it is closed.
  */
 public final class LookupFlood implements AutoCloseable {
     private static final int CONNECTIONS = 32;

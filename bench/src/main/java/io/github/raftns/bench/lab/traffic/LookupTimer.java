@@ -14,9 +14,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks one node for one route again and again, at a steady pace over one kept connection, and takes the time of each
- * answer from the moment when it was due to be asked for: a stall counts for every question that it delayed. One
- * thread, until it is ended.
+ * Looks up one route on one node at a fixed rate over one connection, and times each answer from when its request was
+ * due, so that a stall counts for every lookup that it delayed. One thread, until it is ended.
  */
 public final class LookupTimer {
     private static final int ROUTE_OF_TOPIC = 105;

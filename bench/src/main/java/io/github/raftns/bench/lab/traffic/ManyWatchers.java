@@ -35,9 +35,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
 /**
- * Watchers of one node, each with a connection of its own, that note when each heard of a change. They are as light as can
- * be, and share one thread, as they run on the machine of the node they measure. What has come is read from all before
- * any answers: real watchers do not wait for each other.
+ * Runs many watchers of one node, each on its own connection, and records when each is notified of a change. They are
+ * as light as can be, and share one thread, as they run on the machine of the node they measure. What has come is read
+ * from all before any answers: real watchers do not wait for each other.
  *
  * <p>Owned by the test thread, which hands a round over with {@link #listen} and takes it back with {@link #awaitAll}.
  */
@@ -93,7 +93,7 @@ public final class ManyWatchers implements AutoCloseable {
             request.addTopics(topic).addAllTopics(others);
         }
         if (!connecting.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            throw new AssertionError(CONNECTING + " watchers were told nothing", fault);
+            throw new AssertionError(CONNECTING + " watchers got no first notification", fault);
         }
         SocketChannel channel = SocketChannel.open(new InetSocketAddress(node.host(), node.port()));
         Watcher watcher = new Watcher(channel);
@@ -114,7 +114,8 @@ public final class ManyWatchers implements AutoCloseable {
     /** Until every one has heard of it; an error when one does not. */
     public void awaitAll() throws InterruptedException {
         if (!deaf.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            throw new AssertionError(deaf.getCount() + " of " + watchers.size() + " watchers heard nothing", fault);
+            throw new AssertionError(
+                    deaf.getCount() + " of " + watchers.size() + " watchers got no notification", fault);
         }
     }
 

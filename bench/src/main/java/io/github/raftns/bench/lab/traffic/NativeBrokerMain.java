@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * A child program: a broker that is nothing but its registration by the native client. Arguments: where the cluster is, the
- * broker's address, its name. It has one topic of its name. Prints how the registration stands whenever that changes, and
- * never ends by itself.
+ * Runs as a child process that only keeps one broker registered through the native client. Arguments: where the cluster
+ * is, the broker's address, its name. It has one topic of its name. Prints the state of the registration whenever that
+ * changes, and never ends by itself.
  */
 public final class NativeBrokerMain {
     private static final int QUEUES = 4;

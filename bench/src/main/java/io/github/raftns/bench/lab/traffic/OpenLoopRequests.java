@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 
 /**
- * Asks at a steady pace, whatever becomes of the questions before (an open loop). One thread asks; answers are noted
+ * Sends requests at a fixed rate without waiting for earlier answers (an open loop). One thread asks; answers are noted
  * where they complete.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // each outcome is written down
@@ -35,7 +35,7 @@ public final class OpenLoopRequests implements AutoCloseable {
         });
     }
 
-    /** @param ask puts the question of that number, from 0, without waiting for its answer */
+    /** @param ask sends the request of that number, from 0, without waiting for its answer */
     public static OpenLoopRequests begin(int perSecond, IntFunction<CompletableFuture<?>> ask) {
         return new OpenLoopRequests(perSecond, ask);
     }

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * One question to one NameServer over one fresh connection, written by hand and by no code under test. Cheap enough to
- * wait with. Field values must need no escaping.
+ * Sends one request to one NameServer over a new connection, encoding it by hand so that no code under test is
+ * involved. Cheap enough to wait with. Field values must need no escaping.
  */
 public final class RawClient {
     private static final int ROUTE_OF_TOPIC = 105;
@@ -105,7 +105,7 @@ public final class RawClient {
         return REQUEST.matcher(header).find();
     }
 
-    /** What a broker answers to a question whose code it does not know. */
+    /** What a broker answers to a request whose code it does not know. */
     static byte[] codeUnknown(String question) throws IOException {
         Matcher opaque = OPAQUE.matcher(question);
         if (!opaque.find()) {
@@ -114,7 +114,7 @@ public final class RawClient {
         return JsonFrame.notSupported(Integer.parseInt(opaque.group(1)));
     }
 
-    /** Nodes ask too, after they stood still for one, and take those who are silent for gone. */
+    /** Nodes send probes too, for one after a pause, and treat a peer that does not answer as gone. */
     private static Frame readFrame(Socket socket) throws IOException {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         Frame frame = readAny(in);

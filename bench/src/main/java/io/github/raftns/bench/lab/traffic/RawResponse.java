@@ -1,4 +1,4 @@
 package io.github.raftns.bench.lab.traffic;
 
-/** A response as it came over the wire. */
+/** Holds a response as it came over the wire. */
 public record RawResponse(int code, String header, String body) {}

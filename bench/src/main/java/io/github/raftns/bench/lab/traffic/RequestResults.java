@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * What became of questions that were asked at a steady pace, each timed from the moment when it was due: whatever delays
- * the asking counts as well. Written by any thread.
+ * Records the outcome and latency of requests sent at a fixed rate. Each is timed from when it was due, so a delay in
+ * sending counts too. Written by any thread.
  */
 public final class RequestResults {
     /**
-     * One question.
+     * One request.
      *
      * @param dueNanos by {@link System#nanoTime()}
      * @param nanos from then to its answer, or to its failure
@@ -59,12 +59,12 @@ public final class RequestResults {
 
     private final ConcurrentSkipListMap<Integer, Answer> all = new ConcurrentSkipListMap<>();
 
-    /** @param number of the question, from 0 and without a gap, in the order in which they were due */
+    /** @param number of the request, from 0 and without a gap, in the order in which they were due */
     public void add(int number, Answer answer) {
         all.put(number, answer);
     }
 
-    /** Waits until every question that was due before that moment has ended. */
+    /** Waits until every request that was due before that moment has ended. */
     public void awaitThoseBefore(long nanos, Duration timeout) {
         await("the answers to all that was asked").atMost(timeout).until(() -> all.entrySet().stream()
                 .filter(entry -> entry.getValue().dueNanos() - nanos >= 0)
@@ -73,12 +73,12 @@ public final class RequestResults {
                 .isPresent());
     }
 
-    /** Waits until so many questions have ended. */
+    /** Waits until so many requests have ended. */
     public void awaitFirst(int count, Duration timeout) {
         await(count + " answers").atMost(timeout).until(() -> all.size() >= count);
     }
 
-    /** How long after that moment the first question that was due from then on was answered well. */
+    /** How long after that moment the first request that was due from then on was answered well. */
     public Duration firstSuccess(long sinceNanos) {
         return Duration.ofNanos(all.values().stream()
                 .filter(answer ->

@@ -21,15 +21,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A child program: many brokers that are nothing but their connections. Each is registered with every NameServer over a
- * connection of its own and then gives each of them a sign of life once a second: a third of them by registering again
- * (103), a third by asking for its data version (322), a third by a heartbeat (904). As brokers do, each waits for its answer before
- * it says more, and whoever was refused registers next. Each has an address of its own; a question there or on a connection
- * to a NameServer is answered as by a broker that does not know its code.
+ * Runs as a child process that simulates many brokers by their connections alone. Each is registered with every
+ * NameServer over a connection of its own and then sends each a heartbeat once a second: a third of the brokers by
+ * {@code REGISTER_BROKER} (code 103), a third by {@code QUERY_DATA_VERSION} (code 322), a third by {@code HEARTBEAT}
+ * (code 904). As brokers do, each waits for its answer before it says more, and whoever was refused registers next.
+ * Each has an address of its own; a probe there or on a connection to a NameServer is answered as by a broker that does
+ * not know its code.
  *
- * <p>Says {@code READY} once every registration is acknowledged by everybody, and every second {@code BEATS sent
- * answered refused lost}, all counted from the start: beats, answers to them, answers with a code or with news,
- * connections that ended. One thread.
+ * <p>Says {@code READY} once every registration is acknowledged by everybody, and every second
+ * {@code BEATS sent answered refused lost}, all counted from the start: beats, answers to them, answers with a code or
+ * with news, connections that ended. One thread.
  */
 public final class SimulatedBrokers {
     private static final int REGISTER = 103;
@@ -40,7 +41,7 @@ public final class SimulatedBrokers {
     private static final Pattern CODE = Pattern.compile("\"code\":(-?\\d+)");
 
     private final Selector selector = Selector.open();
-    private final List<Line> lines = new ArrayList<>();
+    private final List<NameServerConnection> lines = new ArrayList<>();
     private int registered;
     private long sent;
     private long answered;
@@ -80,14 +81,15 @@ public final class SimulatedBrokers {
             long due = begin + number * PERIOD_NANOS / FIRST_BEATS_PER_SECOND;
             for (String nameServer : nameServers) {
                 String[] parts = nameServer.split(":", 2);
-                lines.add(new Line(new InetSocketAddress(parts[0], Integer.parseInt(parts[1])), first, beat, due));
+                lines.add(new NameServerConnection(
+                        new InetSocketAddress(parts[0], Integer.parseInt(parts[1])), first, beat, due));
             }
         }
         boolean ready = false;
         long nextReport = begin;
         while (true) {
             long now = System.nanoTime();
-            for (Line line : lines) {
+            for (NameServerConnection line : lines) {
                 line.beatIfDue(now);
             }
             selector.select(this::serve, 5);
@@ -136,16 +138,16 @@ public final class SimulatedBrokers {
                 SocketChannel accepted = door.accept();
                 if (accepted != null) {
                     accepted.configureBlocking(false);
-                    accepted.register(selector, SelectionKey.OP_READ, new Asked(accepted));
+                    accepted.register(selector, SelectionKey.OP_READ, new ProbeConnection(accepted));
                 }
-            } else if (key.attachment() instanceof Line line) {
+            } else if (key.attachment() instanceof NameServerConnection line) {
                 line.serve(key);
             } else {
-                ((Asked) key.attachment()).serve();
+                ((ProbeConnection) key.attachment()).serve();
             }
         } catch (IOException ended) {
             key.cancel();
-            if (key.attachment() instanceof Line line) {
+            if (key.attachment() instanceof NameServerConnection line) {
                 line.ended();
             } else {
                 closeQuietly((SocketChannel) key.channel());
@@ -188,7 +190,7 @@ public final class SimulatedBrokers {
     }
 
     /** A connection of one broker to one NameServer. */
-    private final class Line {
+    private final class NameServerConnection {
         private final InetSocketAddress nameServer;
         private final byte[] first;
         private final byte[] beat;
@@ -200,7 +202,7 @@ public final class SimulatedBrokers {
         private Frames frames;
         private final Deque<ByteBuffer> unsent = new ArrayDeque<>();
 
-        Line(InetSocketAddress nameServer, byte[] first, byte[] beat, long due) {
+        NameServerConnection(InetSocketAddress nameServer, byte[] first, byte[] beat, long due) {
             this.nameServer = nameServer;
             this.first = first;
             this.beat = beat;
@@ -298,12 +300,12 @@ public final class SimulatedBrokers {
         }
     }
 
-    /** A connection on which somebody asks a broker. */
-    private static final class Asked {
+    /** A connection on which a node probes a broker. */
+    private static final class ProbeConnection {
         private final SocketChannel channel;
         private final Frames frames = new Frames();
 
-        Asked(SocketChannel channel) {
+        ProbeConnection(SocketChannel channel) {
             this.channel = channel;
         }
 

@@ -17,20 +17,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The requests that the other end of one connection sends, and who answers them by code. Event loop of the channel
- * only.
+ * Dispatches the requests that the server sends over one client connection to the answerer registered for their code.
+ * Event loop of the channel only.
  */
-final class AskedOfUs {
+final class InboundRequests {
     /** Whoever asks more without an answer is told that we are busy. */
     static final int UNANSWERED_MAX = 64;
 
-    private static final Logger LOG = LoggerFactory.getLogger(AskedOfUs.class);
+    private static final Logger LOG = LoggerFactory.getLogger(InboundRequests.class);
 
     private final Channel channel;
     private final Map<Integer, RequestAnswerer> answerers = new HashMap<>();
     private int unanswered;
 
-    AskedOfUs(Channel channel) {
+    InboundRequests(Channel channel) {
         this.channel = channel;
     }
 

@@ -16,18 +16,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * What this end asks the peer of one connection, and has no answer to yet. Event loop of the channel only.
+ * Tracks the requests that the server has sent to the peer of one connection until they are answered or time out. Event
+ * loop of the channel only.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel that fails says so by closing, which is watched
-final class PeerQuestions {
-    /** A peer that does not answer is asked no more: what is asked waits in buffers. */
+final class OutboundRequests {
+    /** No more requests are sent to a peer that leaves this many unanswered, since they would wait in buffers. */
     static final int UNANSWERED_MAX = 8;
 
     private final Channel channel;
     private final Consumer<ByteBuf> writer;
     private final Map<Integer, Pending> pending = new HashMap<>();
     private int lastOpaque;
-    private boolean heard;
+    private boolean peerHasSent;
 
     private record Pending(CompletableFuture<PeerAnswer> result, Future<?> deadline) {
         void end(PeerAnswer answer) {
@@ -37,18 +38,18 @@ final class PeerQuestions {
     }
 
     /** @param writer sends what it is given at once */
-    PeerQuestions(Channel channel, Consumer<ByteBuf> writer) {
+    OutboundRequests(Channel channel, Consumer<ByteBuf> writer) {
         this.channel = channel;
         this.writer = writer;
     }
 
-    /** A request of the peer came: its connection is past its beginning, and what it speaks is known. */
-    void peerSpoke() {
-        heard = true;
+    /** Records that the peer sent a request, so that any PROXY header and TLS handshake are over. */
+    void onPeerRequest() {
+        peerHasSent = true;
     }
 
     void ask(OutgoingRequest request, Duration timeout, CompletableFuture<PeerAnswer> result) {
-        if (!heard || !channel.isActive() || !channel.isWritable() || pending.size() >= UNANSWERED_MAX) {
+        if (!peerHasSent || !channel.isActive() || !channel.isWritable() || pending.size() >= UNANSWERED_MAX) {
             result.complete(PeerAnswer.UNKNOWN);
             return;
         }
@@ -60,8 +61,8 @@ final class PeerQuestions {
         send(request, opaque);
     }
 
-    /** Says something that wants no answer. */
-    void tell(OutgoingRequest request) {
+    /** Sends a request that needs no answer. */
+    void sendOneway(OutgoingRequest request) {
         if (channel.isActive()) {
             lastOpaque++;
             send(request, lastOpaque);
@@ -72,7 +73,7 @@ final class PeerQuestions {
         writer.accept(RequestEncoder.encode(channel.alloc(), HeaderForm.JSON, request, opaque));
     }
 
-    /** A response came; of what nobody asked, or asks no more, nothing follows. */
+    /** Records a response; one that matches no pending request is ignored. */
     void answered(int opaque) {
         end(opaque, PeerAnswer.ANSWERED);
     }
@@ -82,9 +83,9 @@ final class PeerQuestions {
     }
 
     private void end(int opaque, PeerAnswer answer) {
-        Pending question = pending.remove(opaque);
-        if (question != null) {
-            question.end(answer);
+        Pending request = pending.remove(opaque);
+        if (request != null) {
+            request.end(answer);
         }
     }
 

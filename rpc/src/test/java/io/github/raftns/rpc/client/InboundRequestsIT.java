@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What the holder of a connection answers to requests that come over it. */
-class AskedOfUsIT {
+class InboundRequestsIT {
     private static final int KNOWN = 29032;
 
     private static EventLoops loops;
@@ -119,12 +119,13 @@ class AskedOfUsIT {
             answers.add(new CompletableFuture<>());
             return answers.get(answers.size() - 1);
         });
-        for (int opaque = 1; opaque <= AskedOfUs.UNANSWERED_MAX + 1; opaque++) {
+        for (int opaque = 1; opaque <= InboundRequests.UNANSWERED_MAX + 1; opaque++) {
             server.send(ask(KNOWN, opaque, 0));
         }
 
-        assertThat(server.read().headerText()).contains("\"code\":2", "\"opaque\":" + (AskedOfUs.UNANSWERED_MAX + 1));
-        assertThat(answers).hasSize(AskedOfUs.UNANSWERED_MAX);
+        assertThat(server.read().headerText())
+                .contains("\"code\":2", "\"opaque\":" + (InboundRequests.UNANSWERED_MAX + 1));
+        assertThat(answers).hasSize(InboundRequests.UNANSWERED_MAX);
         answers.get(0).complete(Response.ok());
         assertThat(server.read().headerText()).contains("\"code\":0", "\"opaque\":1");
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Peers are asked over their own connections; the other side is a plain socket. */
-class PeerQuestionsIT {
+class OutboundRequestsIT {
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final Duration SHORT = Duration.ofMillis(50);
     private static final OutgoingRequest QUESTION = OutgoingRequest.of(20_001, Collections.emptySortedMap());
@@ -177,11 +177,11 @@ class PeerQuestionsIT {
             for (int i = 0; i < 20; i++) {
                 asked.add(ask(LONG));
             }
-            for (CompletableFuture<PeerAnswer> over : asked.subList(PeerQuestions.UNANSWERED_MAX, 20)) {
+            for (CompletableFuture<PeerAnswer> over : asked.subList(OutboundRequests.UNANSWERED_MAX, 20)) {
                 assertThat(result(over)).isEqualTo(PeerAnswer.UNKNOWN);
             }
             handler.calls.get(0).reply(Response.ok());
-            for (int i = 0; i < PeerQuestions.UNANSWERED_MAX; i++) {
+            for (int i = 0; i < OutboundRequests.UNANSWERED_MAX; i++) {
                 assertThat(asked.get(i)).isNotDone();
                 String question = peer.read().headerText();
                 assertThat(question).contains("\"code\":20001");
@@ -196,11 +196,11 @@ class PeerQuestionsIT {
     void whatWantsNoAnswerComesInOrderWithWhatIsAsked() throws IOException {
         try (RawPeer peer = heard(ServerLimits.defaults())) {
             Peer told = handler.opened.get(0);
-            for (int i = 0; i < PeerQuestions.UNANSWERED_MAX + 1; i++) {
-                told.tell(QUESTION.asOneway());
+            for (int i = 0; i < OutboundRequests.UNANSWERED_MAX + 1; i++) {
+                told.sendOneway(QUESTION.asOneway());
             }
             CompletableFuture<PeerAnswer> asked = ask(LONG);
-            for (int i = 0; i < PeerQuestions.UNANSWERED_MAX + 1; i++) {
+            for (int i = 0; i < OutboundRequests.UNANSWERED_MAX + 1; i++) {
                 assertThat(peer.read().headerText()).contains("\"code\":20001", "\"flag\":2");
             }
             String question = peer.read().headerText();
@@ -215,7 +215,8 @@ class PeerQuestionsIT {
         try (RawPeer peer = heard(ServerLimits.defaults())) {
             assertThatThrownBy(() -> handler.opened.get(0).ask(QUESTION.asOneway(), LONG))
                     .isInstanceOf(IllegalArgumentException.class);
-            assertThatThrownBy(() -> handler.opened.get(0).tell(QUESTION)).isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> handler.opened.get(0).sendOneway(QUESTION))
+                    .isInstanceOf(IllegalArgumentException.class);
             handler.calls.get(0).reply(Response.ok());
             assertThat(peer.read().headerText()).contains("\"opaque\":1");
         }
