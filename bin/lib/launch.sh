@@ -77,8 +77,8 @@ raftns_stale() {
   return 1
 }
 
-# set_aside MODULE: makes room for a build. Maven would write into the very files that running nodes have open, and leave those of
-# a former version beside the new ones.
+# set_aside MODULE: moves the built jars away before a build. Maven would overwrite files that running nodes have open,
+# and leave the jars of a former version beside the new ones.
 set_aside() {
   local target=$RAFTNS_HOME/$1/target there
   there=("$target"/raftns-*.jar)
@@ -92,7 +92,7 @@ set_aside() {
   fi
 }
 
-# bring_back MODULE: what was there, after a build that failed.
+# bring_back MODULE: restores the jars after a failed build.
 bring_back() {
   local target=$RAFTNS_HOME/$1/target there
   there=("$target"/former/*)
@@ -133,7 +133,7 @@ raftns_build() {
         bring_back "$module"
       done
       tail -n 30 "$RAFTNS_HOME/target/bin-build.log" >&2
-      die "the build failed; all it said is in $RAFTNS_HOME/target/bin-build.log"
+      die "the build failed; its full output is in $RAFTNS_HOME/target/bin-build.log"
     fi
     rm -rf "$RAFTNS_HOME"/{client,namesrv-raft}/target/former
     mv "$RAFTNS_HOME/target/bin-build.stamp.new" "$RAFTNS_HOME/target/bin-build.stamp"
@@ -155,26 +155,26 @@ ns_command() {
 NODE_MAIN=io.github.raftns.namesrv.node.NodeMain
 TRAINING_MAIN=io.github.raftns.namesrv.node.CdsTrainingRun
 
-# What the libraries of a node want of its JVM.
+# JVM flags that a node's libraries need.
 NODE_FLAGS=(
   -Dcom.google.protobuf.use_unsafe_pre22_gencode=true
   --add-opens=java.base/java.lang=ALL-UNNAMED
   --add-exports=java.base/sun.security.x509=ALL-UNNAMED
 )
 
-# archive_classes ARCHIVE CLASSPATH: has two nodes of a JVM of their own rehearse the coming of a broker, for the JVM to write down the
-# classes that it loaded as it has them in memory; once for each set of jars and each JVM. The archive appears when it is whole: the JVM
-# maps half a one without a word, and dies. Where none can be made, nodes start as well.
+# archive_classes ARCHIVE CLASSPATH: records a class data sharing archive from a short training run of two nodes, once
+# for each set of jars and each JVM. The archive is moved into place only when complete, because a JVM crashes on a
+# partial one. Nodes also start without an archive.
 archive_classes() (
-  local archive=$1 classpath=$2 home java made_of rehearsal='' port node peers
+  local archive=$1 classpath=$2 home java made_of training='' port node peers
   java=$(raftns_java)
   made_of=$(stat -Lc '%n %s %Y' "$java" "$(raftns_jar namesrv-raft)" "${archive%/*}"/lib/*.jar | cksum)
   if [[ -f $archive.of && $(< "$archive.of") == "$made_of" ]]; then
     exit 0
   fi
   home=$(mktemp -d "$archive.XXXXXX" 2> /dev/null) || exit 0
-  trap '[[ -z $rehearsal ]] || { kill "$rehearsal"; wait "$rehearsal"; } 2> /dev/null; rm -rf "$home"' EXIT
-  printf 'preparing quick starts of nodes ...\n' >&2
+  trap '[[ -z $training ]] || { kill "$training"; wait "$training"; } 2> /dev/null; rm -rf "$home"' EXIT
+  printf 'recording the class archive that speeds up node starts ...\n' >&2
   port=$((30000 + RANDOM % 2700)) # below those that outgoing connections get, above those of clusters and tests
   peers=1=127.0.0.1:$port:$((port + 1)),2=127.0.0.1:$((port + 3)):$((port + 4))
   for node in 1 2; do
@@ -191,18 +191,18 @@ END
   done
   timeout 60 "$java" "${NODE_FLAGS[@]}" -Xmx256m "-XX:ArchiveClassesAtExit=$home/classes" \
     -cp "$classpath" "$TRAINING_MAIN" "$home"/{1,2}.properties > "$home/log" 2>&1 &
-  rehearsal=$!
-  if wait "$rehearsal" && [[ -s $home/classes ]]; then
+  training=$!
+  if wait "$training" && [[ -s $home/classes ]]; then
     mv -f "$home/classes" "$archive"
   else
-    printf 'could not: %s\n' "$(tail -n 1 "$home/log")" >&2
+    printf 'no class archive was recorded, so nodes start more slowly: %s\n' "$(tail -n 1 "$home/log")" >&2
     rm -f "$archive"
   fi
-  rehearsal=''
+  training=''
   printf '%s\n' "$made_of" > "$archive.of"
 )
 
-# Whether this user's threads may have nice -5: root's may, and others' where their limit says 25 or more (20 less the nice value).
+# Whether this user's threads may have nice -5: root's may, and others' if their limit (20 - nice) is at least 25.
 may_be_urgent() {
   local limit
   limit=$(ulimit -e)
@@ -222,7 +222,7 @@ node_command() {
       archive_classes "$archive" "$classpath" || true
     fi
     if [[ -f $archive ]]; then
-      # one that does not fit, after a change of the JVM, say, is passed over; nobody needs to hear of it
+      # one that does not fit, after a change of the JVM, say, is silently ignored
       more=("-XX:SharedArchiveFile=$archive" -Xlog:cds=off -Xlog:cds+dynamic=off ${more[@]+"${more[@]}"})
     fi
   fi

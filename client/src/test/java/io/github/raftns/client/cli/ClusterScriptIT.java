@@ -50,14 +50,14 @@ class ClusterScriptIT {
             delimiter = '|',
             value = {
                 "frobnicate | unknown command 'frobnicate'",
-                "kill | 'kill' wants one node index",
-                "kill 1 2 | 'kill' wants one node index",
+                "kill | 'kill' needs one node index",
+                "kill 1 2 | 'kill' needs one node index",
                 "start 1 | 'start' takes no node index",
-                "start --nodes many | --nodes wants a number",
+                "start --nodes many | --nodes needs a number",
                 "start --nodes 0 | --nodes must be 1 to 15",
                 "start --port 80 | --port must be 1024 to 45520",
                 "start --frob | unknown option --frob",
-                "stop --follow | --follow goes with 'log' only"
+                "stop --follow | --follow applies only to 'log'"
             })
     void wrongUsageExitsWithTwoAndOneLine(String line, String mistake) throws IOException, InterruptedException {
         ClusterScript.Result result = cluster.run(line.split(" "));
@@ -75,7 +75,7 @@ class ClusterScriptIT {
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.err())
                 .isEqualToIgnoringNewLines(
-                        "cluster: there is no cluster in " + directory + "; 'cluster start' makes one");
+                        "cluster: there is no cluster in " + directory + "; 'cluster start' creates one");
     }
 
     @Test

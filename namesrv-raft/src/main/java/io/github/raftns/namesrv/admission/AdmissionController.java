@@ -8,14 +8,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Says at the door whether a request that outlives its event-loop turn may be worked on (design O1-O3). Each lane has
- * its own permits, so a storm of registrations takes none from goodbyes or administration, and a full lane sheds at
- * once instead of queueing.
+ * Admits or rejects each request that cannot be answered directly on its event loop. Each class of requests has its own
+ * permits, so a flood of registrations takes none from unregister or admin requests. A class without free permits
+ * rejects at once and does not queue.
  *
- * <p>What is answered inline holds nothing and needs no permit: lookups (never shed, design R5), heartbeats, and
- * renewals known to add nothing. A broker that is registered already finds some room that others cannot take: its first
- * renewal on a connection, or one that only the leader can answer, must be looked into as well. Any thread; the state is
- * one counter a lane.
+ * <p>Requests that are answered directly hold no memory and need no permit: lookups, heartbeats, and registrations that
+ * are known to be unchanged. A stock lookup is never rejected, because a stock producer reacts to any error by creating
+ * the topic on default brokers. Brokers that are already registered have a reserve that new ones cannot use, since
+ * their first registration on a connection, or one that only the leader can answer, needs a permit too.
+ *
+ * <p>Thread-safe; the state is one atomic counter per budget.
  */
 public final class AdmissionController {
     private final Budget registrations;
@@ -40,7 +42,7 @@ public final class AdmissionController {
         reservedBytes = new Budget(limits.reservedRegistrationBytes(), registrationsShed);
         waitingBytes = new Budget(limits.waitingBytes(), () -> {}); // its sender may be served without its body
         controls = new Budget(limits.controls(), metrics.sheds(OverloadSource.CONTROL));
-        controlBytes = new Budget(limits.heldBytes(), () -> {}); // whoever finds none is shed as one without a place
+        controlBytes = new Budget(limits.heldBytes(), () -> {}); // counted by the budget of slots
         listings = new Budget(limits.listings(), metrics.sheds(OverloadSource.LISTING));
         EventCounter nativesShed = metrics.sheds(OverloadSource.NATIVE);
         natives = new Budget(limits.natives(), nativesShed);
@@ -51,16 +53,17 @@ public final class AdmissionController {
     }
 
     /**
-     * For a registration that must be parsed: one place, and its bytes; its table's are asked for as it is unpacked.
+     * Admits a registration that must be parsed. The permit covers one slot and the body, and grows as the topic table
+     * is decoded.
      *
-     * @param bodyBytes as received
-     * @param registered whether its broker is in the table already, and may use the reserve
+     * @param bodyBytes the size as received
+     * @param registered whether its broker is registered already, and may use the reserve
      */
     public Optional<GrowingPermit> registration(int bodyBytes, boolean registered) {
         return registration(new Growing(registered), bodyBytes, 0);
     }
 
-    /** The same for one of a new broker that waits for others before it. None is too large for that. */
+    /** Admits a new broker's registration that must wait behind others. No body is too large for the waiting budget. */
     public Optional<GrowingPermit> waitingRegistration(int bodyBytes) {
         return registration(new Growing(false), bodyBytes, Math.min(bodyBytes, waitingBytes.max));
     }
@@ -73,7 +76,11 @@ public final class AdmissionController {
         return Optional.of(growing);
     }
 
-    /** @param bytes that it holds while it waits for the log */
+    /**
+     * Admits an unregister request or an admin write.
+     *
+     * @param bytes the memory that it holds while it waits for the log
+     */
     public Optional<Permit> control(int bytes) {
         return controls.take(1, controlBytes, bytes);
     }
@@ -102,28 +109,26 @@ public final class AdmissionController {
         return reads.take(1, readBytes, bytes);
     }
 
-    /** A native read is shed since it has waited too long already. */
+    /** Counts a native read that is rejected because it has already waited too long. */
     public void shedOldRead() {
         readsShed.add();
     }
 
-    /**
-     * A place among the registrations, and bytes for one of them. Used by one thread at a time; closed by any, once.
-     */
+    /** Holds the slot and the bytes of one registration. Used by one thread at a time; any thread may close it. */
     private final class Growing implements GrowingPermit {
-        private final Share places;
+        private final Share slots;
         private final Share bytes;
         private final Share waiting = new Share(waitingBytes, null);
         private long asked;
 
         Growing(boolean registered) {
-            this.places = new Share(registrations, registered ? reserved : null);
+            this.slots = new Share(registrations, registered ? reserved : null);
             this.bytes = new Share(registrationBytes, registered ? reservedBytes : null);
         }
 
         /** @param waits bytes that wait */
         synchronized boolean enter(long waits) {
-            return places.grow(1) && waiting.grow(waits);
+            return slots.grow(1) && waiting.grow(waits);
         }
 
         @Override
@@ -139,9 +144,9 @@ public final class AdmissionController {
 
         @Override
         public synchronized void close() {
-            bytes.giveBack();
-            waiting.giveBack();
-            places.giveBack();
+            bytes.release();
+            waiting.release();
+            slots.release();
         }
     }
 
@@ -170,11 +175,11 @@ public final class AdmissionController {
             return false;
         }
 
-        void giveBack() {
-            common.giveBack(ofCommon);
+        void release() {
+            common.release(ofCommon);
             ofCommon = 0;
             if (reserve != null) {
-                reserve.giveBack(ofReserve);
+                reserve.release(ofReserve);
                 ofReserve = 0;
             }
         }
@@ -195,19 +200,19 @@ public final class AdmissionController {
                 shed.add();
                 return Optional.empty();
             }
-            return Optional.of(once(() -> giveBack(amount)));
+            return Optional.of(once(() -> release(amount)));
         }
 
-        private static Permit once(Runnable giveBack) {
+        private static Permit once(Runnable release) {
             AtomicBoolean held = new AtomicBoolean(true);
             return () -> {
                 if (held.compareAndSet(true, false)) {
-                    giveBack.run();
+                    release.run();
                 }
             };
         }
 
-        /** Of both budgets, or of none. */
+        /** Takes from both budgets or from neither. */
         Optional<Permit> take(long amount, Budget other, long ofOther) {
             if (!other.tryTake(ofOther)) {
                 shed.add();
@@ -215,11 +220,11 @@ public final class AdmissionController {
             }
             Optional<Permit> own = take(amount);
             if (own.isEmpty()) {
-                other.giveBack(ofOther);
+                other.release(ofOther);
             }
             return own.map(permit -> once(() -> {
                 permit.close();
-                other.giveBack(ofOther);
+                other.release(ofOther);
             }));
         }
 
@@ -234,7 +239,7 @@ public final class AdmissionController {
             return true;
         }
 
-        void giveBack(long amount) {
+        void release(long amount) {
             taken.addAndGet(-amount);
         }
     }

@@ -1,12 +1,12 @@
 package io.github.raftns.namesrv.admission;
 
 /**
- * How much may be in flight at once on one node.
+ * Holds the limits on what may be in flight at once on one node.
  *
- * @param registrations 103 that are not known to add nothing, until they are answered
- * @param registrationBytes memory of those: their bodies as received, and the tables unpacked from them
- * @param waitingBytes of those, the bodies of new brokers that wait for others before them
- * @param controls goodbyes and administration that changes the state
+ * @param registrations unanswered {@code REGISTER_BROKER} requests (code 103) that are not known to be unchanged
+ * @param registrationBytes their memory: the bodies as received, and the tables decoded from them
+ * @param waitingBytes the part of that for bodies of new brokers that wait behind others
+ * @param controls unregister requests and admin writes
  * @param listings replies that list the state and that a worker must encode; low, as they delay the registrations
  *     behind them
  * @param natives native requests
@@ -28,10 +28,13 @@ public record AdmissionLimits(
 
     private static final long REGISTRATION_BYTES_MIN = 8L << 20;
 
-    /** What waits longer than its broker does was kept in vain; one without room must come again, after 30 s. */
+    /**
+     * Waiting bodies may take this part of the heap. One that outwaits its broker's timeout was kept in vain, but a
+     * rejected broker retries only after 30 s.
+     */
     private static final int WAITING_SHARE = 16;
 
-    /** Registrations of brokers that are in the table already may take this part more, both of places and of bytes. */
+    /** Registrations of brokers that are in the table already may take this part more, both of slots and of bytes. */
     private static final int RESERVE_SHARE = 8;
 
     /** What else waits may hold this part of what registrations may. */
@@ -72,7 +75,7 @@ public record AdmissionLimits(
         return registrations / RESERVE_SHARE;
     }
 
-    /** Of native reads that wait, and as much again of administration: whatever they hold besides a few names. */
+    /** Returns the bytes that waiting native reads may hold. Admin writes may hold as many again. */
     long heldBytes() {
         return Math.max(HELD_BYTES_MIN, registrationBytes / HELD_SHARE);
     }

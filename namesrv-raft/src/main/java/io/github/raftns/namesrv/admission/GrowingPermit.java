@@ -1,14 +1,14 @@
 package io.github.raftns.namesrv.admission;
 
-/** A permit for something whose size is only known as it is unpacked. Closing it gives everything back. */
+/** Admits a request whose size only becomes known as it is decoded. Closing it releases everything it has taken. */
 public interface GrowingPermit extends Permit {
     /**
-     * Takes more. What was taken stays taken when there is no room.
+     * Takes more bytes. What was taken before stays taken when this fails.
      *
-     * @return false when there is no room for it now
+     * @return false when the budget has too little left
      */
     boolean grow(long bytes);
 
-    /** Whether what was asked for can never fit, whoever else asks for nothing. */
+    /** Returns whether the bytes requested so far exceed the whole budget, so that a retry cannot succeed. */
     boolean isTooLarge();
 }

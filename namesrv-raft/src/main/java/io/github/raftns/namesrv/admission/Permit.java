@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.admission;
 
-/** The right to be worked on. Given back exactly once; giving it back again does nothing. Any thread. */
+/** Represents the capacity that one admitted request holds. Any thread may close it; a second close does nothing. */
 public interface Permit extends AutoCloseable {
     @Override
     void close();

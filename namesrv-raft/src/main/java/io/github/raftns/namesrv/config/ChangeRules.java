@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a running node may be told to change (request 318): the switches of the whole cluster, and nothing else. No key
- * of a single node changes while it runs, so nothing is ever written to a file, and no value can smuggle a line into
- * one. Immutable; any thread.
+ * Validates an {@code UPDATE_NAMESRV_CONFIG} request (code 318), which may change cluster settings and nothing else. No
+ * setting of a single node changes while it runs, so nothing is ever written to a file, and no value can inject a line
+ * into one. Immutable.
  */
 public final class ChangeRules {
-    /** What stock locks whatever the configuration says. */
+    /** The keys that the stock server locks whatever its configuration says. */
     private static final List<String> ALWAYS_LOCKED =
             List.of("configBlackList", "configStorePath", "kvConfigPath", "rocketmqHome");
 
@@ -33,9 +33,9 @@ public final class ChangeRules {
     }
 
     /**
-     * All that is to be changed; one wrong item and nothing is.
+     * Parses the requested changes. One invalid item fails all of them.
      *
-     * @throws ConfigFault with the reason on one line, for the first wrong key in their order
+     * @throws ConfigFault with a one-line reason for the first invalid key in sorted order
      */
     public SortedMap<ClusterSetting, Boolean> parseChanges(SortedMap<String, String> properties) throws ConfigFault {
         SortedMap<ClusterSetting, Boolean> changes = new TreeMap<>();

@@ -1,6 +1,8 @@
 package io.github.raftns.namesrv.config;
 
-/** A configuration that cannot be used. The message is one line: what, where, and what was expected. */
+/**
+ * Signals a configuration that cannot be used. The one-line message says what is wrong, where, and what was expected.
+ */
 public final class ConfigFault extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -25,8 +25,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Reads a properties file (UTF-8) into a {@link NodeConfig}, or says in one line what is wrong with it. TLS, which this
- * file says nothing of, is as the stock server has it by default; see {@link TlsProperties}.
+ * Reads a properties file (UTF-8) into a {@link NodeConfig}, or says in one line what is wrong with it. The file has no
+ * TLS settings: the result has the stock server's defaults until {@link TlsProperties} is applied.
  */
 public final class ConfigFile {
     private static final Duration PROBING_LEAST = Duration.ofSeconds(2);
@@ -37,8 +37,8 @@ public final class ConfigFile {
     private static final int HTTP_PORT_OFFSET = 20_000;
 
     /**
-     * The table's part of the heap. Rows with short names take several times their weight in memory, there is a second
-     * table while a snapshot is loaded, and bodies are encoded from it.
+     * The default quota is the heap divided by this. Rows with short names take several times their counted size in
+     * memory, a second table exists while a snapshot is loaded, and reply bodies are encoded from it.
      */
     private static final int TABLE_HEAP_SHARE = 16;
 
@@ -63,7 +63,7 @@ public final class ConfigFile {
      * Reads a file.
      *
      * @param home where the data directory goes when the file names none
-     * @param system properties of the process, for what operators of the stock server say there
+     * @param system properties of the process, for the stock settings that are made there
      * @throws ConfigFault when it cannot be read or holds a wrong value
      */
     public static NodeConfig read(Path file, Path home, Properties system) throws ConfigFault {
@@ -86,7 +86,7 @@ public final class ConfigFile {
         return read.config(home);
     }
 
-    /** What holds without a file: a cluster of one on the stock port. */
+    /** Returns the configuration that applies without a file: a cluster of one on the stock port. */
     public static NodeConfig defaults(Path home, Properties system) throws ConfigFault {
         return new ConfigFile("the defaults", new Properties(), system).config(home);
     }
@@ -154,44 +154,44 @@ public final class ConfigFile {
 
     private Duration electionTimeout() throws ConfigFault {
         Duration ofProfile = value(Settings.PROFILE).electionTimeout();
-        Optional<Duration> said = optional(Settings.ELECTION_TIMEOUT);
-        if (said.isEmpty()) {
+        Optional<Duration> explicit = optional(Settings.ELECTION_TIMEOUT);
+        if (explicit.isEmpty()) {
             effective.put(Settings.ELECTION_TIMEOUT.key(), ofProfile.toMillis() + "ms");
         }
-        return said.orElse(ofProfile);
+        return explicit.orElse(ofProfile);
     }
 
     private long tableBytesMax() throws ConfigFault {
         long share = Math.max(TABLE_BYTES_LEAST, Runtime.getRuntime().maxMemory() / TABLE_HEAP_SHARE);
-        Optional<Integer> said = optional(Settings.TABLE_BYTES_MAX);
-        long bytes = said.isPresent() ? said.get() : share;
+        Optional<Integer> explicit = optional(Settings.TABLE_BYTES_MAX);
+        long bytes = explicit.isPresent() ? explicit.get() : share;
         effective.put(Settings.TABLE_BYTES_MAX.key(), Long.toString(bytes));
         return bytes;
     }
 
     /**
-     * Whoever has raised the stock server's limit has done it by a system property; our own key outdoes it. That may be
-     * more than can be told from TLS, and whoever raised it so far only wanted no limit, so it is taken down and warned
-     * of.
+     * Operators raise the stock server's frame limit with a system property, which applies unless our own key is set. A
+     * frame above our upper bound could not be told from a TLS handshake. Such a high value only means "no limit", so
+     * it is lowered with a warning.
      */
     private int frameBytesMax() throws ConfigFault {
         Setting<Integer> setting = Settings.FRAME_BYTES_MAX;
         String stock = system.getProperty(STOCK_FRAME_LIMIT, "");
-        if (stock.isBlank() || !said(setting.key()).isEmpty()) {
+        if (stock.isBlank() || !rawValue(setting.key()).isEmpty()) {
             return value(setting);
         }
         try {
             int bytes = Integer.parseInt(stock.trim());
             int taken = setting.parse(Integer.toString(Math.min(bytes, Values.FRAME_BYTES_MAX)));
             if (taken < bytes) {
-                warnings.add("system property " + STOCK_FRAME_LIMIT + "=" + bytes + " is taken for " + taken
+                warnings.add("system property " + STOCK_FRAME_LIMIT + "=" + bytes + " is lowered to " + taken
                         + ": a frame of 352 MiB begins as a TLS handshake does");
             }
             effective.put(setting.key(), Integer.toString(taken));
             return taken;
         } catch (NumberFormatException | ConfigFault wrong) {
             throw new ConfigFault(
-                    "system property " + STOCK_FRAME_LIMIT + "=" + Printable.excerpt(stock) + ", taken for "
+                    "system property " + STOCK_FRAME_LIMIT + "=" + Printable.excerpt(stock) + ", which stands in for "
                             + setting.key() + ", is wrong; expected a number of bytes, at least 65536",
                     wrong);
         }
@@ -226,7 +226,7 @@ public final class ConfigFile {
     private SortedMap<ClusterSetting, Boolean> clusterSettings() throws ConfigFault {
         SortedMap<ClusterSetting, Boolean> clusterSettings = new TreeMap<>();
         for (ClusterSetting setting : ClusterSetting.values()) {
-            if (!said(setting.key()).isEmpty()) {
+            if (!rawValue(setting.key()).isEmpty()) {
                 clusterSettings.put(setting, value(Setting.of(setting)));
             }
         }
@@ -248,7 +248,7 @@ public final class ConfigFile {
     private int derivedPort(int listenPort, int offset) throws ConfigFault {
         if (listenPort + offset > 65_535) {
             throw new ConfigFault(source + ": listenPort " + listenPort + " + " + offset
-                    + " is no port; name raft.peers and raft.httpPort, or take a listenPort of at most "
+                    + " is above 65535; set raft.peers and raft.httpPort, or use a listenPort of at most "
                     + (65_535 - HTTP_PORT_OFFSET));
         }
         return listenPort + offset;
@@ -282,7 +282,7 @@ public final class ConfigFile {
         }
         if (members.size() % 2 == 0) {
             warnings.add(source + ": " + members.size() + " nodes survive no more failures than " + (members.size() - 1)
-                    + " would; take an odd number");
+                    + " would; use an odd number");
         }
         return warnings;
     }
@@ -296,8 +296,8 @@ public final class ConfigFile {
     }
 
     private <T> Optional<T> optional(Setting<T> setting) throws ConfigFault {
-        String said = said(setting.key());
-        String text = said.isEmpty() ? setting.defaultText() : said;
+        String explicit = rawValue(setting.key());
+        String text = explicit.isEmpty() ? setting.defaultText() : explicit;
         if (text.isEmpty()) {
             return Optional.empty();
         }
@@ -311,7 +311,7 @@ public final class ConfigFile {
     }
 
     /** Empty for a key that is absent, and for one without a value. */
-    private String said(String key) {
+    private String rawValue(String key) {
         String text = properties.getProperty(key, "");
         return text.isBlank() ? "" : text;
     }

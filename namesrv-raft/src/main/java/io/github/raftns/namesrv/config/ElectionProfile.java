@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** How soon a cluster gives its leader up (decision 51). */
+/** Selects the election timeout, which is how long a cluster waits before it replaces a silent leader. */
 enum ElectionProfile {
     /** For machines that are shared, or collect garbage for long. */
     STEADY(Duration.ofSeconds(1)),

@@ -3,9 +3,9 @@ package io.github.raftns.namesrv.config;
 import java.time.Duration;
 
 /**
- * What the node demands of itself.
+ * Holds the thresholds of a node's checks of its own health.
  *
- * @param stuckAfter how long a vital part may stand still
- * @param minFreeBytes of the data directory's file system; 0 = not watched
+ * @param stuckAfter how long a vital thread may make no progress
+ * @param minFreeBytes the least free space on the data directory's file system; 0 disables the check
  */
 public record HealthConfig(Duration stuckAfter, long minFreeBytes) {}

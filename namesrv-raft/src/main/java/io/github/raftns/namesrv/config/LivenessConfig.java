@@ -3,12 +3,13 @@ package io.github.raftns.namesrv.config;
 import java.time.Duration;
 
 /**
- * When a broker's silence has consequences.
+ * Holds the times after which a silent broker is probed and fenced.
  *
- * @param reportInterval how often a follower reports whom it heard, and a leader judges leases
- * @param probeAfter how long a broker is silent before the leader asks it
- * @param fenceAfter how long it is silent to both, on a proven path, before it is fenced; zero = never
- * @param disconnectGrace how long it may take to come back, or to answer, once its last connection has been closed
+ * @param reportInterval how often a follower reports heartbeats and the leader checks leases
+ * @param probeAfter how long a broker is silent before the leader probes it
+ * @param fenceAfter how long a broker that has answered probes before may send no heartbeat and answer no probe until
+ *     it is fenced; zero means never
+ * @param disconnectGrace how long a broker has to reconnect or answer a probe after its last connection closed
  */
 public record LivenessConfig(
         Duration reportInterval, Duration probeAfter, Duration fenceAfter, Duration disconnectGrace) {}

@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds what somebody who mistyped a word most likely meant, if it was mistyped at all. */
+/** Suggests the known key that a mistyped one most likely stands for. */
 final class NearestWord {
     /** What is longer was not mistyped, and comparing takes time in proportion. */
     private static final int LENGTH_MAX = 64;
@@ -14,7 +14,7 @@ final class NearestWord {
 
     private NearestWord() {}
 
-    /** The end of a sentence about a word nobody knows: the one that was meant, or nothing when none is like it. */
+    /** Returns the suggestion to append to an "unknown key" message, or an empty string when no key is close. */
     static String hint(String typed, Collection<String> words) {
         return to(typed, words)
                 .map(nearest -> "; the nearest known one is " + nearest)

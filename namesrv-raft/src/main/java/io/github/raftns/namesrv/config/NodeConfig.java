@@ -14,20 +14,20 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * The whole configuration of one node, checked.
+ * Holds the validated configuration of one node.
  *
  * @param clusterId empty for a cluster of one that has no id yet: its data directory gets one at the first start
  * @param self one of {@code members}
- * @param bindAddress where the remoting and HTTP ports listen; the Raft port listens on the member's own host alone
- * @param httpPort 0 = none
- * @param maxStaleness without word from a leader for this long, topics unknown here are no longer answered "not found"
- * @param serveStaleFor how old the last word from a leader may be for a node to start serving without one
- * @param frameBytesMax of one remoting frame
- * @param inflatedBytesMax of one compressed registration body
- * @param tableBytesMax weight that the whole table may have while this node leads
- * @param tls of the remoting port
- * @param clusterSettings of the whole cluster, as far as the file says them: what a new cluster begins with
- * @param effective every key with the text that holds, sorted, for printing: secrets are masked
+ * @param bindAddress where the remoting and HTTP ports listen; the Raft port listens only on the member's own host
+ * @param httpPort 0 means none
+ * @param maxStaleness after this long without a leader, the node stops answering "no such topic"
+ * @param serveStaleFor how old the last leader contact may be for a node to start serving without a leader
+ * @param frameBytesMax the largest remoting frame
+ * @param inflatedBytesMax the largest compressed registration body after decompression
+ * @param tableBytesMax the quota on the replicated state while this node leads
+ * @param tls the TLS settings of the remoting port
+ * @param clusterSettings those that the file sets explicitly; they are the initial values of a new cluster
+ * @param effective every key with its effective value, for printing; secrets are masked
  * @param warnings what the operator should know about the file, one line each
  */
 public record NodeConfig(

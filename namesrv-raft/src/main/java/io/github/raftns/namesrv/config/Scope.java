@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.config;
 
-/** Where a key acts. */
+/** Says where a configuration key takes effect. */
 enum Scope {
-    /** On the node whose file says it, from its start to its end. */
+    /** On the node that reads the file, until it stops. */
     NODE("node"),
-    /** On the whole cluster: the file says what a new cluster begins with, after that the log rules (design D15). */
+    /** On the whole cluster. The file sets the value of a new cluster; after that the replicated value applies. */
     CLUSTER("cluster"),
     /**
      * Nowhere: a key of the stock server without a counterpart here, accepted so that an existing file can be used as
@@ -18,7 +18,7 @@ enum Scope {
         this.text = text;
     }
 
-    /** As the manual says it. */
+    /** Returns the scope as docs/reference/configuration.md writes it. */
     String text() {
         return text;
     }

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.config;
 
 import java.util.Locale;
 
-/** Keeps secrets out of everything that is printed: the answer to 319, {@code -p}, messages. */
+/** Masks secrets in messages, in the output of {@code -p} and in the reply to {@code GET_NAMESRV_CONFIG} (code 319). */
 final class Secrets {
     static final String MASK = "******";
 

@@ -4,10 +4,10 @@ import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.rpc.model.Printable;
 
 /**
- * One key of the configuration file.
+ * Describes one key of the configuration file and parses its values.
  *
  * @param key as written in the file
- * @param defaultText what holds when the key is absent or empty, in the form of the file; empty = no value, or one that
+ * @param defaultText the value when the key is absent or empty, in the form of the file; empty = no value, or one that
  *     follows from other keys
  * @param form what a value must look like, for error messages and the manual
  * @param why for a key without effect: why it has none; else empty

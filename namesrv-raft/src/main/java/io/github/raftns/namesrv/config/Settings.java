@@ -13,14 +13,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/** Every key that the configuration file may hold: the stock server's, and ours under {@code raft.}. */
+/**
+ * Declares every key of the configuration file: those of the stock server, and ours under {@code raft.}. A test checks
+ * docs/reference/configuration.md against it.
+ */
 final class Settings {
     private static final Map<String, Setting<?>> ALL = new TreeMap<>();
 
     private static final int WATER_MARK_MAX = 1 << 30;
-    private static final String WATER_MARK = "a number of bytes, 0 to " + WATER_MARK_MAX + "; 0 = the server's own";
+    private static final String WATER_MARK = "a number of bytes, 0 to " + WATER_MARK_MAX + "; 0 selects the default";
 
-    // ---- the stock server's, as far as they act here
+    // ---- stock keys that take effect here
     static final Setting<String> BIND_ADDRESS =
             add(Setting.of("bindAddress", "0.0.0.0", "an address", Values::address));
     static final Setting<Integer> LISTEN_PORT = add(Setting.of("listenPort", "9876", Values.PORT, Values::port));
@@ -64,7 +67,7 @@ final class Settings {
     static final Setting<Duration> ELECTION_TIMEOUT = add(Setting.of(
             "raft.electionTimeout",
             "",
-            Values.ELECTION_TIMEOUT + "; default as raft.profile has it",
+            Values.ELECTION_TIMEOUT + "; the default is set by raft.profile",
             Values::electionTimeout));
     static final Setting<Duration> SNAPSHOT_INTERVAL =
             add(Setting.of("raft.snapshotInterval", "30m", "a duration from 1s to 24h", Values::snapshotInterval));
@@ -90,45 +93,45 @@ final class Settings {
     static final Setting<Duration> STUCK_AFTER =
             add(Setting.of("raft.stuckAfter", "5s", Values.DURATION, Values::positiveDuration));
     static final Setting<Long> MIN_FREE_BYTES =
-            add(Setting.of("raft.minFreeBytes", "256m", Values.SPACE + "; 0 = not watched", Values::space));
+            add(Setting.of("raft.minFreeBytes", "256m", Values.SPACE + "; 0 disables the check", Values::space));
 
-    // ---- the stock server's that have no counterpart here
+    // ---- stock keys without effect
     static final Setting<String> KV_CONFIG_PATH =
-            noEffect("kvConfigPath", "", "key-value items are replicated and lie in raft.dataDir");
+            noEffect("kvConfigPath", "", "key-value items are replicated and stored in raft.dataDir");
     static final Setting<String> CONFIG_STORE_PATH =
-            noEffect("configStorePath", "", "nothing is ever written to a configuration file");
+            noEffect("configStorePath", "", "a node never writes a configuration file");
 
     static {
         for (ClusterSetting setting : ClusterSetting.values()) {
             add(Setting.of(setting));
         }
         noEffect("rocketmqHome", "", "nothing is read from there");
-        noEffect("productEnvName", "center", "there is no cluster test");
+        noEffect("productEnvName", "center", "there is no cluster test mode");
         noEffectFlag("clusterTest", false, "unknown topics are never looked up elsewhere");
         noEffectFlag("enableControllerInNamesrv", false, "a node runs no controller for brokers");
-        String lanes = "requests are answered on event loops and by workers that follow the processors";
-        noEffectNumber("clientRequestThreadPoolNums", 8, lanes);
-        noEffectNumber("clientRequestThreadPoolQueueCapacity", 50_000, lanes);
-        noEffectNumber("defaultThreadPoolNums", 16, lanes);
-        noEffectNumber("defaultThreadPoolQueueCapacity", 10_000, lanes);
-        noEffectNumber("serverWorkerThreads", 8, lanes);
-        noEffectNumber("serverCallbackExecutorThreads", 0, lanes);
-        noEffectNumber("scanNotActiveBrokerInterval", 5_000, "the leader judges leases every raft.reportInterval");
-        noEffectNumber("unRegisterBrokerQueueCapacity", 3_000, "a goodbye is answered once it is done, and not queued");
-        String knows = "a node opens its port only once it knows what the cluster knows";
-        noEffectFlag("needWaitForService", false, knows);
-        noEffectNumber("waitSecondsForService", 45, knows);
-        noEffectNumber("serverOnewaySemaphoreValue", 256, "each lane of requests has its own permits");
-        noEffectNumber("serverAsyncSemaphoreValue", 64, "each lane of requests has its own permits");
+        String pools = "thread pools are sized by the number of processors";
+        noEffectNumber("clientRequestThreadPoolNums", 8, pools);
+        noEffectNumber("clientRequestThreadPoolQueueCapacity", 50_000, pools);
+        noEffectNumber("defaultThreadPoolNums", 16, pools);
+        noEffectNumber("defaultThreadPoolQueueCapacity", 10_000, pools);
+        noEffectNumber("serverWorkerThreads", 8, pools);
+        noEffectNumber("serverCallbackExecutorThreads", 0, pools);
+        noEffectNumber("scanNotActiveBrokerInterval", 5_000, "the leader checks leases every raft.reportInterval");
+        noEffectNumber("unRegisterBrokerQueueCapacity", 3_000, "an unregister request is answered once it is applied");
+        String catchUp = "a node opens its port only after it has caught up";
+        noEffectFlag("needWaitForService", false, catchUp);
+        noEffectNumber("waitSecondsForService", 45, catchUp);
+        noEffectNumber("serverOnewaySemaphoreValue", 256, "each class of requests has its own limit");
+        noEffectNumber("serverAsyncSemaphoreValue", 64, "each class of requests has its own limit");
         noEffectNumber("serverSocketSndBufSize", 0, "the operating system sizes the buffer");
         noEffectNumber("serverSocketRcvBufSize", 0, "the operating system sizes the buffer");
-        noEffectFlag("serverNettyWorkerGroupEnable", true, "decoding is done on event loops");
+        noEffectFlag("serverNettyWorkerGroupEnable", true, "requests are decoded on the event loops");
         noEffectFlag("serverPooledByteBufAllocatorEnable", true, "buffers are always pooled");
-        noEffectFlag("useEpollNativeSelector", false, "epoll is used wherever the platform has it");
-        String stop = "a stop on SIGTERM is always graceful and has bounds of its own";
+        noEffectFlag("useEpollNativeSelector", false, "epoll is used wherever it is available");
+        String stop = "a stop on SIGTERM is always graceful and has fixed time limits";
         noEffectFlag("enableShutdownGracefully", false, stop);
         noEffectNumber("shutdownWaitTimeSeconds", 30, stop);
-        noEffectFlag("useTLS", false, "it is of the stock server's own client");
+        noEffectFlag("useTLS", false, "it configures the stock server's outgoing connections");
     }
 
     private Settings() {}

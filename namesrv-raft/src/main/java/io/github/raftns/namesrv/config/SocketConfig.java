@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.config;
 
 /**
- * What the file says of the remoting port's sockets and threads.
+ * Holds the socket and thread settings of the remoting port.
  *
  * @param selectorThreads event loops that serve connections
- * @param writeBufferLow 0 = the server's own
- * @param writeBufferHigh 0 = the server's own
+ * @param writeBufferLow in bytes; 0 selects the default
+ * @param writeBufferHigh in bytes; 0 selects the default
  */
 public record SocketConfig(int backlog, int selectorThreads, int writeBufferLow, int writeBufferHigh) {}

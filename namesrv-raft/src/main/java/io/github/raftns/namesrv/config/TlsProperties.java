@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,9 +23,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Reads what the stock server's properties say of TLS, from where the stock server reads them: system properties, and
- * over them, except for the mode, the file that {@code tls.config.file} names. Where the stock server shrugs at a
- * value, this says in one line what is wrong with it.
+ * Reads the TLS settings from where the stock server reads them: system properties, overridden (except for the mode) by
+ * the file that {@code tls.config.file} names. An invalid value, which the stock server would ignore, is refused with a
+ * one-line message.
  */
 public final class TlsProperties {
     private static final String DEFAULT_FILE = "/etc/rocketmq/tls.properties";
@@ -57,8 +58,8 @@ public final class TlsProperties {
     private static final Setting<List<String>> CIPHERS = list("tls.ciphers", "cipher suites, separated by commas");
 
     static {
-        // of stock clients and brokers, which may share the file
-        String theirs = "a node uses TLS as a server alone";
+        // These belong to stock clients and brokers, which may share the file.
+        String theirs = "a node uses only the server's TLS settings";
         for (String key : List.of("certPath", "keyPath", "keyPassword", "authServer", "trustCertPath")) {
             add(Setting.withoutEffect("tls.client." + key, "", Values.TEXT, theirs, text -> text));
         }
@@ -92,12 +93,17 @@ public final class TlsProperties {
         boolean named = !system.getProperty(CONFIG_FILE.key(), "").isBlank();
         Path path = named ? CONFIG_FILE.parse(system.getProperty(CONFIG_FILE.key())) : defaultFile;
         Properties file = new Properties();
-        if (named || !Files.notExists(path)) { // one that is there but not for us may ask for more than the defaults
+        if (named || !Files.notExists(path)) { // an unreadable file may demand more than the defaults
             file = read(path);
         }
         TlsProperties properties = new TlsProperties(system, file, path.toString());
         TlsSettings settings = properties.settings();
         return config.withTls(settings, properties.warnings);
+    }
+
+    /** Returns every TLS property, by key. */
+    static Map<String, Setting<?>> all() {
+        return Collections.unmodifiableMap(KNOWN);
     }
 
     private static Properties read(Path path) throws ConfigFault {
@@ -124,7 +130,7 @@ public final class TlsProperties {
         if (value(TEST_MODE)) {
             if (mode != TlsMode.DISABLED && (chain.isPresent() || key.isPresent())) {
                 warnings.add(TEST_MODE.key() + " is true (the default), so " + CHAIN.key() + " and " + KEY.key()
-                        + " are not used: the certificate is one that nobody can verify");
+                        + " are not used: the node uses a self-signed certificate");
             }
             return new TlsSettings(mode, Optional.empty(), ClientCertificates.NONE, false, protocols, ciphers);
         }
@@ -177,8 +183,8 @@ public final class TlsProperties {
 
     private static <T> Optional<T> optional(Setting<T> setting, String source, Properties properties)
             throws ConfigFault {
-        String said = properties.getProperty(setting.key(), "");
-        String text = said.isBlank() ? setting.defaultText() : said;
+        String explicit = properties.getProperty(setting.key(), "");
+        String text = explicit.isBlank() ? setting.defaultText() : explicit;
         try {
             return text.isEmpty() ? Optional.empty() : Optional.of(setting.parse(text));
         } catch (ConfigFault wrong) {

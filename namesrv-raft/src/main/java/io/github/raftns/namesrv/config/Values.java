@@ -12,15 +12,18 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 
-/** The forms that values of the configuration file can have. Every reader throws {@link IllegalArgumentException}. */
+/**
+ * Parses the values of the configuration file, and describes their forms for error messages. Every parser throws
+ * {@link IllegalArgumentException} for an invalid text.
+ */
 final class Values {
     static final String PORT = "a port number, 1 to 65535";
     static final String OPTIONAL_PORT = "a port number, 1 to 65535, or 0 for none";
     static final String DURATION = "a duration: a number and ms, s, m or h, like 500ms or 10s, up to 8760h";
     static final String ELECTION_TIMEOUT = "a duration from 50ms to 1m";
-    static final String SIZE = "a size in bytes, with k, m or g if you like, like 64m, from 64k to 1g";
-    static final String FRAME_SIZE = "a size in bytes, with k, m or g if you like, like 16m, from 64k to 351m";
-    static final String SPACE = "a size in bytes, with k, m or g if you like, like 256m, from 0 to 1000000g";
+    static final String SIZE = "a size in bytes, with an optional k, m or g, like 64m, from 64k to 1g";
+    static final String FRAME_SIZE = "a size in bytes, with an optional k, m or g, like 16m, from 64k to 351m";
+    static final String SPACE = "a size in bytes, with an optional k, m or g, like 256m, from 0 to 1000000g";
     static final String FLAG = "true or false";
     static final String WHOLE_NUMBER = "a whole number";
     static final String TEXT = "text of one line";
@@ -116,14 +119,14 @@ final class Values {
     }
 
     /**
-     * Long enough for a member to dial a broker while it is asked about it, and short enough for a lease's end to be
-     * judged within two seconds.
+     * Must be long enough for a member to dial a broker during a liveness query, and short enough for an expired lease
+     * to be noticed within two seconds.
      */
     static Duration reportInterval(String text) {
         return within(Duration.ofMillis(400), Duration.ofMillis(600), text);
     }
 
-    /** A heartbeat goes each tenth of it, and none needs less than some milliseconds. */
+    /** Raft heartbeats are sent ten times per timeout, and each needs a few milliseconds. */
     static Duration electionTimeout(String text) {
         return within(Duration.ofMillis(50), Duration.ofMinutes(1), text);
     }
@@ -153,7 +156,7 @@ final class Values {
         return Math.toIntExact(bytes);
     }
 
-    /** Of a disk. */
+    /** Parses an amount of disk space. */
     static long space(String text) {
         long bytes = bytes(text);
         if (bytes < 0 || bytes > 1_000_000L << 30) {

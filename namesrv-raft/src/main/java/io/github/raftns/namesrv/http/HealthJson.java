@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.http;
 import io.github.raftns.namesrv.metrics.Health;
 import java.util.stream.Collectors;
 
-/** What {@code /livez} says. */
+/** Writes the JSON body of {@code /livez}. */
 final class HealthJson {
     private HealthJson() {}
 

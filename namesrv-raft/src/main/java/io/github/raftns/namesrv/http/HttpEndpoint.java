@@ -12,10 +12,12 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /**
- * Answers machines: {@code GET /livez}, {@code GET /readyz} (200 or 503, and JSON that says why), {@code GET /metrics}
- * (Prometheus text), and {@code GET /rocketmq/nsaddr}, the address list that clients poll. A few daemon threads of its
- * own, so that a busy node still answers, and so does one with a client that stalls: a request is read on the thread
- * that answers it. How long a client may take for that is a system property of the JDK, which {@code node} sets.
+ * Serves a node's HTTP port: {@code GET /livez} and {@code GET /readyz} (200 or 503, with JSON that says why),
+ * {@code GET /metrics} (Prometheus text) and {@code GET /rocketmq/nsaddr}, the address list that clients poll.
+ *
+ * <p>It has its own daemon threads, so that a busy node still answers. There are several because a request is read on
+ * the thread that answers it, and a stalled client must not block the others. The time a client may take is a JDK
+ * system property, which {@code NodeProcess} sets.
  */
 public final class HttpEndpoint implements AutoCloseable {
     /** Connections waiting to be accepted; a handful of probes and scrapers. */
@@ -40,7 +42,7 @@ public final class HttpEndpoint implements AutoCloseable {
     /**
      * Starts listening.
      *
-     * @param health asked at each {@code /livez}; must not block, nor must anything that can be stuck
+     * @param health asked at each {@code /livez}; must not block or depend on a thread that can be stuck
      * @param readiness asked at each {@code /readyz}; must not block
      * @param metrics asked at each {@code /metrics}
      * @param addresses asked at each {@code /rocketmq/...}; must not block
@@ -80,7 +82,7 @@ public final class HttpEndpoint implements AutoCloseable {
         executor.shutdownNow();
     }
 
-    /** @param path an expression for the whole of it */
+    /** @param path a regular expression for the whole path */
     private static void answer(HttpExchange exchange, String path, int status, String type, String text)
             throws IOException {
         boolean exact = exchange.getRequestURI().getPath().matches(path);

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.http;
 
-/** Texts as they stand between quotes in JSON. */
+/** Escapes text for use inside a JSON string. */
 final class JsonText {
     private JsonText() {}
 

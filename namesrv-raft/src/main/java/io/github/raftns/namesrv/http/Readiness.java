@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.http;
 import java.util.Objects;
 
 /**
- * Whether lookups are served, and why not.
+ * Says whether clients should use this node and, if not, why. It is the body of {@code /readyz}.
  *
  * @param why empty when ready
  * @param role of the node in its cluster

@@ -1,6 +1,8 @@
 /**
- * The HTTP port: health and meters for machines.
+ * Serves a node's health checks, metrics and address list over HTTP.
  *
- * <p>Owns its server and a few threads. May know {@code observe}, {@code leadership} and {@code view}.
+ * <p>{@code HttpEndpoint} accepts a request and calls the supplier that the node gave it for that path.
+ * {@code Readiness} and {@code HealthJson} write the JSON bodies. The endpoint has a few threads of its own and keeps
+ * no other state.
  */
 package io.github.raftns.namesrv.http;

@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.metrics;
 
-/** The leader's word on a heartbeat that this node would not answer alone. */
+/** Labels the leader's response to a heartbeat that this node could not acknowledge by itself. */
 public enum ConfirmationResult {
-    /** The registration stands. */
+    /** The broker is still registered. */
     STANDS,
-    /** It has gone, and its broker is made to register again. */
+    /** The registration is gone, and the broker is made to register again. */
     GONE,
-    /** None in time. */
+    /** The leader did not respond in time. */
     NO_WORD
 }

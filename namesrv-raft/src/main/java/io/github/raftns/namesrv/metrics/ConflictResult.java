@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.metrics;
 
-/** What became of a broker's claim to a name or id that another broker holds. */
+/** Labels the result of a broker's claim to a name or id that another broker holds. */
 public enum ConflictResult {
     /** The holder keeps it: names are strict, or the holder has the later state version. */
     REFUSED,

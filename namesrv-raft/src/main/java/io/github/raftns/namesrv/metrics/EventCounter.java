@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.metrics;
 
-/** One counter, looked up once and cheap to raise. Any thread. */
+/** Increments one counter without looking it up again. Thread-safe. */
 public interface EventCounter {
     void add();
 }

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.metrics;
 import java.util.List;
 
 /**
- * Whether a node makes progress.
+ * Says whether all vital threads of a node make progress.
  *
  * @param stuck the parts that do not, empty for a node that is alive
  */
@@ -17,7 +17,7 @@ public record Health(List<Stuck> stuck) {
     /**
      * A part that makes no progress.
      *
-     * @param millis since when, as far as the watchdog was awake to see it
+     * @param millis for how long, not counting time in which the watchdog itself was paused
      */
     public record Stuck(String part, long millis) {}
 

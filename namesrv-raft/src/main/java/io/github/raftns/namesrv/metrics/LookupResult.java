@@ -1,16 +1,16 @@
 package io.github.raftns.namesrv.metrics;
 
-/** How a lookup ended. */
+/** Labels how a route lookup ended. */
 public enum LookupResult {
     FOUND,
-    /** Native: the asker has the route already. */
+    /** The native client has the route already. */
     NOT_CHANGED,
     /** Answered with "no such topic". */
     UNKNOWN_TOPIC,
-    /** Native: unknown here, and this node is not sure: the asker is told to ask another one. */
+    /** The topic is unknown here, but this node may be stale, so the native client must ask another node. */
     UNSURE,
-    /** Unknown here while this node was not sure: held first; ends as one of the others too. */
+    /** The topic was unknown while this node might be stale, so the reply was delayed. Counted again when it ends. */
     HELD,
-    /** Held, and its connection closed in the end. */
+    /** The reply was delayed, and the connection was closed in the end. */
     CLOSED
 }

@@ -10,10 +10,7 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
-/**
- * The registry behind {@code /metrics}, with the JVM's own meters in it. Made and closed by the composition root. Any
- * thread.
- */
+/** Holds the Prometheus registry behind {@code /metrics}, including the standard JVM metrics. Thread-safe. */
 public final class MetricsRegistry implements AutoCloseable {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final JvmGcMetrics collections = new JvmGcMetrics();

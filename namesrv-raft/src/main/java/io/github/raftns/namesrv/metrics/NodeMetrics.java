@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * What a node counts. Every counter exists from the start, so that a scrape shows zeros instead of gaps, and raising
- * one looks no tag up. Any thread.
+ * Counts the events of one node for {@code /metrics}. Every counter exists from the start, so that a scrape shows zeros
+ * instead of gaps and an increment needs no label lookup. A test checks docs/reference/metrics.md against what a node
+ * exports. Thread-safe.
  */
 public final class NodeMetrics {
     private final MeterRegistry registry;
@@ -42,50 +43,65 @@ public final class NodeMetrics {
         transitions = counters(
                 Transition.class,
                 "raftns.transitions",
-                "What happened to registrations while this node led",
+                "Changes of broker state while this node was the leader",
                 "transition");
         confirmations = counters(
-                ConfirmationResult.class, "raftns.confirmations", "Heartbeats put to the leader by its word", "result");
+                ConfirmationResult.class,
+                "raftns.confirmations",
+                "Broker heartbeats checked with the leader, by result",
+                "result");
         brokerConflicts = counters(
-                ConflictResult.class, "raftns.broker.conflicts", "Brokers that claim the name of another", "result");
-        notices = counters(NoticeResult.class, "raftns.notices", "Notices (905) to brokers, one a recipient", "result");
+                ConflictResult.class,
+                "raftns.broker.conflicts",
+                "Brokers that claimed the name of another, by result",
+                "result");
+        notices = counters(
+                NoticeResult.class,
+                "raftns.notices",
+                "NOTIFY_MIN_BROKER_ID_CHANGE (905) messages, one for each recipient",
+                "result");
         watchMessages = counters(WatchMessage.class, "raftns.watch.messages", "Messages to watchers of routes", "kind");
-        sheds = counters(OverloadSource.class, "raftns.sheds", "Requests shed at once by lane", "lane");
-        progresses = counters(Progress.class, "raftns.watchdog", "Parts of the node that stuck or moved again", "to");
-        spaceLevels = counters(SpaceLevel.class, "raftns.space", "Changes of the free space's level", "to");
+        sheds = counters(
+                OverloadSource.class,
+                "raftns.sheds",
+                "Requests rejected because of overload, by class of request",
+                "lane");
+        progresses = counters(
+                Progress.class, "raftns.watchdog", "Times a vital thread became stuck or made progress again", "to");
+        spaceLevels = counters(SpaceLevel.class, "raftns.space", "Changes of the free disk space level", "to");
         forwards = Counter.builder("raftns.forwards")
-                .description("Changes forwarded to the leader")
+                .description("Writes and heartbeat confirmations forwarded to the leader")
                 .register(registry);
         reportFailures = Counter.builder("raftns.report.failures")
-                .description("Reports of signs of life that no leader accepted")
+                .description("Heartbeat reports of this node that no leader accepted")
                 .register(registry);
         leasesPostponed = Counter.builder("raftns.leases.postponed")
-                .description("Times that all leases were pushed back for a pause of this node")
+                .description("Times this leader extended all leases because its own process had paused")
                 .register(registry);
         tableFull = Counter.builder("raftns.table.refusals")
-                .description("Changes refused because the table would outgrow its bound")
+                .description("Writes that this leader refused because of raft.tableBytesMax")
                 .register(registry);
         sessionsEvicted = Counter.builder("raftns.sessions.evicted")
-                .description("Sessions ended by this leader because nobody used them")
+                .description("Idle write sessions that this leader ended")
                 .register(registry);
         isolations = Counter.builder("raftns.isolations")
-                .description("Times that this node sent its clients away, as it heard no leader")
+                .description("Times this node disconnected its clients because it had no leader")
                 .register(registry);
         isolationClosed = Counter.builder("raftns.isolation.closed")
-                .description("Clients' connections closed for that")
+                .description("Connections closed because this node had no leader")
                 .register(registry);
         certificatesRenewed = certificates("renewed");
         certificatesRefused = certificates("refused");
     }
 
-    /** Counters that nobody reads, for what is none of the node's work. */
+    /** Returns counters that are not exported, for requests that are not real traffic. */
     public static NodeMetrics discarding() {
         return new NodeMetrics(new SimpleMeterRegistry());
     }
 
     private Counter certificates(String result) {
         return Counter.builder("raftns.tls.reloads")
-                .description("Changes of the certificate's files by result")
+                .description("Changes of the TLS certificate files, by result")
                 .tag("result", result)
                 .register(registry);
     }
@@ -106,12 +122,12 @@ public final class NodeMetrics {
         confirmations.get(result).increment();
     }
 
-    /** This node sends its clients away. */
+    /** Counts that this node has lost the leader and disconnects its clients. */
     public void isolated() {
         isolations.increment();
     }
 
-    /** One of them. */
+    /** Counts one connection closed because this node has no leader. */
     public void isolationClosed() {
         isolationClosed.increment();
     }
@@ -124,12 +140,12 @@ public final class NodeMetrics {
         notices.get(result).increment(recipients);
     }
 
-    /** A watcher is told something, or did not say that it heard it. */
+    /** Counts a message to a watcher, or one that it did not acknowledge. */
     public void watchMessage(WatchMessage kind) {
         watchMessages.get(kind).increment();
     }
 
-    /** A watched part got stuck, or goes on. */
+    /** Counts a vital thread that became stuck or made progress again. */
     public void progress(Progress progress) {
         progresses.get(progress).increment();
     }
@@ -169,12 +185,12 @@ public final class NodeMetrics {
         sessionsEvicted.increment();
     }
 
-    /** The counter of what this lane shed. */
+    /** Returns the counter of requests that this source rejected because of overload. */
     public EventCounter sheds(OverloadSource source) {
         return sheds.get(source)::increment;
     }
 
-    /** A value that is read when somebody scrapes; it must be cheap and must not block. */
+    /** Registers a value that is read at each scrape; it must be cheap and must not block. */
     public void gauge(String name, String description, Supplier<Number> value) {
         Gauge.builder(name, value)
                 .description(description)
@@ -182,7 +198,7 @@ public final class NodeMetrics {
                 .register(registry);
     }
 
-    /** One counter for each of its kinds, there from the start. */
+    /** Registers one counter for each constant, whose lower-case name is the label value. */
     private <E extends Enum<E>> Map<E, Counter> counters(Class<E> kinds, String name, String description, String tag) {
         Map<E, Counter> counters = new EnumMap<>(kinds);
         for (E kind : kinds.getEnumConstants()) {

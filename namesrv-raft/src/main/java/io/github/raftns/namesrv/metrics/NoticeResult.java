@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.metrics;
 
-/** What became of a notice (905) to one broker. */
+/** Labels the result of sending {@code NOTIFY_MIN_BROKER_ID_CHANGE} (code 905) to one broker. */
 public enum NoticeResult {
-    /** The socket took it; nobody says whether it arrived. */
+    /** It was written to the socket. The request is one-way, so its arrival is unknown. */
     SENT,
-    /** The broker's address is none, was not reached in time, or ended the connection. */
+    /** The broker's address is invalid or was not reached in time, or the broker closed the connection. */
     FAILED,
     /** Too many were waiting. */
     DROPPED

@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.metrics;
 
-/** Where work was shed. */
+/** Labels the class of a request that was rejected because of overload. */
 public enum OverloadSource {
-    /** Registrations that are not known to add nothing. */
+    /** Registrations that are not known to be unchanged. */
     REGISTRATION,
-    /** Goodbyes. */
+    /** {@code UNREGISTER_BROKER} requests and admin writes. */
     CONTROL,
     /** Whole lists that a worker must encode. */
     LISTING,
@@ -12,6 +12,6 @@ public enum OverloadSource {
     NATIVE,
     /** Native reads that wait for freshness, and native lookups that came too late to be worth an answer. */
     READ,
-    /** The leader's desk. */
+    /** Requests that the leader's controller rejected. */
     DESK
 }

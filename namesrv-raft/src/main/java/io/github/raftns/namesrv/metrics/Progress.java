@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.metrics;
 
-/** What became of a watched part of the node. */
+/** Labels a change in the progress of a thread that the watchdog checks. */
 public enum Progress {
-    /** It stands still for too long. */
+    /** It has made no progress for too long. */
     STUCK,
-    /** It goes on after it was stuck. */
+    /** It makes progress again. */
     MOVING
 }

@@ -1,14 +1,14 @@
 package io.github.raftns.namesrv.metrics;
 
-/** What became of a registration, as the node that was asked saw it. */
+/** Labels the result of a {@code REGISTER_BROKER} request on the node that received it. */
 public enum RegistrationResult {
-    /** Known to add nothing by its bytes; not parsed, nothing logged. */
+    /** Recognised as unchanged by its fingerprint; not parsed, and nothing is written to the log. */
     RENEWAL_RECOGNISED,
-    /** Parsed, compared, found to add nothing; nothing logged. */
+    /** Parsed and found to be unchanged; nothing is written to the log. */
     RENEWAL_PARSED,
     /** Applied. */
     CHANGED,
-    /** Judged and refused, or not readable. */
+    /** Invalid or unreadable, and refused. */
     REFUSED,
     /** Not done in time, no leader, overload. */
     FAILED

@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.metrics;
 
-/** How much room the data directory has. */
+/** Classifies the free disk space of the data directory. */
 public enum SpaceLevel {
     ENOUGH,
-    /** Somebody should look; the node works as ever. */
+    /** An operator should act; the node still works normally. */
     LOW,
     /** The node gives its leadership up and says that it is not ready; it goes on answering lookups. */
     SHORT

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.metrics;
 
-/** Sees by looking again and again whether a {@link WatchedSection} is stuck in one and the same piece of work. One thread. */
+/** Detects by polling that a {@link WatchedSection} is stuck in one piece of work. Used by one thread. */
 public final class StallDetector {
     private final WatchedSection section;
     private long seen;
@@ -10,7 +10,7 @@ public final class StallDetector {
         this.seen = section.steps();
     }
 
-    /** Whether the piece that was under way at the last look is so still. */
+    /** Returns whether the piece of work that was running at the previous call is still running. */
     public boolean isStalled() {
         boolean busy = section.busy(); // before the steps: when these are as they were, it was busy all the while
         long steps = section.steps();

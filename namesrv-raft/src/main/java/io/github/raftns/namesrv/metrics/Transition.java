@@ -1,25 +1,27 @@
 package io.github.raftns.namesrv.metrics;
 
-/** What happens to a broker's registration, as the leader sees it, and to the guard that holds verdicts back. */
+/** Labels a change of a broker's state as the leader sees it, or a change of self-preservation. */
 public enum Transition {
     /** A registration that was not there before. */
     UP,
-    /** It hangs, and answers leave it out. */
+    /** The broker is silent, and routes leave it out. */
     FENCED,
-    /** It lives again. */
+    /** A fenced broker is alive again. */
     UNFENCED,
     /** Its lease ran out. */
     EXPIRED,
-    /** Its peers closed every channel, and nothing answered at its address. */
+    /** The broker closed all its connections, and nothing answered at its address. */
     HUNG_UP,
-    /** Not heard since the leadership began, and its address refuses connections. */
+    /** It has sent no heartbeat under this leader, and its address refuses connections. */
     REFUSED,
-    /** It left by its own word, or a newer registration took its place. */
+    /** It unregistered, or a newer registration replaced it. */
     LEFT,
-    /** A verdict that the machine refused: its broker has registered anew, or the term has passed. */
+    /** The state machine refused an expiry or fence, because the broker had registered again or the term had ended. */
     VERDICT_REFUSED,
-    /** A verdict without word of its fate; reached anew while it holds. */
+    /** The outcome of an expiry or fence is unknown. It is proposed again if it still applies. */
     VERDICT_UNDECIDED,
+    /** Self-preservation began: too many brokers are silent at once for them to be evicted. */
     GUARD_ON,
+    /** Self-preservation ended. */
     GUARD_OFF
 }

@@ -1,13 +1,13 @@
 package io.github.raftns.namesrv.metrics;
 
-/** What watchers of routes were told. */
+/** Labels the kind of a message to a client that watches routes. */
 public enum WatchMessage {
     /** Topics whose routes changed. */
     CHANGES,
-    /** The beginning of a full picture: a new watch, or one that this node could not go on with. */
+    /** The first part of all watched routes, for a watch that is new or cannot be resumed. */
     PICTURE,
-    /** How far the node is, and no more. */
+    /** A keepalive that carries only the node's applied index. */
     BEAT,
-    /** One of these that no answer came to; the connection was closed. */
+    /** A message that the watcher did not answer; its connection was closed. */
     UNANSWERED
 }

@@ -3,9 +3,9 @@ package io.github.raftns.namesrv.metrics;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A stretch of work that must come to an end, as its thread marks it: so that somebody else can see that it does not.
- * It reads no clock; whoever watches has one. Marked by one thread at a time, read by any: were there two inside, one
- * that is stuck would hide behind the other.
+ * Lets a thread mark the start and end of its work, so that another thread can detect that the work is stuck. It reads
+ * no clock; the observer has one. Any thread may read it, but only one may be inside at a time, since a second one's
+ * progress would hide that the first is stuck.
  */
 public final class WatchedSection {
     private final AtomicLong begun = new AtomicLong();
@@ -26,7 +26,7 @@ public final class WatchedSection {
         begun.incrementAndGet();
     }
 
-    /** Whether work is under way. */
+    /** Returns whether work is in progress. */
     public boolean busy() {
         return ended.get() != begun.get();
     }

@@ -30,15 +30,18 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * A cluster in one process, for some seconds: a broker with a large table comes to every node, repeats itself, is looked up,
- * changes while the leadership is handed over, and goes. The start scripts have the JVM write down the classes that this took, so
- * that no node searches for any when a hundred brokers come to it at once, or when it takes office (decision 58). Main thread.
+ * Runs a small cluster in one process for a few seconds, so that the JVM can record a class data sharing (CDS) archive.
+ * The start scripts give that archive to every node, which then need not load classes while hundreds of brokers
+ * register or when it becomes leader.
+ *
+ * <p>A broker with a large table registers with every node, repeats its registration and is looked up. It then changes
+ * during leadership transfers and unregisters. Runs on the main thread.
  */
 final class CdsTrainingRun {
-    /** For a start, an election and all that is asked, on a machine that has much else to do. */
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    /** Long enough for a start, an election and any request on a busy machine. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
-    /** So many that it is offered to the leader before it is read, and waits for its turn there. */
+    /** Has enough topics that its registration is first offered to the leader by hash, and is queued there. */
     private static final SyntheticBroker BROKER = new SyntheticBroker(3_000);
 
     private static final int REPEATS = 3;
@@ -49,17 +52,16 @@ final class CdsTrainingRun {
     private CdsTrainingRun() {}
 
     /**
-     * Takes the configuration file of each node. Exits with 0 when everything was answered as it should be; else the last
-     * line says why not.
+     * Takes the configuration file of each node. Exits with 0 when every request got the expected reply; otherwise the
+     * last line of output says why.
      */
-    @SuppressWarnings(
-            "IllegalCatch") // whatever it was, one line says so, and no thread that was left keeps the process
+    @SuppressWarnings("IllegalCatch") // report any failure in one line, and exit even if threads remain
     public static void main(String[] configurations) {
         int code = 0;
         try {
             run(Stream.of(configurations).map(Path::of).toList());
         } catch (Exception failure) {
-            System.err.println("rehearsal: " + failure);
+            System.err.println("training run: " + failure);
             code = 1;
         }
         System.exit(code);
@@ -72,15 +74,15 @@ final class CdsTrainingRun {
      * @throws Exception when a node cannot start or go on, or a request is not answered with success
      */
     static void run(List<Path> configurations) throws Exception {
-        CdsTrainingRun rehearsal = new CdsTrainingRun();
+        CdsTrainingRun training = new CdsTrainingRun();
         try {
-            rehearsal.play(configurations);
+            training.train(configurations);
         } finally {
-            rehearsal.close();
+            training.close();
         }
     }
 
-    private void play(List<Path> files)
+    private void train(List<Path> files)
             throws ConfigFault, StartRefused, IOException, InterruptedException, ExecutionException, TimeoutException {
         List<NodeConfig> configurations = new ArrayList<>();
         List<NameServerNode> nodes = new ArrayList<>();
@@ -89,27 +91,28 @@ final class CdsTrainingRun {
             configurations.add(config);
             nodes.add(start(config));
         }
-        all(nodes.stream().map(node -> node.serving().toCompletableFuture()).toList());
+        awaitAll(
+                nodes.stream().map(node -> node.serving().toCompletableFuture()).toList());
 
-        EventLoops loops = opened(EventLoops.start("rehearsal", 1));
-        SystemTime time = opened(new SystemTime("rehearsal-timer"));
+        EventLoops loops = opened(EventLoops.start("training", 1));
+        SystemTime time = opened(new SystemTime("training-timer"));
         RpcClient client = opened(new RpcClient(loops, time, ClientLimits.defaults()));
         List<RpcConnection> connections = new ArrayList<>();
         for (NodeConfig config : configurations) {
             HostPort address =
                     new HostPort(config.bindAddress(), config.self().remoting().port());
-            connections.add(client.connect(address, PATIENCE).get());
+            connections.add(client.connect(address, TIMEOUT).get());
         }
         for (int i = 0; i < REPEATS; i++) {
-            ask(connections, BROKER.registration());
+            sendToAll(connections, BROKER.registration());
         }
-        ask(
+        sendToAll(
                 connections,
                 OutgoingRequest.of(
                         RequestCode.LOOKUP_ROUTE,
                         new TreeMap<>(Map.of("topic", BROKER.topic(0).value()))));
         changeWhileLeadersChange(nodes, connections);
-        ask(connections, BROKER.goodbye());
+        sendToAll(connections, BROKER.unregistration());
         for (NodeConfig config : configurations) {
             for (String page : List.of("readyz", "metrics")) {
                 read(URI.create("http://" + config.bindAddress() + ":" + config.httpPort() + "/" + page));
@@ -117,7 +120,7 @@ final class CdsTrainingRun {
         }
     }
 
-    /** By way of each node; a small table, which is at the leader before that has a successor. */
+    /** Sends changes through each node. The table is small, so that it reaches the leader before the transfer ends. */
     private void changeWhileLeadersChange(List<NameServerNode> nodes, List<RpcConnection> connections)
             throws InterruptedException, ExecutionException, TimeoutException {
         SyntheticBroker broker = new SyntheticBroker(1);
@@ -125,8 +128,8 @@ final class CdsTrainingRun {
             for (int i = 0; i < REPEATS; i++) {
                 broker = broker.grown();
                 nodes.forEach(node -> node.replication().giveLeadershipUp());
-                // a refusal is no fault here: on a busy machine an election may outlast the hold of a registration
-                all(List.of(connection.send(broker.registration(), PATIENCE)));
+                // A refusal is fine: on a busy machine an election may take longer than a registration waits.
+                awaitAll(List.of(connection.send(broker.registration(), TIMEOUT)));
             }
         }
     }
@@ -139,11 +142,11 @@ final class CdsTrainingRun {
                 (reason, cause) -> fault.completeExceptionally(new IllegalStateException(reason, cause))));
     }
 
-    private void ask(List<RpcConnection> nodes, OutgoingRequest request)
+    private void sendToAll(List<RpcConnection> nodes, OutgoingRequest request)
             throws InterruptedException, ExecutionException, TimeoutException {
         List<CompletableFuture<IncomingResponse>> answers =
-                nodes.stream().map(node -> node.send(request, PATIENCE)).toList();
-        all(answers);
+                nodes.stream().map(node -> node.send(request, TIMEOUT)).toList();
+        awaitAll(answers);
         for (CompletableFuture<IncomingResponse> answer : answers) {
             if (!answer.get().isSuccess()) {
                 throw new IllegalStateException("request " + request.code() + " was answered with code "
@@ -152,15 +155,15 @@ final class CdsTrainingRun {
         }
     }
 
-    private void all(List<? extends CompletableFuture<?>> futures)
+    private void awaitAll(List<? extends CompletableFuture<?>> futures)
             throws InterruptedException, ExecutionException, TimeoutException {
         CompletableFuture.anyOf(fault, CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new)))
-                .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     private static void read(URI page) throws IOException {
         URLConnection connection = page.toURL().openConnection();
-        connection.setReadTimeout((int) PATIENCE.toMillis());
+        connection.setReadTimeout((int) TIMEOUT.toMillis());
         try (var text = connection.getInputStream()) {
             text.readAllBytes();
         }

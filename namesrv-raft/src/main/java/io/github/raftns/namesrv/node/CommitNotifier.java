@@ -7,17 +7,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets the followers show changed routes as soon as their leader does. A follower learns that its last entry is committed
- * with the next entry or heartbeat, a tenth of the election timeout later; a read index, which the leader puts to itself
- * here, sends heartbeats now. One is under way at a time, and one more follows for what changed meanwhile. Any thread.
+ * Makes followers apply route changes as soon as their leader has.
+ *
+ * <p>A follower normally learns that an entry is committed from the next entry or Raft heartbeat, up to a tenth of the
+ * election timeout later. A read index request on the leader sends heartbeats at once, so this class issues one. At
+ * most one is in flight, and one more follows for the changes made meanwhile. Thread-safe.
  */
 final class CommitNotifier {
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final BooleanSupplier leads;
     private final ReadBarrier barrier;
-    /** Changes since the question that is under way, that one's own included; 0 when none is. */
-    private final AtomicInteger untold = new AtomicInteger();
+    /** Counts the changes since the request in flight began, including the one that caused it; 0 when idle. */
+    private final AtomicInteger pendingChanges = new AtomicInteger();
 
     CommitNotifier(BooleanSupplier leads, ReadBarrier barrier) {
         this.leads = leads;
@@ -26,18 +28,18 @@ final class CommitNotifier {
 
     /** Returns at once. */
     void routesChanged() {
-        if (leads.getAsBoolean() && untold.getAndIncrement() == 0) {
-            tell();
+        if (leads.getAsBoolean() && pendingChanges.getAndIncrement() == 0) {
+            sendHeartbeats();
         }
     }
 
-    private void tell() {
-        int toldOf = untold.get();
-        barrier.await(ReadPolicy.LINEARIZABLE, PATIENCE).whenComplete((none, unanswered) -> {
+    private void sendHeartbeats() {
+        int covered = pendingChanges.get();
+        barrier.await(ReadPolicy.LINEARIZABLE, TIMEOUT).whenComplete((none, unanswered) -> {
             if (unanswered != null) {
-                untold.set(0); // the next heartbeat tells
-            } else if (!untold.compareAndSet(toldOf, 0)) {
-                tell();
+                pendingChanges.set(0); // the next regular heartbeat carries the commit index
+            } else if (!pendingChanges.compareAndSet(covered, 0)) {
+                sendHeartbeats();
             }
         });
     }

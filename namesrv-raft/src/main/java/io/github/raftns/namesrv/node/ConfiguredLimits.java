@@ -11,7 +11,7 @@ import io.github.raftns.rpc.codec.BodyLimits;
 import io.github.raftns.rpc.server.ServerLimits;
 import java.util.UUID;
 
-/** What a configuration says, in the terms of the rooms that keep to it; their own defaults where it says nothing. */
+/** Translates a {@link NodeConfig} into the limits of each component, keeping their defaults for everything else. */
 final class ConfiguredLimits {
     private ConfiguredLimits() {}
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The node's configuration behind the door. Immutable; any thread. */
+/** Lets the request handlers show this node's configuration and validate changes to it. Immutable. */
 final class ConfiguredNode implements NodeConfiguration {
     private final SortedMap<String, String> effective;
     private final ChangeRules rules;

@@ -17,23 +17,24 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A node's own directory and the identity written in it (design D10): which cluster, which node at which Raft address,
- * which directory. A node never starts on a directory of another node or cluster, and two processes never share one.
+ * Guards a node's data directory with a lock and an identity file, which names the cluster, the node, its Raft address
+ * and the directory. A node never starts on the directory of another node or cluster, and two processes never share
+ * one.
  *
  * <p>{@link #inspect} changes nothing; {@link #claim} creates what is missing and holds the lock until {@link #close}.
- * Main thread.
+ * Used on the main thread.
  */
 final class DataDirectory implements AutoCloseable {
     private static final String IDENTITY = "identity.properties";
     /** What a crash during the very first start may leave beside the lock. */
-    private static final String UNBORN_IDENTITY = IDENTITY + ".tmp";
+    private static final String UNFINISHED_IDENTITY = IDENTITY + ".tmp";
 
     private static final String FORMAT = "1";
 
     /**
-     * Who asks.
+     * The node that wants to use the directory.
      *
-     * @param clusterId empty when the cluster of one takes whatever id the directory has
+     * @param clusterId empty when a cluster of one takes whatever id the directory has
      * @param hasPeers whether its cluster has other nodes
      */
     record Owner(Optional<UUID> clusterId, Member self, boolean hasPeers) {
@@ -149,16 +150,16 @@ final class DataDirectory implements AutoCloseable {
         String nodeId = identity.getProperty("nodeId", "");
         if (!nodeId.equals(owner.self().id().value())) {
             throw new StartRefused("data directory " + path + " belongs to node '" + nodeId + "', not to node '"
-                    + owner.self().id() + "'");
+                    + owner.self().id() + "'; check raft.nodeId and raft.dataDir");
         }
         String clusterText = identity.getProperty("clusterId", "");
         try {
             UUID clusterId = UUID.fromString(clusterText);
             if (owner.clusterId().isPresent() && !owner.clusterId().get().equals(clusterId)) {
                 throw new StartRefused("data directory " + path + " belongs to cluster " + clusterId
-                        + ", not to cluster " + owner.clusterId().get());
+                        + ", not to cluster " + owner.clusterId().get() + "; check raft.clusterId and raft.dataDir");
             }
-            refuseAnotherPlace(path, identity, owner);
+            refuseChangedMembership(path, identity, owner);
             return Optional.of(clusterId);
         } catch (IllegalArgumentException notAnId) {
             throw new StartRefused(file + " has no readable clusterId: '" + clusterText + "'", notAnId);
@@ -166,14 +167,14 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Peers know a node by its Raft address: under another one, or alone, it would be a stranger with a member's
-     * memory.
+     * Peers know a node by its Raft address. Under another address, or alone, it would use a member's log and vote
+     * without being that member.
      */
-    private static void refuseAnotherPlace(Path path, Properties identity, Owner owner) throws StartRefused {
+    private static void refuseChangedMembership(Path path, Properties identity, Owner owner) throws StartRefused {
         String raftAddress = identity.getProperty("raftAddress", "");
         if (!raftAddress.equals(owner.self().raft().toString())) {
             throw new StartRefused("data directory " + path + " belongs to the node whose Raft address is "
-                    + raftAddress + ", not " + owner.self().raft());
+                    + raftAddress + ", not " + owner.self().raft() + "; check raft.peers and raft.dataDir");
         }
         boolean hadPeers = Boolean.parseBoolean(identity.getProperty("peers", ""));
         if (hadPeers && !owner.hasPeers()) {
@@ -187,11 +188,11 @@ final class DataDirectory implements AutoCloseable {
     private static void refuseForeignContent(Path path) throws StartRefused {
         try (Stream<Path> content = Files.list(path)) {
             Optional<String> foreign = content.map(file -> file.getFileName().toString())
-                    .filter(name -> !name.equals(DirectoryLock.FILE_NAME) && !name.equals(UNBORN_IDENTITY))
+                    .filter(name -> !name.equals(DirectoryLock.FILE_NAME) && !name.equals(UNFINISHED_IDENTITY))
                     .findFirst();
             if (foreign.isPresent()) {
                 throw new StartRefused("data directory " + path + " has no " + IDENTITY + " but is not empty: it holds "
-                        + foreign.get());
+                        + foreign.get() + "; set raft.dataDir to an empty or new directory");
             }
         } catch (IOException unreadable) {
             throw new StartRefused(
@@ -209,7 +210,7 @@ final class DataDirectory implements AutoCloseable {
     private static void removeEmpty(Path path) {
         try {
             Files.deleteIfExists(path.resolve(DirectoryLock.FILE_NAME));
-            Files.deleteIfExists(path.resolve(UNBORN_IDENTITY));
+            Files.deleteIfExists(path.resolve(UNFINISHED_IDENTITY));
             Files.deleteIfExists(path);
         } catch (IOException leftBehind) {
             // The refusal that led here says what is wrong with the directory; there is nothing to add to it.

@@ -18,32 +18,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this node's file says of the switches of the whole cluster (design D15): what a new cluster begins with, and no
- * more.
+ * Writes the cluster settings from this node's configuration file to the log of a new cluster. The file supplies
+ * initial values only; once a setting is in the replicated state, that value applies.
  *
- * <pre>
- * a switch that the file says
- *   the state has not set it ---- this node leads ----> proposed, to be set unless somebody sets it first
- *                            '--- it does not --------> waits for the leader's file, or for its own office
- *   the state has set it, to the same value ----------> done
- *   the state has set it, to the other value ---------> done; warned of, once a start: the log rules
- * </pre>
+ * <p>For each setting in the file:
  *
- * <p>Judged only from a state that has caught up. All on the timer thread, but for the end of a proposal.
+ * <ul>
+ *   <li>If the state does not have it and this node leads, it is proposed, and takes effect unless it is set first.
+ *   <li>If the state does not have it and this node follows, it waits for the leader's value or to become leader.
+ *   <li>If the state has the same value, nothing happens.
+ *   <li>If the state has the other value, one warning is logged per start.
+ * </ul>
+ *
+ * <p>Only a state that has caught up is compared. Everything but the completion of a proposal runs on the timer thread.
  */
 final class InitialSettings {
     private static final Logger LOG = LoggerFactory.getLogger(InitialSettings.class);
 
-    private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     /**
-     * The rooms and ports it stands on.
+     * The components that it uses.
      *
-     * @param caughtUp whether the view was once up to date with the cluster
+     * @param caughtUp whether the view has been up to date with the cluster at some time
      * @param warn takes one line for the operator
      */
     record Ports(
-            RouteViewHolder window,
+            RouteViewHolder views,
             LeadershipWatch leadership,
             BooleanSupplier caughtUp,
             Proposer proposer,
@@ -51,51 +52,52 @@ final class InitialSettings {
             Consumer<String> warn) {}
 
     private final Ports ports;
-    private final SortedMap<ClusterSetting, Boolean> open; // said here, and not yet found in the state; timer thread
+    private final SortedMap<ClusterSetting, Boolean> pending; // in the file, but not yet in the state; timer thread
     private volatile boolean proposing;
 
-    /** @param explicit what the file says, as far as it says it */
-    InitialSettings(SortedMap<ClusterSetting, Boolean> said, Ports ports) {
+    /** @param configured the cluster settings that the file sets explicitly */
+    InitialSettings(SortedMap<ClusterSetting, Boolean> configured, Ports ports) {
         this.ports = ports;
-        this.open = new TreeMap<>(said);
+        this.pending = new TreeMap<>(configured);
     }
 
-    /** From now on, until the timer is cancelled. */
+    /** Starts checking, until the returned timer is cancelled. */
     Timers.Timer start() {
-        ports.leadership().onChange(belief -> {
-            if (belief.isLeader()) {
-                ports.timers().after(Duration.ZERO, this::look); // off replication's thread
+        ports.leadership().onChange(leadership -> {
+            if (leadership.isLeader()) {
+                ports.timers().after(Duration.ZERO, this::check); // off replication's thread
             }
         });
-        return ports.timers().every(LOOK_INTERVAL, this::look);
+        return ports.timers().every(CHECK_INTERVAL, this::check);
     }
 
-    private void look() {
+    private void check() {
         boolean leads = ports.leadership().current().isLeader();
-        if (open.isEmpty() || !(leads || ports.caughtUp().getAsBoolean())) {
+        if (pending.isEmpty() || !(leads || ports.caughtUp().getAsBoolean())) {
             return;
         }
-        ClusterSettings settings = ports.window().view().configuration().settings();
-        open.entrySet().removeIf(said -> isSettled(said, settings));
-        if (leads && !open.isEmpty() && !proposing) {
-            propose(new ChangeSettings(open, true));
+        ClusterSettings settings = ports.views().view().configuration().settings();
+        pending.entrySet().removeIf(entry -> isSettled(entry, settings));
+        if (leads && !pending.isEmpty() && !proposing) {
+            propose(new ChangeSettings(pending, true));
         }
     }
 
-    private boolean isSettled(Map.Entry<ClusterSetting, Boolean> said, ClusterSettings settings) {
-        Boolean set = settings.explicit().get(said.getKey());
-        if (set != null && !set.equals(said.getValue())) {
-            String key = said.getKey().key();
+    private boolean isSettled(Map.Entry<ClusterSetting, Boolean> entry, ClusterSettings settings) {
+        Boolean set = settings.explicit().get(entry.getKey());
+        if (set != null && !set.equals(entry.getValue())) {
+            String key = entry.getKey().key();
             ports.warn()
-                    .accept(key + "=" + said.getValue() + " in this node's file differs from " + key + "=" + set
-                            + ", which the whole cluster has and which holds: the file only says what a new cluster"
-                            + " begins with. Change the cluster with \"mqadmin updateNamesrvConfig -k " + key + " -v "
-                            + said.getValue() + "\" (request 318 to any node), or the file");
+                    .accept(key + "=" + entry.getValue() + " in this node's file differs from " + key + "=" + set
+                            + ", which the whole cluster has. The cluster's value applies: the file only sets the values"
+                            + " of a new cluster. Correct the file, or change the cluster with"
+                            + " \"mqadmin updateNamesrvConfig -k " + key + " -v " + entry.getValue()
+                            + "\" on any node");
         }
         return set != null;
     }
 
-    /** What comes of nothing is tried again at the next look, here or by the next leader. */
+    /** A failed proposal is repeated at the next check, here or by the next leader. */
     private void propose(ChangeSettings initial) {
         proposing = true;
         ports.proposer().propose(initial).whenComplete((outcome, fault) -> {

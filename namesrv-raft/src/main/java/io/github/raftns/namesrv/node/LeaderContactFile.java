@@ -8,9 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * When this node last exchanged messages with a leader, on the wall clock and on disk, so that a node started without a
- * leader in sight knows how old its state is at least (design R5). Not synced: losing it makes the node more careful
- * only. Written by one timer thread, read at the start.
+ * Stores the wall-clock time of this node's last contact with a leader, so that a node that restarts without a leader
+ * can tell how old its state is; see {@link StaleStart}. The file is not synced, because losing it only makes the node
+ * more cautious. Read at the start and written by the disk timer thread.
  */
 final class LeaderContactFile {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderContactFile.class);
@@ -27,7 +27,10 @@ final class LeaderContactFile {
             Optional<String> text = file.read();
             return text.isPresent() ? OptionalLong.of(Long.parseLong(text.get().trim())) : OptionalLong.empty();
         } catch (IOException | NumberFormatException unreadable) {
-            LOG.warn("{} cannot be read ({}); taken as never", file, unreadable.getMessage());
+            LOG.warn(
+                    "{} cannot be read ({}); assuming that this node has never had contact with a leader",
+                    file,
+                    unreadable.getMessage());
             return OptionalLong.empty();
         }
     }

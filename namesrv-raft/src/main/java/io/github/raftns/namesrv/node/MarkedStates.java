@@ -20,9 +20,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The states that marks have kept: read handle and view as of one index, each for a minute and four at most, so that a
- * node's rows and view can be recounted and compared with other nodes' while it goes on. The apply thread adds, a timer
- * drops, workers recount.
+ * Keeps the state as of each marker entry in the log, so that {@code ns verify --deep} can recompute the digests of a
+ * node's rows and view and compare them with other nodes' while the node keeps running. It keeps a store snapshot and a
+ * view for at most four markers, each for one minute. The apply thread adds states, a timer drops them, and workers
+ * recompute.
  */
 final class MarkedStates implements StateAudit, AutoCloseable {
     private static final int KEPT_MAX = 4;
@@ -38,7 +39,7 @@ final class MarkedStates implements StateAudit, AutoCloseable {
         this.timers = timers;
     }
 
-    /** Its view is a whole table: nothing may hold it longer than it is kept. */
+    /** The view holds the whole route table, so nothing may reference this after it has been dropped. */
     private record Marked(AppliedPoint point, StoreSnapshot rows, RouteView view, HandleCount handles) {}
 
     /** Takes the handle over. */
@@ -59,7 +60,7 @@ final class MarkedStates implements StateAudit, AutoCloseable {
         timers.after(KEPT_FOR, () -> drop(point.index().value(), own));
     }
 
-    /** Gives every handle back; a recount that is under way finishes first. */
+    /** Releases every snapshot. One that a recount is using is released when that ends. */
     @Override
     public void close() {
         List<Marked> all;

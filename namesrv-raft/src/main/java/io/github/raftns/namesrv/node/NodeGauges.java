@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.function.Supplier;
 
 /**
- * Registers the gauges that a node exports on {@code /metrics}; its counters are in {@link NodeMetrics}. Both are listed
- * in docs/reference/metrics.md. A gauge is read on an HTTP thread, so it must be cheap and must not block.
+ * Registers the gauges that a node exports on {@code /metrics}; its counters are in {@link NodeMetrics}. Both are
+ * listed in docs/reference/metrics.md. A gauge is read on an HTTP thread, so it must be cheap and must not block.
  */
 final class NodeGauges {
     private NodeGauges() {}

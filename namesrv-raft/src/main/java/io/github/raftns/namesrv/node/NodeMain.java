@@ -11,12 +11,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Starts one node, with the stock command's flags. */
+/** Starts one node from the command line, with the options of the stock {@code mqnamesrv}. */
 @Command(
         name = "mqnamesrv",
         sortOptions = false,
         description = "Starts one node of a raftns cluster: a NameServer for Apache RocketMQ.",
-        footer = "Without -c: a cluster of one on port 9876, its data below the user's home directory.")
+        footer = "Without -c, the node is a cluster of one on port 9876 with its data under ~/namesrv.")
 public final class NodeMain implements Callable<Integer> {
     /** As the stock command exits for a bad option. */
     private static final int EXIT_USAGE = 1;
@@ -27,25 +27,25 @@ public final class NodeMain implements Callable<Integer> {
     @Option(
             names = {"-c", "--configFile"},
             paramLabel = "FILE",
-            description = "properties file")
+            description = "the node's configuration, a properties file")
     private Path configFile;
 
     @Option(
             names = {"-p", "--printConfigItem"},
-            description = "print the configuration that would hold, and exit")
+            description = "print the effective configuration and exit")
     private boolean printConfiguration;
 
     @Option(
             names = {"-n", "--namesrvAddr"},
             paramLabel = "LIST",
-            description = "accepted and without effect, as in the stock command")
+            description = "accepted and ignored, as in the stock command")
     @SuppressWarnings("UnusedVariable") // scripts pass it to the stock command, where it has no effect either
     private String ignoredNameServers;
 
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
-            description = "show this text, and exit")
+            description = "print this help and exit")
     @SuppressWarnings("UnusedVariable") // picocli acts on it
     private boolean help;
 
@@ -72,9 +72,9 @@ public final class NodeMain implements Callable<Integer> {
         Path home = Path.of(System.getProperty("user.home"), "namesrv");
         try {
             Properties system = System.getProperties();
-            NodeConfig said =
+            NodeConfig fromFile =
                     configFile == null ? ConfigFile.defaults(home, system) : ConfigFile.read(configFile, home, system);
-            NodeConfig config = TlsProperties.apply(said, system);
+            NodeConfig config = TlsProperties.apply(fromFile, system);
             if (printConfiguration) {
                 config.effective().forEach((key, value) -> System.out.println(key + "=" + value));
                 config.warnings().forEach(warning -> System.err.println("mqnamesrv: " + warning));

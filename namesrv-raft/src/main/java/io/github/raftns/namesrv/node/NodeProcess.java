@@ -7,8 +7,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node as a process: looks before it touches anything, prints the lines that scripts wait for, stops cleanly on
- * SIGTERM, and ends with a code and one line when the node must not go on. Main thread.
+ * Runs a node as an operating system process. It checks the data directory and the ports before it changes anything,
+ * prints the lines that scripts wait for, and stops cleanly on SIGTERM. After a fatal error it prints one line and
+ * exits with code 70. Runs on the main thread.
  */
 final class NodeProcess {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
@@ -57,7 +58,7 @@ final class NodeProcess {
         }
     }
 
-    /** The JDK's server knows no other way, and without it a client that stalls keeps a thread for ever. */
+    /** The JDK's HTTP server takes timeouts only this way. Without them a stalled client keeps a thread forever. */
     private static void boundHttpExchanges() {
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", HTTP_SECONDS_MAX);
         System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", HTTP_SECONDS_MAX);
@@ -89,7 +90,7 @@ final class NodeProcess {
                             }
                             if (stop.isAlive()) {
                                 System.err.println(
-                                        "mqnamesrv: not stopped within " + STOP_MAX.toSeconds() + " s; ending now");
+                                        "mqnamesrv: not stopped within " + STOP_MAX.toSeconds() + " s; exiting now");
                                 Runtime.getRuntime().halt(EXIT_FAULT);
                             }
                         },

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The JVM's threads that work while all others wait. Whatever takes a core from them holds up every lookup, so on Linux
- * they are put before everything else, further than any flag of the JVM can (decision 56). Those that mark beside the
- * others stay as they are.
+ * Raises the priority of the JVM threads that run during stop-the-world pauses. Anything that takes a core from them
+ * delays every lookup, so on Linux they get a higher priority than any JVM flag can give. Concurrent marking threads
+ * keep their priority.
  */
 final class PauseThreads {
     /** The highest there is: some 87 times the weight of an ordinary thread. */
@@ -37,7 +37,8 @@ final class PauseThreads {
     private PauseThreads() {}
 
     /**
-     * Only where the JVM passes its priorities on to the kernel, and only those that are there by now. Not on an event loop.
+     * Acts only if the JVM passes thread priorities on to the kernel, and only on threads that exist now. Do not call
+     * it on an event loop.
      *
      * @throws com.sun.jna.LastErrorException when the process may not have that priority
      */
@@ -51,7 +52,7 @@ final class PauseThreads {
         }
     }
 
-    /** A node serves all the same. */
+    /** Logs the failure; the node works without the higher priority. */
     static void logUnavailable(Throwable why) {
         LOG.info("event=usual-collector-priority reason=\"{}\"", why.toString());
     }
@@ -67,7 +68,7 @@ final class PauseThreads {
         List<Integer> ids = new ArrayList<>();
         try (DirectoryStream<Path> threads = Files.newDirectoryStream(THREADS)) {
             for (Path thread : threads) {
-                if (isOne(thread)) {
+                if (isPauseThread(thread)) {
                     ids.add(Integer.valueOf(thread.getFileName().toString()));
                 }
             }
@@ -77,7 +78,7 @@ final class PauseThreads {
         return ids;
     }
 
-    private static boolean isOne(Path thread) {
+    private static boolean isPauseThread(Path thread) {
         try {
             return NAME.matcher(Files.readString(thread.resolve("comm"), StandardCharsets.ISO_8859_1)
                             .strip())

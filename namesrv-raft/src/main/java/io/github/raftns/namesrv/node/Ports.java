@@ -6,12 +6,12 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 
-/** Looks whether a port can be listened on, before anything is created. Main thread. */
+/** Checks that a port can be bound, before the node creates anything. Used on the main thread. */
 final class Ports {
     private Ports() {}
 
     /**
-     * Binds and lets go.
+     * Binds the port and releases it again.
      *
      * @param purpose for the message, like {@code listenPort}
      * @throws StartRefused when the address is not one of this machine or the port is taken
@@ -21,7 +21,7 @@ final class Ports {
         try {
             address = InetAddress.getByName(host);
         } catch (UnknownHostException unknown) {
-            throw new StartRefused(purpose + ": address " + host + " is unknown", unknown);
+            throw new StartRefused(purpose + ": host name " + host + " cannot be resolved", unknown);
         }
         try (ServerSocket socket = new ServerSocket()) {
             socket.setReuseAddress(true);

@@ -22,9 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps proven paths in a file: a format mark, one line a path (name, id, epoch and address, escaped as in a URL), and
- * a last line without which the file is torn. What cannot be read is none: every broker is then dialled once more. Any
- * thread; writes on the timer thread of disks.
+ * Stores the broker addresses that have answered a probe in the file {@code proven-paths}, so that they are known after
+ * a restart.
+ *
+ * <p>The file has a format line, one line per address (broker name, id, epoch and address, URL-encoded) and an end
+ * line, without which it is incomplete. An unreadable file counts as empty, and every broker is then dialled once more.
+ * Thread-safe; the file is written on the disk timer thread.
  */
 final class ReachableAddressFile implements ReachabilityStore {
     private static final Logger LOG = LoggerFactory.getLogger(ReachableAddressFile.class);
@@ -59,7 +62,7 @@ final class ReachableAddressFile implements ReachabilityStore {
         }
     }
 
-    /** Written within a second, with whatever else is kept until then. */
+    /** Writes the addresses within a second. Of several calls in that time, the last one counts. */
     @Override
     public void keep(Collection<ReachableAddress> paths) {
         synchronized (this) {
@@ -112,7 +115,7 @@ final class ReachableAddressFile implements ReachabilityStore {
             throw new IllegalArgumentException("it does not begin with \"" + MARK + "\"");
         }
         if (last < 2 || !lines.get(last).isEmpty() || !lines.get(last - 1).equals(END)) {
-            throw new IllegalArgumentException("it is torn");
+            throw new IllegalArgumentException("it is incomplete");
         }
         return lines.subList(1, last - 1).stream()
                 .map(ReachableAddressFile::path)

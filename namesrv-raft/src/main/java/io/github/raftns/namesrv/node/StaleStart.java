@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Whether a node that has not caught up since its start may serve what it knows, for want of a leader to catch up with
- * (design R5): once no leader has been in sight for a while, and if its state was up to date not too long ago. Asked
- * again and again, on the timer thread.
+ * Decides whether a node that has not caught up since its start may serve its stored state, because there is no leader
+ * to catch up with. It may once no leader has been known for {@code raft.maxStaleness}, if its state was up to date
+ * within {@code raft.serveStaleFor}. Polled on the timer thread.
  */
 final class StaleStart {
     private final OptionalLong upToDateAtMillis;
@@ -40,7 +40,7 @@ final class StaleStart {
     /** @param why why it may serve, or why it may not */
     record Decision(boolean serve, String why) {}
 
-    /** Empty while a leader is in sight, or was so recently that it may come back. */
+    /** Returns empty while a leader is known, or was known so recently that it may come back. */
     Optional<Decision> check(boolean leaderKnown) {
         long now = clock.nanoTime();
         if (leaderKnown) {

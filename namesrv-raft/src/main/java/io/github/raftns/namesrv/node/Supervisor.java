@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The service manager that started this process and wants to hear of it, if there is one: systemd, by {@code NOTIFY_SOCKET}. */
+/** Reports the node's readiness and health to systemd, if the process was started with a {@code NOTIFY_SOCKET}. */
 final class Supervisor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
     private static final String SOCKET = "NOTIFY_SOCKET";
@@ -29,7 +29,7 @@ final class Supervisor implements AutoCloseable {
                 SystemdNotifier.interval(environment, ProcessHandle.current().pid())));
     }
 
-    /** Begins to tell; without a manager, or when it cannot be reached, nothing is told. */
+    /** Starts reporting. Does nothing when there is no service manager or its socket cannot be opened. */
     static Supervisor of(Map<String, String> environment, NameServerNode node) {
         Supervisor manager = new Supervisor(environment, open(environment.getOrDefault(SOCKET, "")), node);
         manager.notice.ifPresent(notice -> {
@@ -46,7 +46,7 @@ final class Supervisor implements AutoCloseable {
         try {
             return Optional.of(UnixDatagrams.open(name));
         } catch (IOException unreachable) {
-            LOG.warn("{}={} is of no use: {}", SOCKET, name, unreachable.getMessage());
+            LOG.warn("{}={} cannot be opened, so systemd is not notified: {}", SOCKET, name, unreachable.getMessage());
             return Optional.empty();
         }
     }

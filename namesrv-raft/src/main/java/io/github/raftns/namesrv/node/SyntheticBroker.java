@@ -16,31 +16,31 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a broker that does not exist would say. Immutable.
+ * Builds the requests of a made-up broker, for the warm-up and the CDS training run. Immutable.
  *
- * @param topics how many it has
+ * @param topics the number of its topics
  */
 record SyntheticBroker(int topics) {
     private static final String NAME = "raftns-warm-up";
 
-    /** With its whole table. */
+    /** Returns a {@code REGISTER_BROKER} request with the whole topic table. */
     OutgoingRequest registration() {
         return registration(fields());
     }
 
-    /** The same broker when it has got another topic. */
+    /** Returns the same broker with one more topic. */
     SyntheticBroker grown() {
         return new SyntheticBroker(topics + 1);
     }
 
-    /** With a checksum that is not that of its body: all of it is read, and nothing comes of it. */
+    /** Returns a registration with a wrong checksum, which a node reads completely and then refuses. */
     OutgoingRequest damagedRegistration() {
         SortedMap<String, String> fields = fields();
         fields.put("bodyCrc32", "1");
         return registration(fields);
     }
 
-    OutgoingRequest goodbye() {
+    OutgoingRequest unregistration() {
         return OutgoingRequest.of(RequestCode.UNREGISTER_BROKER, fields());
     }
 

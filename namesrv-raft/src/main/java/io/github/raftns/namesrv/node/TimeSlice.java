@@ -10,10 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks Linux for the shortest time slice. Since 6.12 a thread that wakes with a shorter one need not wait until the running
- * thread has used its own up, a millisecond or more; its share of the core stays as it is (<a
- * href="https://docs.kernel.org/scheduler/sched-eevdf.html">EEVDF</a>, decision 62). It takes no privilege, and older kernels
- * pass it over.
+ * Asks Linux for the shortest scheduler time slice for the event loops. Since Linux 6.12, a thread that wakes with a
+ * shorter slice need not wait for the running thread to use up its own, a millisecond or more; its share of the core
+ * stays the same (<a href="https://docs.kernel.org/scheduler/sched-eevdf.html">EEVDF</a>). This needs no privilege, and
+ * older kernels ignore it.
  */
 final class TimeSlice {
     /** The least that the kernel grants. */
@@ -36,7 +36,10 @@ final class TimeSlice {
 
     private TimeSlice() {}
 
-    /** For the one thread of each, and not for threads that it starts. Loads a native library, which may fail; not on an event loop. */
+    /**
+     * Applies to the single thread of each executor, but not to threads that it starts. This loads a native library,
+     * which may fail. Do not call it on an event loop.
+     */
     static void shorten(Iterable<? extends Executor> threads) {
         SystemCalls calls = CALLS.get(Platform.ARCH);
         if (!Platform.isLinux() || calls == null) {
@@ -58,7 +61,7 @@ final class TimeSlice {
         }
     }
 
-    /** A node serves all the same. */
+    /** Logs the failure; the node works without the shorter slice. */
     static void logUnavailable(Throwable why) {
         LOG.info("event=usual-time-slice reason=\"{}\"", why.toString());
     }

@@ -9,8 +9,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
- * A small text of this node's own whose loss costs little: replaced whole and never synced, so that after a crash of
- * the machine it may be the old one, torn or empty. Written by one thread.
+ * Reads and writes a small text file whose loss costs little. It is replaced as a whole and never synced, so after a
+ * machine crash it may be outdated, incomplete or empty. Written by one thread.
  */
 final class UnsyncedFile {
     private static final long BYTES_MAX = 64L << 20;

@@ -9,7 +9,10 @@ import io.github.raftns.rpc.model.LogIndex;
 import java.util.List;
 import java.util.Optional;
 
-/** The roll as the view shows it: liveness knows no views. Any thread. */
+/**
+ * Adapts {@link RouteView} to the broker list that liveness needs, so that liveness does not depend on views.
+ * Thread-safe.
+ */
 public final class ViewBrokerDirectory implements BrokerDirectory {
     private final RouteViewHolder views;
 

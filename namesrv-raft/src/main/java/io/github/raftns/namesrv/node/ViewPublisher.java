@@ -12,7 +12,10 @@ import io.github.raftns.store.Reads;
 import io.github.raftns.store.StoreSnapshot;
 import java.util.List;
 
-/** Makes views of states: the one place where replication meets the window. Apply thread. */
+/**
+ * Publishes a new route view for each change that replication applies, and passes the change on to watches and broker
+ * notifications. Runs on the apply thread.
+ */
 final class ViewPublisher implements StateListener {
     private final RouteViewHolder views;
     private final MarkedStates marked;

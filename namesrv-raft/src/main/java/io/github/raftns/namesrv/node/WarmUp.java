@@ -22,20 +22,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Asks a node that has just started for routes, before anybody else may: the first answers of a JVM take many times as
- * long as later ones, and while a cluster is restarted node by node, everybody's questions come to the node that
- * has just started. As many questions and connections as compile what answers them, but never for long. When all was
- * down, all brokers register at once: so that is rehearsed as well, by a broker that is never believed.
+ * Sends route lookups to a node that has just started, before its remoting port opens. A JVM's first replies take many
+ * times as long as later ones, and in a rolling restart all clients move to the node that has just started.
+ *
+ * <p>It uses enough requests and connections to get the lookup path compiled, within a short time limit. After a full
+ * outage all brokers register at once, so it also sends registrations, with a wrong checksum so that they change
+ * nothing. Runs on a worker thread.
  */
 final class WarmUp {
     private static final int CONNECTIONS = 25;
     private static final int BATCHES = 4;
     private static final int TOPICS_MAX = 16;
     /** Small enough for each registration to be read as soon as it is there. */
-    private static final SyntheticBroker REHEARSED = new SyntheticBroker(250);
+    private static final SyntheticBroker BROKER = new SyntheticBroker(250);
 
     private static final Duration TIME_MAX = Duration.ofMillis(1500);
-    /** Of a timeout; when no more is left, that was it. */
+    /** The shortest timeout. The warm-up ends when no more time than this is left. */
     private static final Duration SHORTEST = Duration.ofMillis(10);
 
     private final RpcClient client;
@@ -50,16 +52,16 @@ final class WarmUp {
     }
 
     /**
-     * Blocks until it is done, or has taken long enough for a machine that has much else to do.
+     * Blocks until all requests are answered or the time limit is reached.
      *
-     * @param view what the node knows; of its topics some are asked for
-     * @return how many questions were answered
-     * @throws ExecutionException when the node does not answer one while there is time
+     * @param view the node's state, from which the topics to look up are taken
+     * @return how many requests were answered
+     * @throws ExecutionException when the node does not answer one in time
      */
     int run(RouteView view) throws InterruptedException, ExecutionException {
         long begun = clock.nanoTime();
-        List<List<OutgoingRequest>> batches = new ArrayList<>(Collections.nCopies(BATCHES, questions(view)));
-        batches.add(List.of(REHEARSED.damagedRegistration()));
+        List<List<OutgoingRequest>> batches = new ArrayList<>(Collections.nCopies(BATCHES, requests(view)));
+        batches.add(List.of(BROKER.damagedRegistration()));
         int answered = 0;
         for (int number = 0; number < CONNECTIONS; number++) {
             RpcConnection connection = client.connect(node, timeLeft(begun)).get();
@@ -70,7 +72,7 @@ final class WarmUp {
                         return answered;
                     }
                     CompletableFuture.allOf(batch.stream()
-                                    .map(question -> connection.send(question, left))
+                                    .map(request -> connection.send(request, left))
                                     .toArray(CompletableFuture<?>[]::new))
                             .get();
                     answered += batch.size();
@@ -87,28 +89,28 @@ final class WarmUp {
         return left.compareTo(SHORTEST) < 0 ? SHORTEST : left;
     }
 
-    /** As clients of every kind ask them. */
-    private static List<OutgoingRequest> questions(RouteView view) {
+    /** Returns the requests that stock and native clients send. */
+    private static List<OutgoingRequest> requests(RouteView view) {
         SortedMap<String, String> marked = new TreeMap<>();
         marked.put(Marker.REQUEST, "1");
-        List<OutgoingRequest> questions = new ArrayList<>();
+        List<OutgoingRequest> requests = new ArrayList<>();
         LookupTopics.Builder many = LookupTopics.newBuilder();
         List<TopicName> topics = view.routedTopics();
         for (TopicName topic : topics.subList(0, Math.min(topics.size(), TOPICS_MAX))) {
             SortedMap<String, String> fields = new TreeMap<>();
             fields.put("topic", topic.value());
-            questions.add(OutgoingRequest.of(RequestCode.LOOKUP_ROUTE, fields));
+            requests.add(OutgoingRequest.of(RequestCode.LOOKUP_ROUTE, fields));
             fields.putAll(marked);
-            questions.add(OutgoingRequest.of(RequestCode.LOOKUP_ROUTE, fields));
+            requests.add(OutgoingRequest.of(RequestCode.LOOKUP_ROUTE, fields));
             fields.put(Marker.TAG, view.routeTag(topic));
-            questions.add(OutgoingRequest.of(RequestCode.LOOKUP_ROUTE, fields));
+            requests.add(OutgoingRequest.of(RequestCode.LOOKUP_ROUTE, fields));
             many.addTopics(TopicQuestion.newBuilder().setTopic(topic.value()));
         }
-        questions.add(OutgoingRequest.of(
+        requests.add(OutgoingRequest.of(
                 RequestCode.LOOKUP_TOPICS,
                 marked,
                 EncodedBody.owning(many.build().toByteArray())));
-        questions.add(OutgoingRequest.of(RequestCode.NODE_STATUS, marked));
-        return questions;
+        requests.add(OutgoingRequest.of(RequestCode.NODE_STATUS, marked));
+        return requests;
     }
 }

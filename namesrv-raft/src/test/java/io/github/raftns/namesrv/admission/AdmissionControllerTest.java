@@ -13,7 +13,7 @@ class AdmissionControllerTest {
             new AdmissionController(new AdmissionLimits(2, 100, 100, 1, 1, 1, 1), new NodeMetrics(registry));
 
     @Test
-    void aLaneAdmitsItsLimitAndShedsTheNextAtOnce() {
+    void aRequestClassAdmitsItsLimitAndShedsTheNextAtOnce() {
         Permit first = admission.registration(10, false).orElseThrow();
         assertThat(admission.registration(10, false)).isPresent();
         assertThat(admission.registration(10, false)).isEmpty();
@@ -37,7 +37,7 @@ class AdmissionControllerTest {
     }
 
     @Test
-    void aRegistrationShedForItsBytesKeepsNoPlace() {
+    void aRegistrationShedForItsBytesKeepsNoSlot() {
         assertThat(admission.registration(100, false)).isPresent();
         assertThat(admission.registration(1, false)).isEmpty();
 
@@ -58,7 +58,7 @@ class AdmissionControllerTest {
     }
 
     @Test
-    void lanesTakeNothingFromEachOther() {
+    void requestClassesTakeNothingFromEachOther() {
         assertThat(admission.control(0)).isPresent();
         assertThat(admission.listing()).isPresent();
         assertThat(admission.nativeRequest()).isPresent();
@@ -74,7 +74,7 @@ class AdmissionControllerTest {
     }
 
     @Test
-    void whateverWaitsHoldsNoMoreThanThereIsRoomFor() {
+    void whateverWaitsHoldsNoMoreThanItsByteBudget() {
         AdmissionController many =
                 new AdmissionController(new AdmissionLimits(1, 1, 1, 9, 1, 1, 9), new NodeMetrics(registry));
         Permit read = many.waitingRead(2 << 20).orElseThrow();
@@ -124,12 +124,12 @@ class AdmissionControllerTest {
     }
 
     @Test
-    void aRegistrationGrowsAsFarAsThereIsRoomAndGivesAllOfItBack() {
+    void aRegistrationGrowsUpToTheBudgetAndReleasesAllOfIt() {
         GrowingPermit first = admission.registration(10, false).orElseThrow();
         assertThat(first.grow(50)).isTrue();
         GrowingPermit second = admission.registration(10, false).orElseThrow();
         assertThat(second.grow(31)).isFalse();
-        assertThat(second.isTooLarge()).as("there will be room for it").isFalse();
+        assertThat(second.isTooLarge()).as("it fits once the others are done").isFalse();
 
         first.close();
         assertThat(second.grow(31)).isTrue();
@@ -145,7 +145,7 @@ class AdmissionControllerTest {
     }
 
     @Test
-    void aRegisteredBrokerFindsRoomThatOthersCannotTake() {
+    void aRegisteredBrokerHasReservedBytesThatOthersCannotTake() {
         AdmissionController full =
                 new AdmissionController(new AdmissionLimits(8, 800, 800, 1, 1, 1, 1), new NodeMetrics(registry));
         GrowingPermit hostile = full.registration(800, false).orElseThrow();
@@ -165,7 +165,7 @@ class AdmissionControllerTest {
     }
 
     @Test
-    void aRegisteredBrokerFindsAPlaceThatOthersCannotTake() {
+    void aRegisteredBrokerHasAReservedSlotThatOthersCannotTake() {
         AdmissionController full =
                 new AdmissionController(new AdmissionLimits(8, 800, 800, 1, 1, 1, 1), new NodeMetrics(registry));
         for (int i = 0; i < 8; i++) {

@@ -19,7 +19,7 @@ class ChangeRulesTest {
 
     @ParameterizedTest
     @EnumSource
-    void everySwitchOfTheClusterCanBeChanged(ClusterSetting setting) throws Exception {
+    void everyClusterSettingCanBeChanged(ClusterSetting setting) throws Exception {
         assertThat(rules.parseChanges(new TreeMap<>(Map.of(setting.key(), " True "))))
                 .containsOnly(entry(setting, true));
     }
@@ -48,8 +48,8 @@ class ChangeRulesTest {
                 "listenPort         | x    | listenPort=x is wrong; expected a port number, 1 to 65535",
                 "listenPort         | 9999 | listenPort cannot be changed while a node runs; change it in the node's file and "
                         + "start the node again",
-                "waitSecondsForService | 1 | waitSecondsForService has no effect here (a node opens its port only once it "
-                        + "knows what the cluster knows), so it cannot be changed",
+                "waitSecondsForService | 1 | waitSecondsForService has no effect here (a node opens its port only after it "
+                        + "has caught up), so it cannot be changed",
             })
     void whatCannotBeChangedIsNamed(String key, String value, String problem) {
         assertThatThrownBy(() -> rules.parseChanges(new TreeMap<>(Map.of(key, value))))

@@ -161,7 +161,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void onlySwitchesThatTheFileSaysAreSaid() throws Exception {
+    void onlyClusterSettingsThatTheFileSetsAreExplicit() throws Exception {
         NodeConfig config =
                 ConfigFile.read(file("orderMessageEnable=TRUE\nenableTopicList=true\n"), directory, new Properties());
 
@@ -194,7 +194,7 @@ class ConfigFileTest {
                         Integer.toString(unsaid.sockets().selectorThreads()));
     }
 
-    /** What scripts look for in the answer to 319, beside the keys that have no value. */
+    /** What scripts look for in the reply to {@code GET_NAMESRV_CONFIG}, beside the keys that have no value. */
     @Test
     void everyKeyThatHasAValueIsShown() throws Exception {
         NodeConfig config = ConfigFile.defaults(directory, new Properties());
@@ -233,7 +233,7 @@ class ConfigFileTest {
                 "raft.clusterId=abc            | raft.clusterId=abc is wrong; expected a UUID",
                 "raft.maxStaleness=10          | raft.maxStaleness=10 is wrong; expected a duration",
                 "raft.maxStaleness=0s          | raft.maxStaleness=0s is wrong; expected a duration",
-                "raft.frameBytesMax=352m       | raft.frameBytesMax=352m is wrong; expected a size in bytes, with k, m or g if you like, like 16m, from 64k to 351m",
+                "raft.frameBytesMax=352m       | raft.frameBytesMax=352m is wrong; expected a size in bytes, with an optional k, m or g, like 16m, from 64k to 351m",
                 "raft.frameBytesMax=-1         | raft.frameBytesMax=-1 is wrong; expected a size",
                 "raft.peers=1=h:1              | raft.peers=1=h:1 is wrong; expected id=host:remotingPort:raftPort",
                 "raft.peers=1=h:1:2,1=h:3:4    | expected id=host:remotingPort:raftPort",

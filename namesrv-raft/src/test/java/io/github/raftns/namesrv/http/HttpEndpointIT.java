@@ -70,7 +70,7 @@ class HttpEndpointIT {
     }
 
     @Test
-    void metersAreText() throws Exception {
+    void metricsAreText() throws Exception {
         HttpResponse<String> response = send("GET", "/metrics");
         assertThat(response.headers().firstValue("Content-Type")).hasValue("text/plain; version=0.0.4");
         assertThat(response.body()).isEqualTo("raftns_ready 1\n");

@@ -20,7 +20,7 @@ class ConfiguredNodeTest {
     Path directory;
 
     @Test
-    void theClustersSwitchesAreShownAsTheyStandWhateverTheFileSays() throws Exception {
+    void clusterSettingsAreShownWithTheirReplicatedValuesWhateverTheFileSays() throws Exception {
         ConfiguredNode node = node("orderMessageEnable=true\nserverSocketBacklog=77\n");
 
         assertThat(node.values(ClusterSettings.DEFAULT.with(ClusterSetting.SUPPORT_ACTING_MASTER, true)))
@@ -31,7 +31,7 @@ class ConfiguredNodeTest {
     }
 
     @Test
-    void aKeyThatTheOperatorLocksIsLockedBeforeAnythingElseIsJudged() throws Exception {
+    void aKeyThatTheOperatorLocksIsLockedBeforeAnythingElseIsValidated() throws Exception {
         ConfiguredNode node = node("configBlackList=supportActingMaster; orderMessageEnable\n");
 
         assertThatThrownBy(() -> node.validate(new TreeMap<>(Map.of("orderMessageEnable", "true", "aaa", "1"))))

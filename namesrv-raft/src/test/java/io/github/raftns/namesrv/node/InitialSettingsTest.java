@@ -48,7 +48,7 @@ class InitialSettingsTest {
     }
 
     @Test
-    void onlySwitchesThatNobodyHasSetAreProposed() {
+    void onlySettingsThatNobodyHasSetAreProposed() {
         log.append(set(ClusterSetting.ORDER_MESSAGE_ENABLE, true));
         start(Map.of(ClusterSetting.ORDER_MESSAGE_ENABLE, true, ClusterSetting.SUPPORT_ACTING_MASTER, true));
         leadership.publish(Nodes.leads(Nodes.N1, 1));
@@ -59,7 +59,7 @@ class InitialSettingsTest {
     }
 
     @Test
-    void theLogRulesAndTheOperatorIsToldOnceHowToChangeIt() {
+    void theReplicatedValueAppliesAndTheOperatorIsToldOnceHowToChangeIt() {
         log.append(set(ClusterSetting.ORDER_MESSAGE_ENABLE, false));
         start(Map.of(ClusterSetting.ORDER_MESSAGE_ENABLE, true));
         caughtUp = true;
@@ -90,7 +90,7 @@ class InitialSettingsTest {
     }
 
     @Test
-    void aStateThatHasNotCaughtUpIsNotJudged() {
+    void aStateThatHasNotCaughtUpIsNotCompared() {
         log.append(set(ClusterSetting.ORDER_MESSAGE_ENABLE, false));
         start(Map.of(ClusterSetting.ORDER_MESSAGE_ENABLE, true));
         time.advance(Duration.ofMinutes(1));
@@ -119,9 +119,9 @@ class InitialSettingsTest {
         assertThat(log.entries()).containsExactly(initial(Map.of(ClusterSetting.ORDER_MESSAGE_ENABLE, true)));
     }
 
-    private void start(Map<ClusterSetting, Boolean> said) {
+    private void start(Map<ClusterSetting, Boolean> configured) {
         new InitialSettings(
-                        new TreeMap<>(said),
+                        new TreeMap<>(configured),
                         new InitialSettings.Ports(log.window(), leadership, () -> caughtUp, log, time, warnings::add))
                 .start();
     }

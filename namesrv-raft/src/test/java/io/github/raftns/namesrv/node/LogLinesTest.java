@@ -12,10 +12,10 @@ import ch.qos.logback.core.OutputStreamAppender;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** Names and texts of strangers get into the log of a node. */
+/** Checks that text from untrusted peers cannot forge lines or terminal commands in a node's log. */
 class LogLinesTest {
     @Test
-    void whatAStrangerWroteIsOneLineAndSteersNothing() throws Exception {
+    void untrustedTextIsLoggedAsOneLineWithoutControlCharacters() throws Exception {
         LoggerContext context = new LoggerContext();
         JoranConfigurator configurator = new JoranConfigurator();
         configurator.setContext(context);

@@ -46,7 +46,7 @@ class NameServerNodeIT {
     }
 
     @Test
-    void aPortThatIsTakenIsAFaultAndWhoeverHearsOfItMayWaitForTheEnd() throws Exception {
+    void aPortInUseIsFatalAndTheErrorHandlerMayWaitForTheNodeToClose() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             AtomicReference<NameServerNode> node = new AtomicReference<>();
             CompletableFuture<String> closedAfter = new CompletableFuture<>();

@@ -14,7 +14,7 @@ class StaleStartTest {
     private final ManualTime time = new ManualTime();
 
     @Test
-    void aNodeWithoutALeaderServesAFreshStateAfterItsPatience() {
+    void aNodeWithoutALeaderServesAFreshStateAfterMaxStaleness() {
         StaleStart start = upToDateBefore(Duration.ofMinutes(5));
         time.advance(MAX_STALENESS.minusMillis(1));
         assertThat(start.check(false)).isEmpty();
@@ -26,7 +26,7 @@ class StaleStartTest {
     }
 
     @Test
-    void patienceBeginsAnewWheneverALeaderWasInSight() {
+    void theWaitRestartsWheneverALeaderIsKnown() {
         StaleStart start = upToDateBefore(Duration.ofMinutes(5));
         time.advance(MAX_STALENESS.multipliedBy(2));
         assertThat(start.check(true)).isEmpty();

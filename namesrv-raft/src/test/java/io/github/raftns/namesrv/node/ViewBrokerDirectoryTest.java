@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class ViewBrokerDirectoryTest {
     @Test
-    void aFencedBrokerStaysOnTheRollUnderItsEpochAndIsMarked() {
+    void aFencedBrokerStaysInTheDirectoryUnderItsEpochAndIsMarked() {
         InMemoryLog log = new InMemoryLog();
         log.append(new RegisterBroker(broker("a").timeout(10_000).registration(), null, true, 1));
         log.append(new RegisterBroker(broker("b").registration(), null, true, 1));

@@ -43,7 +43,7 @@ class WarmUpIT {
     }
 
     @Test
-    void manyQuestionsOfEveryKindAreAsked() throws Exception {
+    void manyRequestsOfEveryKindAreSent() throws Exception {
         log.append(new RegisterBroker(Brokers.broker("b").with("t1", "t2").registration(), null, true, 0));
         try (RpcServer node = node(call -> {
             asked.computeIfAbsent(call.header().code(), code -> new LongAdder()).increment();

@@ -33,11 +33,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A whole node, whose disk a test makes hang, as those see it who look after it from outside. */
+/** Checks what the HTTP port and systemd see of a node whose disk hangs or is short of space. */
 @Timeout(120)
 class WatchdogOfNodeIT {
     private static final UUID CLUSTER = UUID.fromString("5a0e6f0e-6c5f-4e9c-9a57-0d6f6d3c1b2b");
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     Path temporary;
@@ -58,7 +58,7 @@ class WatchdogOfNodeIT {
         try {
             stores.hang();
             put(node);
-            await().atMost(PATIENCE).until(() -> get("/livez").body().contains("state write"));
+            await().atMost(TIMEOUT).until(() -> get("/livez").body().contains("state write"));
             assertThat(get("/livez").statusCode()).isEqualTo(503);
             assertThat(get("/livez").body())
                     .startsWith("{\"live\":false,\"stuck\":[{\"part\":\"apply\",\"millis\":")
@@ -66,7 +66,7 @@ class WatchdogOfNodeIT {
                     .doesNotContain("event loop", "lease owner", "log write");
 
             stores.goOn();
-            await().atMost(PATIENCE).until(() -> get("/livez").statusCode() == 200);
+            await().atMost(TIMEOUT).until(() -> get("/livez").statusCode() == 200);
         } finally {
             stores.goOn(); // before the node is closed, which would wait for it
         }
@@ -85,7 +85,7 @@ class WatchdogOfNodeIT {
     }
 
     @Test
-    void theServiceManagerHearsAllOfIt() throws Exception {
+    void theServiceManagerIsNotifiedOfReadinessHealthAndStop() throws Exception {
         managed(temporary.resolve("notify").toString());
     }
 
@@ -107,23 +107,23 @@ class WatchdogOfNodeIT {
 
     private void told(DatagramReceiver manager, String socket, NameServerNode node) {
         try {
-            await().atMost(PATIENCE).until(() -> node.readiness().role().equals("LEADER"));
+            await().atMost(TIMEOUT).until(() -> node.readiness().role().equals("LEADER"));
             Supervisor told = Supervisor.of(Map.of("NOTIFY_SOCKET", socket, "WATCHDOG_USEC", "100000"), node);
-            manager.await("READY=1", PATIENCE);
-            manager.await("STATUS=leader of term " + node.readiness().term(), PATIENCE);
-            manager.await("WATCHDOG=1", PATIENCE);
+            manager.await("READY=1", TIMEOUT);
+            manager.await("STATUS=leader of term " + node.readiness().term(), TIMEOUT);
+            manager.await("WATCHDOG=1", TIMEOUT);
 
             stores.hang();
             put(node);
-            await().atMost(PATIENCE).until(() -> !node.watchdog().health().live());
-            told.stopping(); // a mark in the stream: between it and the thaw there must be no sign of life
-            manager.await("STOPPING=1|STATUS=stopping", PATIENCE);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT).until(() -> !node.watchdog().health().live());
+            told.stopping(); // a mark in the stream: between it and the thaw there must be no WATCHDOG=1
+            manager.await("STOPPING=1|STATUS=stopping", TIMEOUT);
+            await().atMost(TIMEOUT)
                     .until(() -> node.watchdog().health().stuck().stream().anyMatch(stuck -> stuck.millis() > 1_000));
             assertThat(manager.rest()).doesNotContain("WATCHDOG=1");
             stores.goOn();
-            await().atMost(PATIENCE).until(() -> node.watchdog().health().live());
-            manager.await("WATCHDOG=1", PATIENCE);
+            await().atMost(TIMEOUT).until(() -> node.watchdog().health().live());
+            manager.await("WATCHDOG=1", TIMEOUT);
             told.close();
         } finally {
             stores.goOn();
@@ -169,7 +169,7 @@ class WatchdogOfNodeIT {
     private HttpResponse<String> get(String path) throws Exception {
         return http.send(
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.get(2) + path))
-                        .timeout(PATIENCE)
+                        .timeout(TIMEOUT)
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
     }
