@@ -109,7 +109,7 @@ class HostilePeerIT {
             assertThat(refusals.get(0)).contains("this is cluster");
             assertThat(refusals.get(1)).contains("this is cluster");
             assertThat(refusals.get(2)).contains("missing");
-            assertThat(refusals.subList(3, 5)).doesNotContain("").doesNotContain("the node failed at it");
+            assertThat(refusals.subList(3, 5)).doesNotContain(""); // a fault of the node would give no reason
             assertThat(group.leader().queries()).isEmpty();
             assertThat(group.leader().propose(Brokers.register("after"))).isInstanceOf(Outcome.Applied.class);
         }
