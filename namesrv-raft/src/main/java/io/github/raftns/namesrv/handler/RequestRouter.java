@@ -265,7 +265,7 @@ public final class RequestRouter implements RequestHandler {
 
         @Override
         public Void on(SequencedRequest request) {
-            context.setWriteNumber(request.number());
+            context.joinSession(request.number());
             return request.write().accept(this);
         }
 

@@ -62,7 +62,7 @@ public final class RequestContext {
     }
 
     /** Records that the request is the given write of a session. */
-    public void setWriteNumber(WriteNumber number) {
+    public void joinSession(WriteNumber number) {
         writeNumber = number;
     }
 
