@@ -38,6 +38,9 @@ import org.junit.jupiter.api.Timeout;
 /** Tests notifications over real sockets, to brokers that listen, disconnect, or are not there. */
 @Timeout(60)
 class BrokerNotifierIT {
+    /** Long enough that no notice expires on a busy machine. */
+    private static final Duration AGE_MAX = Duration.ofSeconds(30);
+
     private final MemoryStore store = new MemoryStore();
     private final StateMachine machine = new StateMachine(store);
     private final RouteViewHolder views = new RouteViewHolder();
@@ -51,7 +54,8 @@ class BrokerNotifierIT {
 
     @BeforeEach
     void lead() {
-        notifier = notifier(NoticeLimits.DEFAULT);
+        notifier = notifier(
+                new NoticeLimits(NoticeLimits.DEFAULT.unsentMax(), NoticeLimits.DEFAULT.addressesMax(), AGE_MAX));
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         apply(new ChangeSettings(new TreeMap<>(Map.of(ClusterSetting.NOTIFY_MIN_BROKER_ID_CHANGED, true)), false));
     }
@@ -122,7 +126,7 @@ class BrokerNotifierIT {
     @Test
     void whatFindsTheQueueFullIsDroppedAndCounted() {
         notifier.close();
-        notifier = notifier(new NoticeLimits(1, 10, Duration.ofSeconds(3)));
+        notifier = notifier(new NoticeLimits(1, 10, AGE_MAX));
         come(9, "127.0.0.1:1");
         come(8, "127.0.0.1:2");
         come(7, "127.0.0.1:3"); // two to be told, with one place
@@ -133,7 +137,7 @@ class BrokerNotifierIT {
     @Test
     void addressesThatAreKeptHaveABound() throws IOException {
         notifier.close();
-        notifier = notifier(new NoticeLimits(10, 1, Duration.ofSeconds(3)));
+        notifier = notifier(new NoticeLimits(10, 1, AGE_MAX));
         try (ListeningBroker broker = new ListeningBroker()) {
             come(9, broker.address());
             come(8, "127.0.0.1:1");

@@ -40,10 +40,10 @@ public final class LeadershipTransfer implements AutoCloseable {
                 .setPeerId(node.raftAddress().toString())
                 .setTerm(leader.events().term())
                 .build();
-        Endpoint door =
+        Endpoint raftPort =
                 new Endpoint(node.raftAddress().host(), node.raftAddress().port());
         try {
-            Object answer = client.invokeSync(door, request, TIMEOUT_MILLIS);
+            Object answer = client.invokeSync(raftPort, request, TIMEOUT_MILLIS);
             if (!(answer instanceof TimeoutNowResponse taken) || !taken.getSuccess()) {
                 throw new IllegalStateException("node " + node.id() + " refused to start an election: " + answer);
             }

@@ -37,9 +37,16 @@ public final class StockNameServer {
         String name = "namesrv-" + version.number() + "-" + address.port();
         Path home = lab.directory(name);
         StockHome.addLogbackFiles(home);
+        // With scanAvailableNameSrv, a 5.x NameServer keeps dialling itself at the address of a network interface.
         Path config = PropertiesFile.write(
                 home.resolve("namesrv.properties"),
-                Map.of("listenPort", Integer.toString(address.port()), "bindAddress", address.host()));
+                Map.of(
+                        "listenPort",
+                        Integer.toString(address.port()),
+                        "bindAddress",
+                        address.host(),
+                        "scanAvailableNameSrv",
+                        "false"));
         List<String> flags = new ArrayList<>(StockHome.serverFlags(version, home, "128m"));
         flags.addAll(moreFlags);
         JavaProgram program = new JavaProgram(

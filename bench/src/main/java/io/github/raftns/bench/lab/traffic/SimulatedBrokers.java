@@ -69,10 +69,10 @@ public final class SimulatedBrokers {
 
     private void run(List<String> nameServers, int brokers, IntFunction<String> host, int port, String cluster)
             throws IOException {
-        ServerSocketChannel door = ServerSocketChannel.open();
-        door.configureBlocking(false);
-        door.bind(new InetSocketAddress(port), brokers * 4);
-        door.register(selector, SelectionKey.OP_ACCEPT);
+        ServerSocketChannel listener = ServerSocketChannel.open();
+        listener.configureBlocking(false);
+        listener.bind(new InetSocketAddress(port), brokers * 4);
+        listener.register(selector, SelectionKey.OP_ACCEPT);
         long begin = System.nanoTime();
         for (int number = 0; number < brokers; number++) {
             String address = host.apply(number) + ":" + port;
@@ -134,8 +134,8 @@ public final class SimulatedBrokers {
 
     private void serve(SelectionKey key) {
         try {
-            if (key.channel() instanceof ServerSocketChannel door) {
-                SocketChannel accepted = door.accept();
+            if (key.channel() instanceof ServerSocketChannel listener) {
+                SocketChannel accepted = listener.accept();
                 if (accepted != null) {
                     accepted.configureBlocking(false);
                     accepted.register(selector, SelectionKey.OP_READ, new ProbeConnection(accepted));

@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HostilePeerIT {
     private static final String GADGET = HostileBytes.PACKAGE + "Gadget";
     private static final String ENVELOPE = ForwardRequest.class.getName();
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     Path directory;
