@@ -6,7 +6,7 @@ package io.github.raftns.namesrv.command;
 public enum FenceCause {
     /** Its own listening address, which had answered before. */
     ADDRESS_SILENT(1),
-    /** Its channel to us; its own address has never answered. */
+    /** The connection on which it registered; its listening address has never answered. */
     CHANNEL_SILENT(2);
 
     private final int number;

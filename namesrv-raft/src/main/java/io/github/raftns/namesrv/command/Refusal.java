@@ -15,8 +15,8 @@ public enum Refusal {
     /** There is no such broker. */
     UNKNOWN_BROKER(5),
     /**
-     * What was asked for is longer than one entry of the log, or one message between nodes, may be; or a name would
-     * have too many members.
+     * The request exceeds the size of a log entry or of a message between nodes, or a broker name would have too many
+     * members.
      */
     TOO_LARGE(6),
     /**
@@ -24,7 +24,7 @@ public enum Refusal {
      * ({@link ClusterSetting#STRICT_BROKER_NAMES}).
      */
     NAME_TAKEN(7),
-    /** The state has reached {@code raft.tableBytesMax}. */
+    /** The state has reached {@code raft.tableBytesMax}, or the key-value items or the sessions are at their limit. */
     TABLE_FULL(8),
     /**
      * The session is not known any more, or the write lies below its window: whether it was applied before is

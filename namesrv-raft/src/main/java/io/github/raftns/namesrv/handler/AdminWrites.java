@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
  * builds its reply from the resulting state, so all replies agree.
  *
  * <p>If the outcome is unknown, the reply is {@code SYSTEM_BUSY} with a remark that says so. The sender may retry,
- * because all these commands are idempotent.
+ * because all these commands are idempotent. The node itself retries only what {@code RetryPolicy} allows, since a
+ * repeat could undo a write that came in between.
  *
  * <p>A write in a native client's session always gets its own log entry, even if it changes nothing, and its retries
  * get none. If this node already knows the result, it replies at once, with or without a leader. Called on event loops.

@@ -43,7 +43,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Dispatches each decoded request on the client port to its handler. {@code rpc.server} calls it on the connection's
+ * Dispatches each decoded request on the remoting port to its handler. {@code rpc.server} calls it on the connection's
  * event loop. Connection events are passed on to the {@link ConnectionTracker}.
  *
  * <p>To add a request code:
@@ -58,7 +58,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A native request (one with a protobuf body, which only the raftns client sends) needs no record of its own. Add
  * its code to the native codes in {@code RequestDecoder}, so that it arrives as a {@link NativeRequest}, and give it a
- * case in {@link NativeHandler}.
+ * case in {@link NativeHandler}. A native read also goes into the codes that {@link Dispatch} wraps in
+ * {@link FreshReads#whenFresh}.
  */
 public final class RequestRouter implements RequestHandler {
     private static final Logger LOG = LoggerFactory.getLogger(RequestRouter.class);

@@ -1,5 +1,5 @@
 /**
- * Receives every request that arrives on the client port and dispatches it to a handler. This package also holds the
+ * Receives every request that arrives on the remoting port and dispatches it to a handler. This package also holds the
  * handlers for lookups, listings, administration and the native request codes. The handlers for requests from brokers
  * are in {@code registration}.
  *

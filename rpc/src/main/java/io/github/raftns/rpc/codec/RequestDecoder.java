@@ -66,7 +66,10 @@ public final class RequestDecoder {
                 marks(header.extFields()));
     }
 
-    /** Null without our marker. Where they cannot be read {@link #request} says so, and nobody looks at these. */
+    /**
+     * Returns the native ext-fields, or null for a stock request. If they are unreadable, {@link #request} returns an
+     * {@link InvalidRequest}, and the value returned here is a placeholder.
+     */
     private static Marks marks(ExtFields fields) {
         if (!isMarked(fields)) {
             return null;
@@ -82,7 +85,7 @@ public final class RequestDecoder {
         return fields.get(Marker.REQUEST) != null;
     }
 
-    /** The request as its sender put it, for whoever passes it on; its body is a copy. */
+    /** Returns the undecoded request, for a proxy to relay. The body is a copy. */
     public static IncomingRequest asSent(Frame frame) {
         return new IncomingRequest(
                 frame.header().code(),
@@ -95,7 +98,7 @@ public final class RequestDecoder {
         return request(frame, isMarked(frame.header().extFields()));
     }
 
-    /** @param marked what its {@link #header} says, so that nobody looks for the marker twice */
+    /** @param marked whether the request is from a native client, as {@link #header} has already found */
     public static Request request(Frame frame, boolean marked) {
         FrameHeader header = frame.header();
         FieldReader fields = new FieldReader(header.extFields());

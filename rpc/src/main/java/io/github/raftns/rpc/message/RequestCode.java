@@ -1,8 +1,35 @@
 package io.github.raftns.rpc.message;
 
 /**
- * Lists the request codes: RocketMQ's own and, from 29000 on, raftns's native ones. {@link Request} says how to add
+ * Lists the request codes: RocketMQ's own and, from 29001 on, raftns's native ones. {@link Request} says how to add
  * one.
+ *
+ * <p>Docs and comments use RocketMQ's names, which differ for these constants:
+ *
+ * <pre>
+ * here                             in RocketMQ
+ * PUT_KV                           PUT_KV_CONFIG
+ * GET_KV                           GET_KV_CONFIG
+ * DELETE_KV                        DELETE_KV_CONFIG
+ * LOOKUP_ROUTE                     GET_ROUTEINFO_BY_TOPIC
+ * CLUSTER_INFO                     GET_BROKER_CLUSTER_INFO
+ * WIPE_WRITE_PERMISSION            WIPE_WRITE_PERM_OF_BROKER
+ * ALL_TOPICS                       GET_ALL_TOPIC_LIST_FROM_NAMESERVER
+ * DELETE_TOPIC                     DELETE_TOPIC_IN_NAMESRV
+ * REGISTER_TOPIC                   REGISTER_TOPIC_IN_NAMESRV
+ * LIST_KV                          GET_KVLIST_BY_NAMESPACE
+ * CLUSTER_TOPICS                   GET_TOPICS_BY_CLUSTER
+ * SYSTEM_TOPICS                    GET_SYSTEM_TOPIC_LIST_FROM_NS
+ * UNIT_TOPICS                      GET_UNIT_TOPIC_LIST
+ * UNIT_SUBSCRIBED_TOPICS           GET_HAS_UNIT_SUB_TOPIC_LIST
+ * UNIT_SUBSCRIBED_NOT_UNIT_TOPICS  GET_HAS_UNIT_SUB_UNUNIT_TOPIC_LIST
+ * UPDATE_CONFIG                    UPDATE_NAMESRV_CONFIG
+ * READ_CONFIG                      GET_NAMESRV_CONFIG
+ * ADD_WRITE_PERMISSION             ADD_WRITE_PERM_OF_BROKER
+ * MEMBER_GROUP                     GET_BROKER_MEMBER_GROUP
+ * HEARTBEAT                        BROKER_HEARTBEAT
+ * MIN_BROKER_ID_CHANGED            NOTIFY_MIN_BROKER_ID_CHANGE
+ * </pre>
  */
 public final class RequestCode {
     public static final int PUT_KV = 100;
@@ -37,11 +64,11 @@ public final class RequestCode {
      */
     public static final int PROBE = 20_001;
 
-    /** Native: what this node is and how far it is. */
+    /** Native: this node's role, term, applied index and members. */
     public static final int NODE_STATUS = 29001;
     /** Native: the state digest at one index. */
     public static final int DIGEST_AT = 29002;
-    /** Native: every broker with its epoch, lease and mask. */
+    /** Native: every broker with its epoch and lease, and whether its write permission is wiped. */
     public static final int BROKER_TABLE = 29003;
     /** Native: put a verification mark into the log; every node keeps its state at that index for a recount. */
     public static final int MARK_STATE = 29004;

@@ -69,8 +69,8 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     private final Outbox outbox;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     /**
-     * Answers that were given while the peer reads too little: many may be, at once, to requests that waited for the same.
-     * Most of their bodies are shared; the frames made of them would not be.
+     * Replies held back while the peer reads too slowly. Many may complete at once, when their requests waited for the
+     * same event. They are kept unencoded because most share their bodies, which encoded frames would not.
      */
     private final Deque<Answer> waiting = new ArrayDeque<>(0);
 
@@ -175,7 +175,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         return ended;
     }
 
-    /** A proxy speaks for the peer at this address. Event loop. */
+    /** Sets the peer's address from a PROXY header. Event loop only. */
     void announced(String address, int port) {
         String announced = address.indexOf(':') < 0 ? address : "[" + address + "]";
         remoteAddress = announced + ":" + port + " via " + socketAddress;
@@ -310,7 +310,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         }
     }
 
-    /** Whether the handler took the request, as it does each of which no bytes are missing. */
+    /** Returns whether the handler took the request. It always takes a complete one. */
     private boolean serve(Frame frame, int missingBytes) {
         outbox.readingBegins();
         outbound.onPeerRequest();

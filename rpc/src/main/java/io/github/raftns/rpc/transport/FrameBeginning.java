@@ -3,8 +3,9 @@ package io.github.raftns.rpc.transport;
 import io.github.raftns.rpc.codec.Frame;
 
 /**
- * An event of the pipeline: header and first bytes of a large frame are there. Whoever needs no more of it says so at once;
- * else it comes whole later, like any other. Valid during the event, on the channel's event loop.
+ * A pipeline event that shows the header and the first bytes of a large frame. A handler that needs no more of it must
+ * say so during the event; otherwise the complete frame is delivered later, like any other. Valid only during the
+ * event, on the channel's event loop.
  */
 public final class FrameBeginning {
 
@@ -17,17 +18,17 @@ public final class FrameBeginning {
         this.missingBytes = missingBytes;
     }
 
-    /** With as much of its body as has come; not to be released. */
+    /** Returns the frame with the part of its body that has arrived. The caller must not release it. */
     public Frame frame() {
         return frame;
     }
 
-    /** Of the body; at least one. */
+    /** Returns how many bytes of the body have not arrived; at least one. */
     public int missingBytes() {
         return missingBytes;
     }
 
-    /** What is missing is thrown away as it comes, and the frame is not heard of again. */
+    /** Discards the rest of the frame as it arrives; the complete frame is never delivered. */
     public void skipRest() {
         enough = true;
     }

@@ -16,22 +16,27 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Cuts a channel's bytes into frames. Lengths are checked as soon as they are there, before any of the body is kept.
- * The first bad frame goes up once, as a {@link FrameException}; every byte after it is thrown away, as nothing after
- * it can be trusted. While auto-read is off no frame goes up, not even one that has arrived; those that wait follow,
- * with an end of their own, when it is on again. Large frames wait for {@linkplain LargeFrameTurns their turn}, in the
- * socket. Of one that is no longer than an earlier one {@linkplain FrameBeginning the beginning} is shown first. One
- * channel's event loop.
+ * Cuts a channel's bytes into frames. Lengths are checked as soon as they arrive, before any of the body is buffered.
+ * The first bad frame is passed down the pipeline once, as a {@link FrameException}, and all later bytes are discarded.
+ * While auto-read is off, no frame is passed on, not even a complete one; those follow, with a read-complete event of
+ * their own, when it is on again.
+ *
+ * <p>Large frames wait in the socket for {@linkplain LargeFrameTurns their turn}. A large frame that is no longer than
+ * an earlier one may be a repeated registration, so its {@linkplain FrameBeginning beginning} is shown to the handler
+ * first. Confined to the channel's event loop.
  */
 final class FrameSplitter extends ChannelDuplexHandler {
     private static final int HEAD_BYTES = 8;
-    /** What a channel's buffer may be without being counted, so that small requests in two pieces share no counter. */
+    /**
+     * A buffer up to this size is not charged to the {@link ReceiveBudget}, so that small split requests touch no
+     * shared counter.
+     */
     private static final int UNCOUNTED_BYTES = 4 << 10;
     /**
-     * The buffer of an unfinished frame has at most so many times the capacity that its bytes need: it seldom has to
-     * grow, and the length field alone takes no memory from anybody. A channel that has sent as long a frame before is
-     * believed while there is plenty for all, once its beginning was not enough: to move what is there costs as much as
-     * to read it.
+     * The buffer of an unfinished frame is at most this many times the bytes received, so it seldom grows, and a length
+     * field alone cannot claim memory. The exception is a channel that has sent a frame this long before: if the
+     * beginning was not enough and the budget has plenty left, it gets the full size, since copying costs as much as
+     * reading.
      */
     private static final int CAPACITY_AHEAD = 4;
     /** From here on a frame is read into its own buffer; about what a socket gives at once. */
@@ -197,7 +202,7 @@ final class FrameSplitter extends ChannelDuplexHandler {
         }
     }
 
-    /** Only what may be a repeat: of anything else all is needed. */
+    /** Only a frame that may be a repeat has its beginning shown; any other is needed whole. */
     private boolean isToBeShown() {
         if (shown || received.readableBytes() < HEAD_BYTES) {
             return false;
@@ -304,7 +309,7 @@ final class FrameSplitter extends ChannelDuplexHandler {
         }
     }
 
-    /** Null when it is not there whole. */
+    /** Returns null if the frame is incomplete. */
     private Frame next() throws FrameException {
         int bytesThere = received.readableBytes();
         if (bytesThere < Integer.BYTES) {

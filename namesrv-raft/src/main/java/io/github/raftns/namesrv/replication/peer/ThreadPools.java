@@ -15,9 +15,9 @@ public final class ThreadPools {
     private ThreadPools() {}
 
     /**
-     * One thread, in order. Its queue has no limit of its own: what is completed there was counted in when it began, by
-     * the limits on proposals, forwards and waiters. What comes after its end runs on whoever brings it: no outcome is
-     * ever dropped.
+     * Returns one thread that runs tasks in order. Its queue is unbounded, because the limits on proposals, forwards
+     * and waiters already bound what can be submitted. After shutdown a task runs on the caller, so no outcome is
+     * dropped.
      */
     public static ExecutorService completing(String name) {
         return new ThreadPoolExecutor(
