@@ -614,6 +614,8 @@
                 <ignoredUnusedDeclaredDependency>org.junit.jupiter:junit-jupiter</ignoredUnusedDeclaredDependency>
                 <ignoredUnusedDeclaredDependency>net.jqwik:jqwik</ignoredUnusedDeclaredDependency>
                 <ignoredUnusedDeclaredDependency>org.assertj:assertj-core</ignoredUnusedDeclaredDependency>
+                <!-- javac needs it to read Awaitility's signatures -->
+                <ignoredUnusedDeclaredDependency>org.hamcrest:hamcrest</ignoredUnusedDeclaredDependency>
                 <!-- the architecture test reads their classes as files -->
                 <ignoredUnusedDeclaredDependency>io.github.raftns:*</ignoredUnusedDeclaredDependency>
               </ignoredUnusedDeclaredDependencies>

@@ -5,7 +5,8 @@ import java.util.Set;
 
 /**
  * Lists the only classes that may travel between nodes as Hessian: three requests and their replies, matched by exact
- * name. Any thread.
+ * name. The names are sent on the wire, so nodes cannot talk to each other across a rename or a move of one of these
+ * classes. Any thread.
  */
 final class Envelopes {
     private static final Set<Class<?>> CLASSES = Set.of(
