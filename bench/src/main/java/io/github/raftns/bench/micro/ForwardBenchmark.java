@@ -1,5 +1,7 @@
 package io.github.raftns.bench.micro;
 
+import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.AppliedPoint;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
@@ -11,8 +13,6 @@ import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.leadership.LivenessReply;
-import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.leadership.NodeId;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.ReplicationNotStarted;
 import io.github.raftns.namesrv.replication.apply.StateListener;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.addresses;
 
-import io.github.raftns.namesrv.leadership.Member;
+import io.github.raftns.namesrv.cluster.Member;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

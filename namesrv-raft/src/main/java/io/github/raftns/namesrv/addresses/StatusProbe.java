@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.addresses;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.github.raftns.namesrv.leadership.Member;
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.client.RpcConnection;
 import io.github.raftns.rpc.message.IncomingResponse;

@@ -15,6 +15,7 @@ public sealed interface Command
                 MarkState,
                 DropTopics,
                 ChangeSettings,
+                ChangeMembership,
                 OpenSession,
                 CloseSession,
                 EvictSession {

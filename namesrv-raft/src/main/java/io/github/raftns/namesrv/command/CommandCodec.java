@@ -75,6 +75,7 @@ public final class CommandCodec {
             case PUT_TOPIC -> fromWire(envelope.getPutTopic());
             case DROP_TOPICS -> fromWire(envelope.getDropTopics());
             case CHANGE_SETTINGS -> fromWire(envelope.getChangeSettings());
+            case CHANGE_MEMBERSHIP -> new ChangeMembership(MembershipCodec.fromWire(envelope.getChangeMembership()));
             case OPEN_SESSION -> fromWire(envelope.getOpenSession());
             case CLOSE_SESSION -> fromWire(envelope.getCloseSession());
             case EVICT_SESSION -> fromWire(envelope.getEvictSession());
@@ -351,6 +352,13 @@ public final class CommandCodec {
                             .setBroker(StrictWire.text(command.broker().value()))
                             .setWritable(command.writable())
                             .setLeaderTimeMillis(command.leaderTimeMillis()))
+                    .build();
+        }
+
+        @Override
+        public CommandWire.CommandEnvelope on(ChangeMembership command) {
+            return envelope()
+                    .setChangeMembership(MembershipCodec.toWire(command.next()))
                     .build();
         }
 

@@ -28,6 +28,8 @@ public interface CommandHandler<R> {
 
     R on(ChangeSettings command);
 
+    R on(ChangeMembership command);
+
     R on(OpenSession command);
 
     R on(CloseSession command);

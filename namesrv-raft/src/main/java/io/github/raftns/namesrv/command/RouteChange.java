@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.command;
 
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.KvKey;
@@ -24,6 +25,7 @@ public sealed interface RouteChange
                 RouteChange.KvRemoved,
                 RouteChange.NamespacePut,
                 RouteChange.SettingPut,
+                RouteChange.MembershipPut,
                 RouteChange.SessionPut,
                 RouteChange.SessionRemoved {
     void accept(Visitor visitor);
@@ -53,6 +55,8 @@ public sealed interface RouteChange
         void on(NamespacePut change);
 
         void on(SettingPut change);
+
+        void on(MembershipPut change);
 
         void on(SessionPut change);
 
@@ -188,6 +192,17 @@ public sealed interface RouteChange
     record SettingPut(ClusterSetting setting, boolean on) implements RouteChange {
         public SettingPut {
             Objects.requireNonNull(setting, "setting");
+        }
+
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.on(this);
+        }
+    }
+
+    record MembershipPut(Membership membership) implements RouteChange {
+        public MembershipPut {
+            Objects.requireNonNull(membership, "membership");
         }
 
         @Override

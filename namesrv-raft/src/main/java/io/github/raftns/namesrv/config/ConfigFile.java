@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.config;
 
+import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.ClusterSetting;
-import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.leadership.NodeId;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.tls.TlsMode;
@@ -142,6 +142,7 @@ public final class ConfigFile {
                 frameBytesMax,
                 inflatedBytesMax,
                 tableBytesMax(),
+                lifecycle(self),
                 sockets(),
                 new HealthConfig(value(Settings.STUCK_AFTER), value(Settings.MIN_FREE_BYTES)),
                 liveness(),
@@ -150,6 +151,17 @@ public final class ConfigFile {
                 new ChangeRules(value(Settings.CONFIG_BLACK_LIST)),
                 effective,
                 warnings(members));
+    }
+
+    private LifecycleConfig lifecycle(Member self) throws ConfigFault {
+        String raftBindAddress =
+                optional(Settings.RAFT_BIND_ADDRESS).orElse(self.raft().host());
+        effective.put(Settings.RAFT_BIND_ADDRESS.key(), raftBindAddress);
+        return new LifecycleConfig(
+                raftBindAddress,
+                value(Settings.BOOTSTRAP),
+                optional(Settings.RESTORE_FROM).map(Path::toAbsolutePath),
+                value(Settings.RESTORE_BROKERS));
     }
 
     private Duration electionTimeout() throws ConfigFault {

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.config;
 
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.ClusterSetting;
-import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.rpc.tls.TlsSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +18,8 @@ import java.util.UUID;
  *
  * @param clusterId empty for a cluster of one that has no id yet: its data directory gets one at the first start
  * @param self one of {@code members}
- * @param bindAddress where the remoting and HTTP ports listen; the Raft port listens only on the member's own host
+ * @param members the nodes of {@code raft.peers}: the founders of a new cluster, and later only where to look for it
+ * @param bindAddress where the remoting and HTTP ports listen
  * @param httpPort 0 means none
  * @param maxStaleness after this long without a leader, the node stops answering "no such topic"
  * @param serveStaleFor how old the last leader contact may be for a node to start serving without a leader
@@ -45,6 +46,7 @@ public record NodeConfig(
         int frameBytesMax,
         int inflatedBytesMax,
         long tableBytesMax,
+        LifecycleConfig lifecycle,
         SocketConfig sockets,
         HealthConfig health,
         LivenessConfig liveness,
@@ -78,6 +80,7 @@ public record NodeConfig(
                 frameBytesMax,
                 inflatedBytesMax,
                 tableBytesMax,
+                lifecycle,
                 sockets,
                 health,
                 liveness,

@@ -1,8 +1,9 @@
 package io.github.raftns.namesrv.config;
 
+import io.github.raftns.namesrv.cluster.Bootstrap;
+import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.ClusterSetting;
-import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.leadership.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -59,6 +60,14 @@ final class Settings {
     static final Setting<NodeId> NODE_ID =
             add(Setting.of("raft.nodeId", "1", "1 to 64 letters, digits, dots, dashes or underscores", NodeId::new));
     static final Setting<List<Member>> PEERS = add(Setting.of("raft.peers", "", Values.MEMBERS, Values::members));
+    static final Setting<String> RAFT_BIND_ADDRESS = add(
+            Setting.of("raft.bindAddress", "", "an address; default this node's host in raft.peers", Values::address));
+    static final Setting<Bootstrap> BOOTSTRAP =
+            add(Setting.of("raft.bootstrap", "all", "all, majority or never", Values::bootstrap));
+    static final Setting<Path> RESTORE_FROM =
+            add(Setting.of("raft.restoreFrom", "", "a file that ns backup wrote", Path::of));
+    static final Setting<Boolean> RESTORE_BROKERS =
+            add(Setting.of("raft.restoreBrokers", "true", Values.FLAG, Values::flag));
     static final Setting<Path> DATA_DIR = add(Setting.of("raft.dataDir", "", "a directory", Path::of));
     static final Setting<Integer> HTTP_PORT = add(Setting.of(
             "raft.httpPort", "", Values.OPTIONAL_PORT + "; default listenPort + 20000", Values::optionalPort));

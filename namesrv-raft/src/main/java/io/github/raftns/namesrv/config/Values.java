@@ -1,7 +1,8 @@
 package io.github.raftns.namesrv.config;
 
-import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.leadership.NodeId;
+import io.github.raftns.namesrv.cluster.Bootstrap;
+import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -209,6 +210,10 @@ final class Values {
             members.add(member);
         }
         return Collections.unmodifiableList(members);
+    }
+
+    static Bootstrap bootstrap(String text) {
+        return Bootstrap.valueOf(text.toUpperCase(Locale.ROOT));
     }
 
     private static Member member(String text) {

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.controller;
 
+import io.github.raftns.namesrv.command.ChangeMembership;
 import io.github.raftns.namesrv.command.ChangePermission;
 import io.github.raftns.namesrv.command.ChangeSettings;
 import io.github.raftns.namesrv.command.CloseSession;
@@ -124,6 +125,11 @@ final class NoOpDetector implements CommandHandler<Boolean> {
 
     @Override
     public Boolean on(MarkState command) {
+        return false;
+    }
+
+    @Override
+    public Boolean on(ChangeMembership command) {
         return false;
     }
 

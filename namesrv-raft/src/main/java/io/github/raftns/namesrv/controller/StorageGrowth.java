@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.controller;
 
+import io.github.raftns.namesrv.command.ChangeMembership;
 import io.github.raftns.namesrv.command.ChangePermission;
 import io.github.raftns.namesrv.command.ChangeSettings;
 import io.github.raftns.namesrv.command.CloseSession;
@@ -163,6 +164,11 @@ final class StorageGrowth implements CommandHandler<Long> {
     @Override
     public Long on(MarkState command) {
         return NONE;
+    }
+
+    @Override
+    public Long on(ChangeMembership command) {
+        return 0L;
     }
 
     @Override

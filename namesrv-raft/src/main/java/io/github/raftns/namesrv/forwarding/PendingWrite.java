@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.forwarding;
 
+import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.leadership.Leadership;
-import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.leadership.NodeId;
 import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.Timers;

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.forwarding;
 
+import io.github.raftns.namesrv.command.ChangeMembership;
 import io.github.raftns.namesrv.command.ChangePermission;
 import io.github.raftns.namesrv.command.ChangeSettings;
 import io.github.raftns.namesrv.command.CloseSession;
@@ -75,6 +76,11 @@ final class RetryPolicy implements CommandHandler<Boolean> {
 
     @Override
     public Boolean on(MarkState command) {
+        return true;
+    }
+
+    @Override
+    public Boolean on(ChangeMembership command) {
         return true;
     }
 

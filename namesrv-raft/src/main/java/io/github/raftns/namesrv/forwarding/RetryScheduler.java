@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.forwarding;
 
-import io.github.raftns.namesrv.leadership.NodeId;
+import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.ArrayList;

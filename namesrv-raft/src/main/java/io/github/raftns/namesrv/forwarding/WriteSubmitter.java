@@ -1,12 +1,12 @@
 package io.github.raftns.namesrv.forwarding;
 
+import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.leadership.ControllerApi;
 import io.github.raftns.namesrv.leadership.Forwarder;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.leadership.NodeId;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.read.ReadBarrier;
 import io.github.raftns.namesrv.read.ReadPolicy;

@@ -1,12 +1,12 @@
 package io.github.raftns.namesrv.handler;
 
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.GroupRecord;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.health.NodeCondition;
 import io.github.raftns.namesrv.leadership.LeaderAge;
 import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.liveness.BrokerActivity;
 import io.github.raftns.namesrv.liveness.BrokerLiveness;
 import io.github.raftns.namesrv.liveness.ProbePath;

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.leadership;
 
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import java.time.Duration;

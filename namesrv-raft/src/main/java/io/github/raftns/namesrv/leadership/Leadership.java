@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.leadership;
 
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.rpc.model.Term;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.leadership;
 
+import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.Term;

@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.liveness;
 
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.leadership.LivenessReply;
-import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.liveness;
 
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ExpireBroker;
 import io.github.raftns.namesrv.command.FenceBroker;
@@ -7,7 +8,6 @@ import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.leadership.LivenessReply;
-import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Term;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.liveness;
 
-import io.github.raftns.namesrv.leadership.NodeId;
+import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.liveness;
 
+import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.leadership.Forwarder;
@@ -10,8 +12,6 @@ import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.leadership.LivenessReply;
-import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.leadership.NodeId;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.namesrv.probe.Prober;

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.machine;
 
+import io.github.raftns.namesrv.command.ChangeMembership;
 import io.github.raftns.namesrv.command.ChangePermission;
 import io.github.raftns.namesrv.command.ChangeSettings;
 import io.github.raftns.namesrv.command.CloseSession;
@@ -67,6 +68,11 @@ final class CommandApplier implements CommandHandler<Outcome> {
     @Override
     public Outcome on(MarkState command) {
         return entry.applied(0);
+    }
+
+    @Override
+    public Outcome on(ChangeMembership command) {
+        return MembershipTable.change(entry, command);
     }
 
     @Override

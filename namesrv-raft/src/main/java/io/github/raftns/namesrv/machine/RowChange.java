@@ -19,6 +19,7 @@ final class RowChange {
     /** Of any table but the applied point's. */
     static RouteChange put(Table table, byte[] key, byte[] value) {
         return switch (table) {
+            case MEMBERSHIP -> new RouteChange.MembershipPut(RowValues.membership(key, value));
             case GROUP -> new RouteChange.GroupPut(RowValues.group(key, value));
             case MEMBER -> new RouteChange.MemberPut(RowValues.member(key, value));
             case TOPIC -> new RouteChange.TopicPut(RowKeys.brokerTopic(key).broker(), RowValues.topic(key, value));
@@ -95,6 +96,11 @@ final class RowChange {
         @Override
         public void on(RouteChange.SettingPut change) {
             row = new Row(RowKeys.setting(change.setting()), RowValues.ofSetting(change.on()));
+        }
+
+        @Override
+        public void on(RouteChange.MembershipPut change) {
+            row = new Row(RowKeys.membership(), RowValues.of(change.membership()));
         }
 
         @Override

@@ -15,6 +15,7 @@ import java.util.function.Function;
  *
  * <pre>
  * a                              the applied point
+ * c                              the cluster's membership
  * g broker-name                  group
  * m broker-name. id              member
  * t broker-name. topic           topic
@@ -36,6 +37,10 @@ final class RowKeys {
 
     static byte[] applied() {
         return table(Table.APPLIED);
+    }
+
+    static byte[] membership() {
+        return table(Table.MEMBERSHIP);
     }
 
     static byte[] group(BrokerName name) {
@@ -150,7 +155,7 @@ final class RowKeys {
     static String text(byte[] key) {
         Table table = tableOf(key);
         return switch (table) {
-            case APPLIED -> table.title();
+            case APPLIED, MEMBERSHIP -> table.title();
             case GROUP -> table.title() + "/" + groupName(key);
             case MEMBER -> table.title() + "/" + memberKey(key);
             case TOPIC, TOMBSTONE -> table.title() + "/" + brokerTopic(key);

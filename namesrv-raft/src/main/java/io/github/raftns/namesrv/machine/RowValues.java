@@ -2,11 +2,13 @@ package io.github.raftns.namesrv.machine;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.command.AppliedPoint;
 import io.github.raftns.namesrv.command.CommandFormatException;
 import io.github.raftns.namesrv.command.FenceCause;
 import io.github.raftns.namesrv.command.GroupRecord;
 import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.command.MembershipCodec;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.namesrv.command.StateDigest;
 import io.github.raftns.namesrv.command.StrictWire;
@@ -213,6 +215,14 @@ final class RowValues {
 
     static byte[] ofSetting(boolean on) {
         return RowWire.SettingRow.newBuilder().setOn(on).build().toByteArray();
+    }
+
+    static byte[] of(Membership membership) {
+        return MembershipCodec.toWire(membership).toByteArray();
+    }
+
+    static Membership membership(byte[] key, byte[] value) {
+        return read(key, value, ValueWire.Membership.parser(), MembershipCodec::fromWire);
     }
 
     static RouteChange.SettingPut setting(byte[] key, byte[] value) {

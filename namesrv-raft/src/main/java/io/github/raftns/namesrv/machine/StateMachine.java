@@ -76,6 +76,9 @@ import java.util.Objects;
  *                    no item                                      nothing
  * ChangeSettings     initial, and the switch was ever set         nothing
  *                    otherwise                                    switch = value
+ * ChangeMembership   the same membership                          nothing
+ *                    the revision before the given one            membership = given
+ *                    any other revision                           refused BASE_MOVED
  * MarkState          any                                          nothing
  * OpenSession        4,096 sessions                               refused TABLE_FULL
  *                    fewer                                        new session: id = last use = index, lowest = 1, no results

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.machine;
 
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.command.AppliedPoint;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.namesrv.command.StateDigest;
@@ -25,9 +26,14 @@ public final class StateRows {
         return value == null ? AppliedPoint.START : RowValues.applied(value);
     }
 
+    /** Returns {@link Membership#NONE} for a state that has none. */
+    public static Membership membership(Reads state) {
+        return MembershipTable.read(state);
+    }
+
     /**
      * All rows but the applied point as the changes that would make them, in key order: table by table in the order of
-     * their letters ({@link Table}: groups, key-value items, members, namespaces, switches, topics, sessions,
+     * their letters ({@link Table}: the membership, groups, key-value items, members, namespaces, switches, topics, sessions,
      * tombstones), within a table by the names' UTF-8 bytes.
      */
     public static void forEach(Reads state, Consumer<RouteChange> consumer) {

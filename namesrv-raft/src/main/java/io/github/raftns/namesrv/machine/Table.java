@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.machine;
 /** Lists the tables of the state. The letter is the first byte of every key and is never reused. */
 enum Table {
     APPLIED('a', "applied"),
+    MEMBERSHIP('c', "membership"),
     GROUP('g', "group"),
     MEMBER('m', "member"),
     TOPIC('t', "topic"),

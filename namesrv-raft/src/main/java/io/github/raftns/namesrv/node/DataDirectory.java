@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.config.NodeConfig;
-import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.store.Disk;
 import io.github.raftns.store.StoreFault;
 import io.github.raftns.store.checkpoint.DirectoryLock;

@@ -2,9 +2,9 @@ package io.github.raftns.namesrv.replication;
 
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Node;
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.MarkState;
 import io.github.raftns.namesrv.command.Proposer;
-import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.replication.config.Peers;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.view;
 
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.namesrv.command.ClusterSettings;
 import io.github.raftns.namesrv.command.RouteChange;
@@ -18,22 +19,30 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Holds the replicated configuration: the key-value items by namespace, and the cluster-wide settings. Immutable; a
+ * Holds the replicated configuration: the key-value items by namespace, the cluster-wide settings and the
+ * membership. Immutable; a
  * {@link ConfigurationEdit} gives its successor.
  */
 public final class Configuration {
     /** Topics by which brokers ask for their own group: they must see its real ids (stock). */
     private static final String MEMBERS_OF_GROUP = "rmq_sys_SYNC_BROKER_MEMBER_";
 
-    static final Configuration EMPTY = new Configuration(Collections.emptySortedMap(), ClusterSettings.DEFAULT, 0);
+    static final Configuration EMPTY =
+            new Configuration(Collections.emptySortedMap(), ClusterSettings.DEFAULT, Membership.NONE, 0);
 
     private final SortedMap<KvNamespace, KvItems> namespaces;
     private final ClusterSettings settings;
+    private final Membership membership;
     private final long weightBytes;
 
-    private Configuration(SortedMap<KvNamespace, KvItems> namespaces, ClusterSettings settings, long weightBytes) {
+    private Configuration(
+            SortedMap<KvNamespace, KvItems> namespaces,
+            ClusterSettings settings,
+            Membership membership,
+            long weightBytes) {
         this.namespaces = Collections.unmodifiableSortedMap(namespaces);
         this.settings = settings;
+        this.membership = membership;
         this.weightBytes = weightBytes;
     }
 
@@ -64,6 +73,10 @@ public final class Configuration {
         return settings;
     }
 
+    public Membership membership() {
+        return membership;
+    }
+
     RouteOptions routeOptions(TopicName topic) {
         KvValue order = null;
         if (settings.isOn(ClusterSetting.ORDER_MESSAGE_ENABLE)) {
@@ -92,15 +105,18 @@ public final class Configuration {
     }
 
     /**
-     * The same with other items and switches.
+     * The same with other items, switches and members.
      *
      * @param changed all items of the namespaces that change; its maps are taken over
      */
     Configuration with(
-            Map<KvNamespace, SortedMap<String, KvValue>> changed, ClusterSettings switches, long weightChange) {
+            Map<KvNamespace, SortedMap<String, KvValue>> changed,
+            ClusterSettings switches,
+            Membership members,
+            long weightChange) {
         SortedMap<KvNamespace, KvItems> more = new TreeMap<>(namespaces);
         changed.forEach((namespace, items) -> more.put(namespace, new KvItems(items)));
-        return new Configuration(more, switches, weightBytes + weightChange);
+        return new Configuration(more, switches, members, weightBytes + weightChange);
     }
 
     void forEachRow(Consumer<RouteChange> sink) {
@@ -111,5 +127,8 @@ public final class Configuration {
                     .forEach((key, value) -> sink.accept(new RouteChange.KvPut(new KvKey(entry.getKey(), key), value)));
         }
         settings.explicit().forEach((setting, on) -> sink.accept(new RouteChange.SettingPut(setting, on)));
+        if (!membership.equals(Membership.NONE)) {
+            sink.accept(new RouteChange.MembershipPut(membership));
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.view;
 
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.namesrv.command.ClusterSettings;
 import io.github.raftns.rpc.model.KvKey;
@@ -18,11 +19,13 @@ final class ConfigurationEdit {
     private final Configuration before;
     private final Map<KvNamespace, SortedMap<String, KvValue>> touched = new HashMap<>();
     private ClusterSettings settings;
+    private Membership membership;
     private long weightChange;
 
     ConfigurationEdit(Configuration before) {
         this.before = before;
         this.settings = before.settings();
+        this.membership = before.membership();
     }
 
     void put(KvKey item, KvValue value) {
@@ -50,9 +53,14 @@ final class ConfigurationEdit {
         settings = settings.with(setting, on);
     }
 
+    void set(Membership next) {
+        membership = next;
+    }
+
     Configuration freeze() {
-        boolean unchanged = touched.isEmpty() && settings.equals(before.settings());
-        return unchanged ? before : before.with(touched, settings, weightChange);
+        boolean unchanged =
+                touched.isEmpty() && settings.equals(before.settings()) && membership.equals(before.membership());
+        return unchanged ? before : before.with(touched, settings, membership, weightChange);
     }
 
     private SortedMap<String, KvValue> touch(KvNamespace namespace) {

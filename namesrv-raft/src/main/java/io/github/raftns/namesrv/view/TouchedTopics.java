@@ -160,6 +160,9 @@ public final class TouchedTopics implements RouteChange.Visitor {
     }
 
     @Override
+    public void on(RouteChange.MembershipPut change) {}
+
+    @Override
     public void on(RouteChange.SessionPut change) {
         // no route shows sessions
     }

@@ -118,6 +118,11 @@ final class ViewEdit implements RouteChange.Visitor {
     }
 
     @Override
+    public void on(RouteChange.MembershipPut change) {
+        configuration.set(change.membership());
+    }
+
+    @Override
     public void on(RouteChange.SessionPut change) {
         sessions.put(change.session().id(), change.session());
     }

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.addresses;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.namesrv.leadership.Member;
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.client.ClientLimits;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.client.node.NodeConnector;
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.config.ConfigFault;
 import io.github.raftns.namesrv.config.ConfigFile;
 import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.http.Readiness;
-import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.node.NameServerNode;
 import io.github.raftns.namesrv.node.StartRefused;
 import io.github.raftns.namesrv.node.TestNodes;

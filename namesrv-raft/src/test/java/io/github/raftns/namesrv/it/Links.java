@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.it;
 
-import io.github.raftns.namesrv.leadership.Member;
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.liveness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.leadership.NodeId;
+import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;

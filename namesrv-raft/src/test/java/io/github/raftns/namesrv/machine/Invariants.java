@@ -212,6 +212,9 @@ final class Invariants {
         public void on(RouteChange.SettingPut change) {}
 
         @Override
+        public void on(RouteChange.MembershipPut change) {}
+
+        @Override
         public void on(RouteChange.SessionPut change) {}
 
         @Override

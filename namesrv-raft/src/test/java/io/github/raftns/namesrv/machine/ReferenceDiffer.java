@@ -164,6 +164,9 @@ final class ReferenceDiffer implements RegistrationDiffer {
         public void on(RouteChange.SettingPut change) {}
 
         @Override
+        public void on(RouteChange.MembershipPut change) {}
+
+        @Override
         public void on(RouteChange.SessionPut change) {}
 
         @Override

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication;
 
-import io.github.raftns.namesrv.leadership.Member;
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
@@ -12,7 +13,6 @@ import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.leadership.LivenessReply;
-import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.read.ReadNotPossible;
 import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;

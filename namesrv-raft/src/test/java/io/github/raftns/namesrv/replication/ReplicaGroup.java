@@ -3,9 +3,9 @@ package io.github.raftns.namesrv.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.StateDigest;
-import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.leadership.NodeId;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;

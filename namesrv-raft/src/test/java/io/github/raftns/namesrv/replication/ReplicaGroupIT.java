@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.ChangePermission;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ControllerRequest;
@@ -14,8 +16,6 @@ import io.github.raftns.namesrv.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessReply;
-import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.leadership.NodeId;
 import io.github.raftns.namesrv.machine.StateMachine;
 import io.github.raftns.namesrv.machine.StateRows;
 import io.github.raftns.namesrv.read.ReadPolicy;

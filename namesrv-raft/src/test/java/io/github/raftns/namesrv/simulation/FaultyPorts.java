@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.ExpireBroker;
@@ -15,7 +16,6 @@ import io.github.raftns.namesrv.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessReply;
-import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.liveness.BrokerDirectory;
 import io.github.raftns.namesrv.liveness.LivenessLimits;
 import io.github.raftns.namesrv.probe.ProbeResult;
@@ -39,6 +39,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import org.rocksdb.Snapshot;
 
 /** Provides faulty versions of the interfaces that a node depends on. */
 final class FaultyPorts {

@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.StateDigest;
 import io.github.raftns.namesrv.leadership.LivenessQuery;
-import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.machine.AppliedBatch;
 import io.github.raftns.namesrv.machine.Batch;
 import io.github.raftns.namesrv.machine.StateMachine;

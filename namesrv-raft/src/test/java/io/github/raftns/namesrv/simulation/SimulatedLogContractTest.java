@@ -2,10 +2,10 @@ package io.github.raftns.namesrv.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.leadership.Leadership;
-import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.namesrv.testing.LogContract;
 import io.github.raftns.rpc.model.LogIndex;

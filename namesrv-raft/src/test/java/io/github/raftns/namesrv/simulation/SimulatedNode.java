@@ -2,6 +2,8 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.admission.AdmissionLimits;
+import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.AppliedPoint;
 import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.namesrv.command.ClusterSettings;
@@ -27,8 +29,6 @@ import io.github.raftns.namesrv.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.leadership.NodeId;
 import io.github.raftns.namesrv.liveness.LivenessLimits;
 import io.github.raftns.namesrv.liveness.LivenessService;
 import io.github.raftns.namesrv.machine.AppliedBatch;

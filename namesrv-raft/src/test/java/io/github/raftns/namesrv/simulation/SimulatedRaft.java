@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.MarkState;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.leadership.Leadership;
-import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.read.ReadBarrier;
 import io.github.raftns.namesrv.read.ReadNotPossible;
 import io.github.raftns.namesrv.read.ReadPolicy;

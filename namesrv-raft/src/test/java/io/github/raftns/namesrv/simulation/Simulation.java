@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.ChangeSettings;
 import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.namesrv.command.Command;
@@ -7,7 +8,6 @@ import io.github.raftns.namesrv.command.ExpireBroker;
 import io.github.raftns.namesrv.command.FenceBroker;
 import io.github.raftns.namesrv.command.MarkState;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.metrics.Transition;
 import java.util.ArrayList;
 import java.util.EnumMap;

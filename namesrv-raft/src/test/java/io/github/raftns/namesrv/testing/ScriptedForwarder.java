@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.testing;
 
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.leadership.Forwarder;
@@ -7,7 +8,6 @@ import io.github.raftns.namesrv.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessReply;
-import io.github.raftns.namesrv.leadership.Member;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

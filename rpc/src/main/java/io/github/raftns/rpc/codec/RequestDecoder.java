@@ -152,6 +152,7 @@ public final class RequestDecoder {
                     RequestCode.KV_NAMESPACES,
                     RequestCode.WATCH,
                     RequestCode.END_WATCH,
+                    RequestCode.ADMINISTER_CLUSTER,
                     RequestCode.OPEN_SESSION,
                     RequestCode.CLOSE_SESSION,
                     RequestCode.LOOKUP_TOPICS -> nativeRequest(header.code(), body);

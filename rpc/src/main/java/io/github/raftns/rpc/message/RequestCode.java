@@ -92,5 +92,8 @@ public final class RequestCode {
     /** Native, sent to watchers, who answer it: which topics have changed. */
     public static final int ROUTES_CHANGED = 29032;
 
+    /** Membership, backup, recovery and upgrade commands; the bodies are in {@code admin.proto}. */
+    public static final int ADMINISTER_CLUSTER = 29040;
+
     private RequestCode() {}
 }

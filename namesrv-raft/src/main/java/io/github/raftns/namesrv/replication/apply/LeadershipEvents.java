@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.replication.apply;
 
 import com.alipay.sofa.jraft.entity.PeerId;
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.leadership.Member;
 import io.github.raftns.namesrv.replication.config.Peers;
 import io.github.raftns.rpc.model.Term;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.replication.config;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.github.raftns.namesrv.leadership.Member;
+import io.github.raftns.namesrv.cluster.Member;
 import java.util.List;
 import java.util.Optional;
 

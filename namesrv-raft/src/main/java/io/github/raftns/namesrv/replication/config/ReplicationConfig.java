@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.config;
 
-import io.github.raftns.namesrv.leadership.Member;
+import io.github.raftns.namesrv.cluster.Member;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

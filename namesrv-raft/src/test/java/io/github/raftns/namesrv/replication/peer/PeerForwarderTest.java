@@ -3,13 +3,13 @@ package io.github.raftns.namesrv.replication.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.MarkState;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessReply;
-import io.github.raftns.namesrv.leadership.Member;
-import io.github.raftns.namesrv.leadership.NodeId;
 import io.github.raftns.namesrv.replication.ManualTimers;
 import io.github.raftns.namesrv.replication.StuckClient;
 import io.github.raftns.namesrv.replication.config.Peers;

@@ -1,4 +1,4 @@
-package io.github.raftns.namesrv.leadership;
+package io.github.raftns.namesrv.cluster;
 
 /** Names a node in its cluster, as configured. It is never an address, so a node keeps it when its address changes. */
 public record NodeId(String value) implements Comparable<NodeId> {

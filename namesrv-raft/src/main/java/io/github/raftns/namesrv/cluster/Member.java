@@ -1,4 +1,4 @@
-package io.github.raftns.namesrv.leadership;
+package io.github.raftns.namesrv.cluster;
 
 import io.github.raftns.rpc.model.HostPort;
 import java.util.Objects;
