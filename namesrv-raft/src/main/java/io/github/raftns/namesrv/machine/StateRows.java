@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
@@ -55,6 +56,16 @@ public final class StateRows {
             }
             return true;
         });
+    }
+
+    /** Returns whether the key is that of the applied point, the only row that the digest does not cover. */
+    public static boolean isAppliedKey(byte[] key) {
+        return Arrays.equals(key, RowKeys.applied());
+    }
+
+    /** Returns a function from a stored key and value to the row's digest. It is for one thread. */
+    public static BiFunction<byte[], byte[], StateDigest> rowHasher() {
+        return new RowHash()::of;
     }
 
     /** The state's digest, counted from the rows. */

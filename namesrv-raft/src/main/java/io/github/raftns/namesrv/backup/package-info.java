@@ -1,0 +1,5 @@
+/**
+ * Writes and reads backups of the replicated state. {@code BackupFile} holds the file format, which
+ * {@code docs/reference/backup-format.md} describes; it has no state and runs on its caller's thread.
+ */
+package io.github.raftns.namesrv.backup;
