@@ -123,7 +123,7 @@ public final class RaftnsServer implements Server {
         return startSpare(topic);
     }
 
-    /** The same with an empty disk: the node gets all that it lacks from the others. */
+    /** The same with an empty disk: the node rejoins as a new incarnation and gets the state from the leader. */
     public Duration restartEmpty(String topic) throws InterruptedException {
         killSpare();
         Disk.deleteTree(spare().dataDirectory());

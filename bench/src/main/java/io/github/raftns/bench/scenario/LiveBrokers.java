@@ -7,6 +7,7 @@ import io.github.raftns.bench.load.Load;
 import io.github.raftns.bench.load.RequestSource;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.model.HostPort;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,12 @@ public final class LiveBrokers implements AutoCloseable {
 
     /** Registers them all, and waits for it. */
     public static LiveBrokers register(Server server, List<BrokerTable> brokers) throws InterruptedException {
-        LiveBrokers live = new LiveBrokers(Load.connect(server.address(), brokers.size()), brokers);
+        return register(server.address(), brokers);
+    }
+
+    /** Registers them all at this address, and waits for it. */
+    public static LiveBrokers register(HostPort server, List<BrokerTable> brokers) throws InterruptedException {
+        LiveBrokers live = new LiveBrokers(Load.connect(server, brokers.size()), brokers);
         boolean registered = false;
         try {
             live.say(BrokerTable::registration);

@@ -13,6 +13,7 @@ import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.Answer;
 import io.github.raftns.client.api.Freshness;
 import io.github.raftns.client.api.Route;
+import io.github.raftns.e2e.Figures;
 import io.github.raftns.e2e.Group;
 import io.github.raftns.e2e.Rounds;
 import io.github.raftns.e2e.faults.FaultLab.Span;

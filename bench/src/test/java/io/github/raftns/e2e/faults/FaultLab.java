@@ -1,10 +1,7 @@
 package io.github.raftns.e2e.faults;
 
-import static org.awaitility.Awaitility.await;
-
 import io.github.raftns.bench.lab.network.LabNetwork;
 import io.github.raftns.bench.lab.network.RootAccess;
-import io.github.raftns.bench.lab.node.LeadershipTransfer;
 import io.github.raftns.bench.lab.node.NodePlace;
 import io.github.raftns.bench.lab.node.RaftnsCluster;
 import io.github.raftns.bench.lab.node.RaftnsNode;
@@ -21,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -41,9 +37,6 @@ final class FaultLab implements AutoCloseable {
     private static final Duration AFTERWARDS = Duration.ofSeconds(1);
     /** For each way; an answer takes twice as much longer. */
     private static final Duration DELAY = Duration.ofMillis(250);
-
-    /** By then an election is over. */
-    private static final Duration STANDS = Duration.ofSeconds(2);
 
     private final Lab lab;
     private final LabNetwork network;
@@ -149,23 +142,7 @@ final class FaultLab implements AutoCloseable {
             return;
         }
         RaftnsNode next = leads ? victim : cluster.nodes().get(victim.id() % NODES);
-        try (LeadershipTransfer transfer = new LeadershipTransfer(cluster)) {
-            // while others write, a node that stands for election may be a little behind, and not be elected
-            await("node " + next.id() + " leads")
-                    .atMost(READY_TIMEOUT)
-                    .pollDelay(Duration.ZERO)
-                    .pollInterval(STANDS)
-                    .ignoreExceptionsInstanceOf(IllegalStateException.class)
-                    .until(() -> {
-                        Optional<RaftnsNode> now = cluster.leader();
-                        boolean done =
-                                now.filter(each -> each.id() == next.id()).isPresent();
-                        if (now.isPresent() && !done) {
-                            transfer.from(now.get(), next);
-                        }
-                        return done;
-                    });
-        }
+        cluster.transferLeadership(next, READY_TIMEOUT);
     }
 
     /** Lets it happen, and returns when all nodes are well again. */

@@ -2,6 +2,7 @@ package io.github.raftns.e2e.faults;
 
 import io.github.raftns.bench.lab.process.TestJvm;
 import io.github.raftns.bench.lab.traffic.RequestResults.Summary;
+import io.github.raftns.e2e.Figures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -12,6 +12,7 @@ import io.github.raftns.bench.lab.process.TestJvm;
 import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.Freshness;
+import io.github.raftns.e2e.Figures;
 import io.github.raftns.e2e.Group;
 import io.github.raftns.linearizability.History;
 import io.github.raftns.linearizability.Violation;

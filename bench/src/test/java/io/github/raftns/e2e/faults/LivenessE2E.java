@@ -4,7 +4,6 @@ import static io.github.raftns.it.BrokerScenario.createTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.bench.lab.node.LeadershipTransfer;
 import io.github.raftns.bench.lab.node.LogEvents;
 import io.github.raftns.bench.lab.node.RaftnsNode;
 import io.github.raftns.bench.lab.process.ChildProcess;
@@ -258,20 +257,14 @@ final class LivenessE2E {
         long before = lab.leader().meters().appliedIndex();
         int transfers = 0;
         long begun = System.nanoTime();
-        try (LeadershipTransfer transfer = new LeadershipTransfer(lab.cluster())) {
-            for (RaftnsNode node : nodes) {
-                if (node.id() == lab.leader().id()) {
-                    continue;
-                }
-                transfer.from(lab.leader(), node);
-                await("node " + node.id() + " leads").atMost(PATIENCE).until(() -> lab.cluster()
-                        .leader()
-                        .filter(leader -> leader.id() == node.id())
-                        .isPresent());
-                transfers++;
-                // beats, reports, and whatever a new leader might think of those it has not heard
-                lab.goOn(Duration.ofSeconds(2));
+        for (RaftnsNode node : nodes) {
+            if (node.id() == lab.leader().id()) {
+                continue;
             }
+            lab.cluster().transferLeadership(node, PATIENCE);
+            transfers++;
+            // beats, reports, and whatever a new leader might think of those it has not heard
+            lab.goOn(Duration.ofSeconds(2));
         }
         lab.goOn(Duration.ofSeconds(4));
         long grown = lab.leader().meters().appliedIndex() - before;

@@ -26,6 +26,7 @@ import io.github.raftns.bench.lab.rocketmq.StockBroker;
 import io.github.raftns.bench.lab.rocketmq.StockHome;
 import io.github.raftns.bench.lab.traffic.RawClient;
 import io.github.raftns.bench.lab.traffic.SimulatedBrokers;
+import io.github.raftns.e2e.Figures;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

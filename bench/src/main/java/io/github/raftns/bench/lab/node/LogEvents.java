@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
  */
 public final class LogEvents {
     private static final Pattern EVENT = Pattern.compile("\\bevent=([a-z-]+)(.*)");
-    private static final Pattern TERM = Pattern.compile("\\bterm=(\\d+)");
 
     /**
      * One line.
@@ -41,17 +40,6 @@ public final class LogEvents {
         if (found.find()) {
             all.add(new Event(node, found.group(1), found.group(2), System.nanoTime()));
         }
-    }
-
-    /** The newest term that the node has logged. */
-    long term() {
-        return all.stream()
-                .filter(event -> event.name().equals("leadership"))
-                .map(event -> TERM.matcher(event.line()))
-                .filter(Matcher::find)
-                .mapToLong(found -> Long.parseLong(found.group(1)))
-                .max()
-                .orElseThrow(() -> new AssertionError("node " + node + " has logged no term"));
     }
 
     /** Those of that moment and later, in their order. */

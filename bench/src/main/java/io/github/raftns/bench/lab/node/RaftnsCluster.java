@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.bench.lab.process.ChildExit;
 import io.github.raftns.bench.lab.process.Lab;
-import java.net.http.HttpResponse;
+import io.github.raftns.bench.lab.process.TestJvm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** Runs a cluster of raftns nodes, each in a process of its own. Owned by the test thread. */
@@ -49,6 +50,22 @@ public final class RaftnsCluster {
     /** The same with a node at each of these places. */
     public static RaftnsCluster start(
             Lab lab, List<NodePlace> places, LeaderLookup sight, Map<String, String> properties, List<String> flags) {
+        return start(lab, places, sight, properties, flags, TestJvm.classPath());
+    }
+
+    /** Starts all nodes on loopback with the classes of another release; does not wait. */
+    public static RaftnsCluster startRelease(
+            Lab lab, int size, LeaderLookup sight, Map<String, String> properties, String classPath) {
+        return start(lab, Collections.nCopies(size, NodePlace.LOOPBACK), sight, properties, List.of(), classPath);
+    }
+
+    private static RaftnsCluster start(
+            Lab lab,
+            List<NodePlace> places,
+            LeaderLookup sight,
+            Map<String, String> properties,
+            List<String> flags,
+            String classPath) {
         List<RaftnsNode.Ports> peers = IntStream.rangeClosed(1, places.size())
                 .mapToObj(id -> new RaftnsNode.Ports(
                         id,
@@ -60,13 +77,24 @@ public final class RaftnsCluster {
                 .toList();
         UUID clusterId = UUID.randomUUID();
         List<RaftnsNode> nodes = peers.stream()
-                .map(own -> RaftnsNode.start(lab, clusterId, own, peers, properties, flags, places.get(own.id() - 1)))
+                .map(own -> RaftnsNode.start(
+                        lab, clusterId, own, peers, properties, flags, places.get(own.id() - 1), classPath))
                 .toList();
         return new RaftnsCluster(nodes, sight);
     }
 
     public List<RaftnsNode> nodes() {
         return nodes;
+    }
+
+    /** Returns these nodes and another one. It changes nothing in the running cluster. */
+    public RaftnsCluster with(RaftnsNode node) {
+        return new RaftnsCluster(Stream.concat(nodes.stream(), Stream.of(node)).toList(), sight);
+    }
+
+    /** Returns these nodes but one. It changes nothing in the running cluster. */
+    public RaftnsCluster without(RaftnsNode node) {
+        return new RaftnsCluster(nodes.stream().filter(each -> each != node).toList(), sight);
     }
 
     /** As brokers and clients want it: all addresses, joined by semicolons. */
@@ -98,8 +126,7 @@ public final class RaftnsCluster {
         } catch (ConditionTimeoutException late) {
             StringBuilder states = new StringBuilder("not ready in time:");
             for (RaftnsNode node : nodes) {
-                String state = node.readyz().map(HttpResponse::body).orElse("does not answer");
-                states.append("\nnode ").append(node.id()).append(": ").append(state);
+                states.append("\nnode ").append(node.id()).append(": ").append(node.readiness());
             }
             for (RaftnsNode node : waitedFor) {
                 states.append('\n').append(node.process().current());
@@ -140,6 +167,15 @@ public final class RaftnsCluster {
                 .pollInterval(POLL)
                 .until(this::leader, Optional::isPresent)
                 .orElseThrow();
+    }
+
+    /** Makes this node the leader, and waits until more than half of all nodes know it. */
+    public void transferLeadership(RaftnsNode successor, Duration timeout) {
+        successor.admin().transferLeader(Integer.toString(successor.id()), timeout);
+        await("node " + successor.id() + " to lead")
+                .atMost(timeout)
+                .pollInterval(POLL)
+                .until(this::leader, Optional.of(successor)::equals);
     }
 
     /** The newest term that any node knows. It waits for every node, and asks a slow one again. */

@@ -4,6 +4,8 @@ import io.github.raftns.bench.lab.process.JavaProgram;
 import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.lab.process.PropertiesFile;
 import io.github.raftns.bench.lab.process.RestartableProcess;
+import io.github.raftns.bench.lab.process.TestJvm;
+import io.github.raftns.bench.lab.traffic.AdminEndpoint;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.net.URI;
@@ -20,10 +22,11 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Runs one raftns node in a process of its own, with the class path and JVM flags of the tests. Owned by the test
+ * Runs one raftns node in a process of its own, with the JVM flags of the tests. Owned by the test
  * thread.
  */
 public final class RaftnsNode {
+    private static final String CONFIG = "node.properties";
     private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(2);
 
     /**
@@ -43,12 +46,12 @@ public final class RaftnsNode {
         }
 
         /** As in {@code raft.peers}. */
-        String peer() {
+        public String peer() {
             return id + "=" + name + ":" + remotingPort + ":" + raftPort;
         }
     }
 
-    private final Ports ports;
+    private final Map<String, String> properties;
     private final UUID clusterId;
     private final Path home;
     private final RestartableProcess process;
@@ -56,7 +59,16 @@ public final class RaftnsNode {
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(HTTP_TIMEOUT).build();
 
-    private RaftnsNode(Ports ports, UUID clusterId, Path home, RestartableProcess process, LogEvents events) {
+    private Ports ports;
+
+    private RaftnsNode(
+            Ports ports,
+            UUID clusterId,
+            Path home,
+            Map<String, String> properties,
+            RestartableProcess process,
+            LogEvents events) {
+        this.properties = properties;
         this.events = events;
         this.ports = ports;
         this.clusterId = clusterId;
@@ -64,18 +76,20 @@ public final class RaftnsNode {
         this.process = process;
     }
 
-    /** Starts it; does not wait. */
-    static RaftnsNode start(Lab lab, UUID clusterId, Ports ports, List<Ports> peers, Map<String, String> extra) {
-        return start(lab, clusterId, ports, peers, extra, List.of());
-    }
-
-    /** @param flags of its JVM, which outdo the lab's own */
+    /**
+     * Starts it on loopback; does not wait.
+     *
+     * @param flags of its JVM, which outdo the lab's own
+     */
     public static RaftnsNode start(
             Lab lab, UUID clusterId, Ports ports, List<Ports> peers, Map<String, String> extra, List<String> flags) {
-        return start(lab, clusterId, ports, peers, extra, flags, NodePlace.LOOPBACK);
+        return start(lab, clusterId, ports, peers, extra, flags, NodePlace.LOOPBACK, TestJvm.classPath());
     }
 
-    /** @param place where the ports are */
+    /**
+     * @param place where the ports are
+     * @param classPath of the release that it runs
+     */
     static RaftnsNode start(
             Lab lab,
             UUID clusterId,
@@ -83,24 +97,59 @@ public final class RaftnsNode {
             List<Ports> peers,
             Map<String, String> extra,
             List<String> flags,
-            NodePlace place) {
+            NodePlace place,
+            String classPath) {
         String name = "raftns-" + ports.id();
         Path home = lab.directory(name);
-        Map<String, String> properties = new TreeMap<>();
-        properties.put("listenPort", Integer.toString(ports.remotingPort()));
-        properties.put("bindAddress", ports.host());
+        Map<String, String> properties = new TreeMap<>(addressProperties(ports));
         properties.put("raft.clusterId", clusterId.toString());
         properties.put("raft.nodeId", Integer.toString(ports.id()));
-        properties.put("raft.peers", peers.stream().map(Ports::peer).collect(Collectors.joining(",")));
+        properties.put("raft.peers", peerList(peers));
         properties.put("raft.dataDir", place.data().orElse(home.resolve("data")).toString());
-        properties.put("raft.httpPort", Integer.toString(ports.httpPort()));
         properties.putAll(extra);
-        Path config = PropertiesFile.write(home.resolve("node.properties"), properties);
-        JavaProgram program =
-                NodeProgram.of(home, flags, "-c", config.toString()).within(place.wrapper());
+        Path config = PropertiesFile.write(home.resolve(CONFIG), properties);
+        JavaProgram program = NodeProgram.of(home, flags, "-c", config.toString())
+                .withClassPath(classPath)
+                .within(place.wrapper());
         LogEvents events = new LogEvents(ports.id());
         RestartableProcess process = new RestartableProcess(lab, name, home, program, Map.of(), events::read);
-        return new RaftnsNode(ports, clusterId, home, process, events);
+        return new RaftnsNode(ports, clusterId, home, properties, process, events);
+    }
+
+    private static Map<String, String> addressProperties(Ports ports) {
+        return Map.of(
+                "listenPort", Integer.toString(ports.remotingPort()),
+                "bindAddress", ports.host(),
+                "raft.httpPort", Integer.toString(ports.httpPort()));
+    }
+
+    private static String peerList(List<Ports> peers) {
+        return peers.stream().map(Ports::peer).collect(Collectors.joining(","));
+    }
+
+    /** Changes keys of its configuration file, which it reads at its next start. */
+    public void configure(Map<String, String> changes) {
+        properties.putAll(changes);
+        PropertiesFile.write(configFile(), properties);
+    }
+
+    /** Lists these nodes in its {@code raft.peers}. */
+    public void listPeers(List<Ports> peers) {
+        configure(Map.of("raft.peers", peerList(peers)));
+    }
+
+    /** Gives the stopped node other ports. Call {@link #listPeers} before it starts again. */
+    public void moveTo(Ports other) {
+        ports = other;
+        configure(addressProperties(other));
+    }
+
+    public Ports ports() {
+        return ports;
+    }
+
+    public Path configFile() {
+        return home.resolve(CONFIG);
     }
 
     public int id() {
@@ -116,9 +165,9 @@ public final class RaftnsNode {
         return new HostPort(ports.name(), ports.remotingPort());
     }
 
-    /** For the other nodes. */
-    HostPort raftAddress() {
-        return new HostPort(ports.host(), ports.raftPort());
+    /** Its endpoint for cluster administration, which also answers while the node does not serve. */
+    public AdminEndpoint admin() {
+        return new AdminEndpoint(http, uri("/admin"), dataDirectory().resolve("admin-token"));
     }
 
     public UUID clusterId() {
@@ -152,6 +201,11 @@ public final class RaftnsNode {
         return readyz().map(answer -> answer.statusCode() == 200).orElse(false);
     }
 
+    /** What its readiness endpoint says, or that it does not answer. */
+    public String readiness() throws InterruptedException {
+        return readyz().map(HttpResponse::body).orElse("does not answer");
+    }
+
     /** The answer of its readiness endpoint; empty when it cannot be reached or does not answer in time. */
     Optional<HttpResponse<String>> readyz() throws InterruptedException {
         return get("/readyz");
@@ -177,11 +231,13 @@ public final class RaftnsNode {
                 .orElseThrow(() -> new AssertionError("no metrics from node " + id()));
     }
 
+    private URI uri(String path) {
+        return URI.create("http://" + ports.host() + ":" + ports.httpPort() + path);
+    }
+
     private Optional<HttpResponse<String>> get(String path) throws InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(
-                        URI.create("http://" + ports.host() + ":" + ports.httpPort() + path))
-                .timeout(HTTP_TIMEOUT)
-                .build();
+        HttpRequest request =
+                HttpRequest.newBuilder(uri(path)).timeout(HTTP_TIMEOUT).build();
         try {
             return Optional.of(http.send(request, HttpResponse.BodyHandlers.ofString()));
         } catch (IOException unreachable) {

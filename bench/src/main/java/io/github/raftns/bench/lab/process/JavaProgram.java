@@ -31,6 +31,11 @@ public record JavaProgram(
         this(List.of(), classPath, flags, mainClass, arguments);
     }
 
+    /** The same, with other classes. */
+    public JavaProgram withClassPath(String other) {
+        return new JavaProgram(wrapper, other, flags, mainClass, arguments);
+    }
+
     /** The same, run by that command. */
     public JavaProgram within(List<String> other) {
         return new JavaProgram(other, classPath, flags, mainClass, arguments);

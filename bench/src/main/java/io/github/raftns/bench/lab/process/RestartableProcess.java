@@ -13,9 +13,9 @@ public final class RestartableProcess {
     private final Lab lab;
     private final String name;
     private final Path directory;
-    private final JavaProgram program;
     private final Map<String, String> environment;
     private final Consumer<String> listener;
+    private JavaProgram program;
     private ChildProcess current;
 
     public RestartableProcess(
@@ -50,6 +50,11 @@ public final class RestartableProcess {
             throw new IllegalStateException("end it before you start it again: " + current);
         }
         current = launch();
+    }
+
+    /** Uses another class path from the next launch on. */
+    public void useClassPath(String classPath) {
+        program = program.withClassPath(classPath);
     }
 
     /** SIGKILL. */

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Provides the paths, flags and options of the JVM that runs the tests. No other class of the lab reads system
@@ -16,6 +17,11 @@ public final class TestJvm {
     /** The module's build directory: what is kept in it outlives a run and ends with {@code mvn clean}. */
     public static Path buildDirectory() {
         return Path.of(System.getProperty("basedir", ""), "target").toAbsolutePath();
+    }
+
+    /** The root of the project's working tree. */
+    static Path projectDirectory() {
+        return Path.of(System.getProperty("raftns.basedir", "")).toAbsolutePath();
     }
 
     static Path javaHome() {
@@ -54,11 +60,26 @@ public final class TestJvm {
 
     /** How many rounds of the long scenarios are asked for. */
     public static int rounds() {
-        int rounds = Integer.getInteger("raftns.rounds", 1);
+        return rounds(1);
+    }
+
+    /** The same for a scenario that needs several rounds in every run. */
+    public static int rounds(int byDefault) {
+        int rounds = Integer.getInteger("raftns.rounds", byDefault);
         if (rounds < 1) {
             throw new IllegalArgumentException("raftns.rounds=" + rounds + " is no number of rounds");
         }
         return rounds;
+    }
+
+    /** The seed of a random scenario: {@code -Draftns.seed}, or else a new one. */
+    public static long seed() {
+        String seed = System.getProperty("raftns.seed");
+        try {
+            return seed == null ? ThreadLocalRandom.current().nextLong(Long.MAX_VALUE) : Long.parseLong(seed);
+        } catch (NumberFormatException wrong) {
+            throw new IllegalArgumentException("raftns.seed=" + seed + " is not a whole number", wrong);
+        }
     }
 
     /** Whether the full form of a test is asked for and not the short one of a build. */

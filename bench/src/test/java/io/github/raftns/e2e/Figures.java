@@ -1,4 +1,4 @@
-package io.github.raftns.e2e.faults;
+package io.github.raftns.e2e;
 
 import io.github.raftns.bench.lab.process.TestJvm;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Records what a test measured: one line for each round, and at the end the median and maximum of each figure. Both are
  * printed and written to a file that {@code bin/prove} includes in its report. Owned by the test thread.
  */
-final class Figures {
+public final class Figures {
     private static final Logger LOG = LoggerFactory.getLogger(Figures.class);
 
     private final Map<String, List<Double>> values = new LinkedHashMap<>();
@@ -26,26 +26,26 @@ final class Figures {
     private final Path file;
 
     /** @param name of the file, without its ending, in {@code figures} of the build directory */
-    Figures(String name) {
+    public Figures(String name) {
         this.file = TestJvm.buildDirectory().resolve("figures").resolve(name + ".md");
     }
 
     /** A time that was measured in this round. */
-    void time(String scenario, String what, Duration time) {
+    public void time(String scenario, String what, Duration time) {
         value(scenario, what + ", s", time.toMillis() / 1_000.0);
     }
 
-    void count(String scenario, String what, long count) {
+    public void count(String scenario, String what, long count) {
         value(scenario, what, (double) count);
     }
 
-    void value(String scenario, String what, double value) {
+    public void value(String scenario, String what, double value) {
         values.computeIfAbsent(scenario + " | " + what, any -> new ArrayList<>())
                 .add(value);
     }
 
     /** The end of a round, in words. */
-    void round(String scenario, int round, String said) {
+    public void round(String scenario, int round, String said) {
         String line = "| " + scenario + " | " + round + " | " + said + " |";
         LOG.info("{}", line);
         rounds.add(line);
