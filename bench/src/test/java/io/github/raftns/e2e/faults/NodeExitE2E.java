@@ -1,10 +1,8 @@
 package io.github.raftns.e2e.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.github.raftns.bench.lab.node.NodeRun;
 import io.github.raftns.bench.lab.node.Ns;
 import io.github.raftns.bench.lab.node.RaftnsCluster;
 import io.github.raftns.bench.lab.node.RaftnsNode;
@@ -13,6 +11,7 @@ import io.github.raftns.bench.lab.process.ChildExit;
 import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.lab.traffic.RawClient;
 import io.github.raftns.e2e.Group;
+import io.github.raftns.e2e.Lifecycle;
 import io.github.raftns.namesrv.wire.RowWire;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.store.WriteBatch;
@@ -23,19 +22,17 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Checks how a node's process exits on a signal and after a fatal error. */
+/** Checks how a node's process exits on a signal, and that it heals instead of exiting when its state is wrong. */
 @Tag(Group.FAULTS)
-@Timeout(120)
+@Timeout(300)
 final class NodeExitE2E {
     private static final int NODES = 3;
     private static final int SIGTERM_EXIT = 128 + 15;
-    private static final int FAULT_EXIT = 70;
     private static final byte[] APPLIED_ROW = {'a'};
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
@@ -63,7 +60,7 @@ final class NodeExitE2E {
     }
 
     @Test
-    void aStateOfAnotherHistoryEndsTheNodeWithOneLineThatNamesTheRepair() throws Exception {
+    void aStateThatContradictsTheLogIsSetAsideAndTheNodeRejoins() throws Exception {
         try (Lab lab = Lab.open("other-history")) {
             RaftnsCluster cluster = RaftnsCluster.start(lab, NODES, new ReadyzLeaderLookup());
             cluster.awaitReady(READY_TIMEOUT);
@@ -75,30 +72,12 @@ final class NodeExitE2E {
             assertThat(node.process().terminate(STOP_TIMEOUT)).isEqualTo(SIGTERM_EXIT);
             changeTermOfTheState(node.dataDirectory().resolve("state"));
 
-            Path config = node.home().resolve("node.properties");
-            NodeRun run = NodeRun.start(lab, "other-history", node.home(), "-c", config.toString());
-            assertThat(run.code(READY_TIMEOUT)).isEqualTo(FAULT_EXIT);
-            // libraries that were already up have their own to say there; a stack trace is in nobody's
-            assertThat(run.err()).noneMatch(line -> line.matches("\\s+at .*|Caused by:.*"));
-            assertThat(run.err().stream().filter(line -> !line.startsWith("Sofa-Middleware-Log:")))
-                    .singleElement()
-                    .asString()
-                    .startsWith("mqnamesrv: this node cannot go on: ")
-                    .contains("the state of another history")
-                    .contains("Keep its directory");
-            assertThat(run.out()).noneMatch(line -> line.contains("boot success"));
-            List<RaftnsNode> others = cluster.nodes().subList(1, NODES);
-            await("the others to go on").atMost(LEADER_TIMEOUT).until(() -> bothServe(others));
-        }
-    }
+            node.process().restart();
 
-    private static boolean bothServe(List<RaftnsNode> nodes) throws InterruptedException {
-        for (RaftnsNode node : nodes) {
-            if (!node.isReady()) {
-                return false;
-            }
+            Lifecycle.awaitVoters(cluster);
+            assertThat(Lifecycle.setAside(node)).hasSize(1);
+            Lifecycle.verifyDeep(lab, cluster);
         }
-        return true;
     }
 
     private static int clusterInfoCode(HostPort address) throws IOException {
