@@ -33,7 +33,11 @@ record DeepComparison(
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
 
     /** One of the two things that are counted on each node. */
-    record Holder(Survey.Present node, Source source) {}
+    record Holder(Survey.Present node, Source source) {
+        boolean voter() {
+            return node.voter();
+        }
+    }
 
     enum Source {
         ROWS("rows"),
@@ -59,7 +63,7 @@ record DeepComparison(
     record DifferingRow(String key, Map<Holder, String> held) {
         /** By node, rows before view. */
         List<Holder> odd() {
-            return Majority.odd(held).stream()
+            return Majority.odd(held, Holder::voter).stream()
                     .sorted(Comparator.comparing(
                                     (Holder holder) -> holder.node().id(), Survey.BY_ID)
                             .thenComparing(Holder::source))
@@ -77,7 +81,7 @@ record DeepComparison(
         }
         List<DifferingRow> rows = new ArrayList<>();
         held.forEach((key, values) -> {
-            if (!Majority.odd(values).isEmpty()) {
+            if (!Majority.odd(values, Holder::voter).isEmpty()) {
                 rows.add(new DifferingRow(key, values));
             }
         });
@@ -99,11 +103,12 @@ record DeepComparison(
                         + recount.getViewDigest() + " and " + recount.getRowsDigest());
             }
         });
-        Majority.odd(running)
+        Majority.odd(running, Survey.Present::voter)
                 .forEach(node -> findings.add(node.name() + " differs at index " + index + ": digest "
-                        + running.get(node) + (Majority.of(running.values()).isPresent() ? "" : ", and no majority")));
+                        + running.get(node)
+                        + (Majority.of(running, Survey.Present::voter).isPresent() ? "" : ", and no majority")));
         for (DifferingRow row : rows) {
-            String expected = Majority.of(row.held().values())
+            String expected = Majority.of(row.held(), Holder::voter)
                     .map(value -> "the majority has " + (value.isEmpty() ? "no such row" : value))
                     .orElse("no majority");
             for (Holder odd : row.odd()) {

@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Writes one JSON document as one line, or one that came as it came. No character in it steers a terminal. */
@@ -39,6 +40,19 @@ final class Json {
     /** A document that a node sent. */
     static void print(PrintWriter out, EncodedBody document) {
         out.println(printable(text(document)));
+    }
+
+    /** Writes a text field, or null for an empty text. */
+    static void textOrNull(JsonGenerator json, String name, String text) throws IOException {
+        json.writeStringField(name, text.isEmpty() ? null : text);
+    }
+
+    static void texts(JsonGenerator json, String name, List<String> texts) throws IOException {
+        json.writeArrayFieldStart(name);
+        for (String text : texts) {
+            json.writeString(text);
+        }
+        json.writeEndArray();
     }
 
     /** What is wrong with a document, and where in it; of other faults, what they say. */

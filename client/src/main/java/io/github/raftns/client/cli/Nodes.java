@@ -48,6 +48,24 @@ final class Nodes implements AutoCloseable {
         return answers;
     }
 
+    /** Asks one node, for a caller that needs to know the kind of a failure. */
+    <T> T call(HostPort address, Function<NodeConnection, CompletableFuture<T>> request) throws CallFailed {
+        try {
+            return connection(address).thenCompose(request).join();
+        } catch (CompletionException fault) {
+            if (fault.getCause() instanceof CallFailed failed) {
+                forget(address);
+                throw failed;
+            }
+            throw fault;
+        }
+    }
+
+    /** A monotonic time in nanoseconds, for deadlines. */
+    long nanoTime() {
+        return client.nanoTime();
+    }
+
     /** An open connection, for many requests. */
     Answer<NodeConnection> open(HostPort address) {
         return ask(address, CompletableFuture::completedFuture);

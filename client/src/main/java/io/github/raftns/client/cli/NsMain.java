@@ -44,6 +44,11 @@ import picocli.CommandLine.Spec;
             BrokersCommand.class,
             TopicsCommand.class,
             VerifyCommand.class,
+            MemberCommand.class,
+            LeaderCommand.class,
+            BackupCommand.class,
+            RecoverCommand.class,
+            UpgradeCommand.class,
             ImportKvCommand.class,
             CompareCommand.class,
             ProxyCommand.class
@@ -102,6 +107,7 @@ public final class NsMain {
                 .registerConverter(AddressArgument.class, text -> converted(text, AddressArgument::parse))
                 .registerConverter(KvNamespace.class, text -> converted(text, KvNamespace::new))
                 .registerConverter(Duration.class, text -> converted(text, Timeouts::parse))
+                .registerConverter(NewMember.class, text -> converted(text, NewMember::parse))
                 .setOut(out)
                 .setErr(err)
                 .setParameterExceptionHandler((wrong, given) -> {

@@ -14,7 +14,8 @@ import picocli.CommandLine.ParentCommand;
         name = "status",
         description = {
             "Shows each node's role, term, applied index and state digest.",
-            "Exits with 1 when a node cannot be reached, there is no leader, or a node reports a problem."
+            "Exits with 1 when a node cannot be reached, there is no leader, the nodes belong to different histories,"
+                    + " or a node reports a problem. A warning does not change the exit code."
         })
 final class StatusCommand implements Callable<Integer> {
     /** Enough to see by eye whether two are equal; 'verify' and --json show all 32. */
@@ -37,6 +38,7 @@ final class StatusCommand implements Callable<Integer> {
             print(survey);
         }
         survey.findings().forEach(ns::note);
+        survey.warnings().forEach(ns::note);
         survey.nonMemberNotes().forEach(ns::note);
         return survey.findings().isEmpty() ? 0 : 1;
     }
@@ -57,7 +59,7 @@ final class StatusCommand implements Callable<Integer> {
                     node.id(),
                     node.address(),
                     status.getProcessId(),
-                    status.getRole(),
+                    node.replica() ? "REPLICA" : status.getRole(),
                     status.getTerm(),
                     status.getLeaderId(),
                     status.getAppliedIndex(),
@@ -85,7 +87,8 @@ final class StatusCommand implements Callable<Integer> {
             json.writeStringField("node", node.id());
             json.writeStringField("address", node.address().toString());
             json.writeBooleanField("reachable", true);
-            json.writeStringField("clusterId", status.getClusterId());
+            json.writeStringField("clusterId", node.clusterId());
+            Json.textOrNull(json, "historyId", node.historyId());
             json.writeNumberField("processId", status.getProcessId());
             json.writeStringField("version", status.getVersion());
             json.writeStringField("role", status.getRole());
@@ -100,11 +103,9 @@ final class StatusCommand implements Callable<Integer> {
             json.writeNumberField("leaderAgeMillis", status.getLeaderAgeMillis());
             json.writeNumberField("brokers", status.getBrokers());
             json.writeNumberField("topics", status.getTopics());
-            json.writeArrayFieldStart("troubles");
-            for (String trouble : status.getTroublesList()) {
-                json.writeString(trouble);
-            }
-            json.writeEndArray();
+            json.writeBooleanField("voter", node.voter());
+            Json.texts(json, "troubles", status.getTroublesList());
+            Json.texts(json, "warnings", status.getWarningsList());
             json.writeEndObject();
         }
         for (Survey.Absent node : survey.absent()) {

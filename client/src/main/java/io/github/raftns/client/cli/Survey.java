@@ -32,6 +32,27 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
             return status.getNodeId();
         }
 
+        /** The value of {@code raft.clusterId}. A release without histories sends it as {@code cluster_id}. */
+        String clusterId() {
+            return status.getConfiguredClusterId().isEmpty() ? status.getClusterId() : status.getConfiguredClusterId();
+        }
+
+        /** Empty for a release without histories. */
+        String historyId() {
+            return status.getConfiguredClusterId().isEmpty() ? "" : status.getClusterId();
+        }
+
+        boolean replica() {
+            return status.getRole().equals("LEARNER");
+        }
+
+        /** Whether the node counts towards a majority, by its own account. */
+        boolean voter() {
+            return !replica()
+                    && status.getMembersList().stream()
+                            .noneMatch(member -> member.getNodeId().equals(id()) && member.getNonVoter());
+        }
+
         /** How the node is called in messages. */
         String name() {
             return "node " + id() + " (" + address + ")";
@@ -120,6 +141,14 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
         return findings;
     }
 
+    /** What the nodes ask the operator to look at although they are well, one line each. */
+    List<String> warnings() {
+        return present.stream()
+                .flatMap(node -> node.status().getWarningsList().stream()
+                        .map(warning -> "warning: node " + node.id() + ": " + warning))
+                .toList();
+    }
+
     /** One line for each address that was asked in vain and is none of the cluster's. */
     List<String> nonMemberNotes() {
         return nonMembers.stream()
@@ -128,13 +157,28 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
                 .toList();
     }
 
-    /** Says so when nodes of more than one cluster answered. */
+    /** Says so when nodes of more than one cluster, or of more than one history of a cluster, answered. */
     Optional<String> mixedClusters() {
         Set<String> clusters = new TreeSet<>();
-        present.forEach(node -> clusters.add(node.status().getClusterId()));
-        return clusters.size() > 1
-                ? Optional.of("the nodes belong to different clusters: " + String.join(", ", clusters))
-                : Optional.empty();
+        Map<String, List<String>> nodesByHistory = new LinkedHashMap<>();
+        for (Present node : present) {
+            clusters.add(node.clusterId());
+            nodesByHistory
+                    .computeIfAbsent(node.historyId(), history -> new ArrayList<>())
+                    .add(node.id());
+        }
+        if (clusters.size() > 1) {
+            return Optional.of("the nodes belong to different clusters: " + String.join(", ", clusters));
+        }
+        if (nodesByHistory.size() <= 1) {
+            return Optional.empty();
+        }
+        List<String> histories = new ArrayList<>();
+        nodesByHistory.forEach((history, ids) -> histories.add((history.isEmpty() ? "an older release" : history)
+                + (ids.size() == 1 ? " on node " : " on nodes ")
+                + String.join(", ", ids)));
+        return Optional.of("the nodes belong to different histories and do not share their state: "
+                + String.join("; ", histories) + "; their logs say why");
     }
 
     private static void ask(

@@ -23,4 +23,9 @@ final class Timeouts {
         }
         return time;
     }
+
+    /** Writes a time in the form that {@link #parse} reads. */
+    static String text(Duration time) {
+        return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
+    }
 }

@@ -58,8 +58,8 @@ final class VerifyCommand implements Callable<Integer> {
         List<String> problems = new ArrayList<>();
         common.survey().absent().forEach(node -> problems.add(node.name() + " cannot be asked: " + node.problem()));
         common.survey().mixedClusters().ifPresent(problems::add);
-        boolean majority = Majority.of(common.digests().values()).isPresent();
-        for (Survey.Present node : Majority.odd(common.digests())) {
+        boolean majority = Majority.of(common.digests(), Survey.Present::voter).isPresent();
+        for (Survey.Present node : Majority.odd(common.digests(), Survey.Present::voter)) {
             problems.add(node.name() + " differs at index " + common.index() + ": digest "
                     + common.digests().get(node) + (majority ? "" : ", and no majority"));
         }

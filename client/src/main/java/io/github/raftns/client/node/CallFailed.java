@@ -10,12 +10,33 @@ import java.util.concurrent.CompletionException;
 public final class CallFailed extends Exception {
     private static final long serialVersionUID = 1L;
 
+    /** Says how far the request got. */
+    public enum Kind {
+        /** No connection could be made, so nothing was sent. */
+        UNREACHABLE,
+        /** The connection ended or the time ran out. The node may have executed the request. */
+        NO_ANSWER,
+        /** The answer is an error or cannot be read. */
+        BAD_ANSWER
+    }
+
+    private final Kind kind;
+
     CallFailed(String message) {
-        super(message);
+        this(Kind.BAD_ANSWER, message, null);
     }
 
     CallFailed(String message, Throwable cause) {
+        this(Kind.BAD_ANSWER, message, cause);
+    }
+
+    CallFailed(Kind kind, String message, Throwable cause) {
         super(message, cause);
+        this.kind = kind;
+    }
+
+    public Kind kind() {
+        return kind;
     }
 
     /** Why a future failed. */
@@ -24,8 +45,11 @@ public final class CallFailed extends Exception {
         if (cause instanceof CallFailed already) {
             return already;
         }
-        String reason = cause instanceof RpcException rpc ? reason(rpc, timeout) : cause.toString();
-        return new CallFailed(reason, cause);
+        if (cause instanceof RpcException rpc) {
+            Kind kind = rpc.kind() == RpcException.Kind.NOT_CONNECTED ? Kind.UNREACHABLE : Kind.NO_ANSWER;
+            return new CallFailed(kind, reason(rpc, timeout), rpc);
+        }
+        return new CallFailed(Kind.NO_ANSWER, cause.toString(), cause);
     }
 
     private static String reason(RpcException fault, Duration timeout) {

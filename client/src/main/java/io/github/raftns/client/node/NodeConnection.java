@@ -14,6 +14,8 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.wire.AdminReply;
+import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.BucketReply;
 import io.github.raftns.rpc.wire.BucketRequest;
@@ -34,7 +36,7 @@ import java.util.function.Function;
 /**
  * Sends requests to one node, with a typed method for each. Those of RocketMQ's own protocol also work with a stock
  * NameServer. Every future completes within the connector's timeout ({@link #RECOUNT_TIMEOUT_FACTOR} times that for
- * recounts), and fails only with {@link CallFailed}. Nothing is retried. Any thread.
+ * recounts) unless the method takes its own, and fails only with {@link CallFailed}. Nothing is retried. Any thread.
  */
 public final class NodeConnection implements AutoCloseable {
     /** A recount reads every row. */
@@ -94,6 +96,11 @@ public final class NodeConnection implements AutoCloseable {
                 body(request),
                 timeout.multipliedBy(RECOUNT_TIMEOUT_FACTOR),
                 BucketReply.parser());
+    }
+
+    /** Sends an administration command, with a timeout of its own. A refusal is a reply like any other. */
+    public CompletableFuture<AdminReply> administer(AdminRequest request, Duration within) {
+        return ask(RequestCode.ADMINISTER_CLUSTER, body(request), within, AdminReply.parser());
     }
 
     /** The route of a topic as standard JSON, byte for byte as the node sent it; empty when it knows no such topic. */

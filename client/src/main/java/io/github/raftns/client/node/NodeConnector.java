@@ -37,6 +37,11 @@ public final class NodeConnector implements AutoCloseable {
         return time.millis();
     }
 
+    /** A monotonic time in nanoseconds, for deadlines. */
+    public long nanoTime() {
+        return time.nanoTime();
+    }
+
     /** Closes every connection, what is unanswered fails, and ends the threads. Not on an event loop. */
     @Override
     public void close() {

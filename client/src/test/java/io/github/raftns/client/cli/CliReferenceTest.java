@@ -7,13 +7,14 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -21,9 +22,10 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 /**
  * Compares the {@code ns} sections of {@code docs/reference/cli.md} with picocli's model. Each command has a heading,
  * and each option a list item that starts with its names and its value in backticks. Common options are listed once,
- * under {@code ns}.
+ * under {@code ns}, and so are those of {@link AdminOptions}, in a section of their own.
  */
 class CliReferenceTest {
+    private static final String ADMIN_SECTION = "Commands that manage the cluster";
     private static final Pattern HEADING = Pattern.compile("`(ns(?: [^`]+)?)`");
     private static final Pattern OPTION_ITEM = Pattern.compile("- (`-[^`]+`(?:, `-[^`]+`)*):.*");
 
@@ -33,8 +35,8 @@ class CliReferenceTest {
 
     @Test
     void thePageListsExactlyTheCommandsAndOptionsThatExist() throws IOException {
-        List<String> implemented = new ArrayList<>();
-        collect(ns, implemented);
+        Set<String> implemented = new HashSet<>();
+        commands(ns).forEach(command -> collect(command, implemented));
 
         assertThat(implemented).contains("ns: --json", "ns verify", "ns verify: --deep");
         assertThat(documented()).containsExactlyInAnyOrderElementsOf(implemented);
@@ -43,11 +45,10 @@ class CliReferenceTest {
     @Test
     void thePageShowsThePositionalParametersOfEachCommand() throws IOException {
         Map<String, List<String>> sections = ReferencePage.sections("cli.md");
-        for (CommandLine command : ns.subcommands().values()) {
-            CommandSpec spec = command.getCommandSpec();
+        for (CommandSpec spec : commands(ns)) {
             if (!spec.positionalParameters().isEmpty()) {
                 String labels = spec.positionalParameters().stream()
-                        .map(PositionalParamSpec::paramLabel)
+                        .map(CliReferenceTest::label)
                         .collect(Collectors.joining(" "));
                 assertThat(String.join(" ", sections.get("`" + spec.qualifiedName() + "`")))
                         .contains("`" + spec.qualifiedName() + " " + labels + "`");
@@ -59,15 +60,17 @@ class CliReferenceTest {
         List<String> entries = new ArrayList<>();
         ReferencePage.sections("cli.md").forEach((heading, lines) -> {
             Matcher command = HEADING.matcher(heading);
-            if (!command.matches()) {
+            String owner = command.matches() ? command.group(1) : heading;
+            if (command.matches()) {
+                entries.add(owner);
+            } else if (!heading.equals(ADMIN_SECTION)) {
                 return;
             }
-            entries.add(command.group(1));
             for (String line : lines) {
                 Matcher item = OPTION_ITEM.matcher(line);
                 if (item.matches()) {
                     for (String option : item.group(1).split(", ", -1)) {
-                        entries.add(command.group(1) + ": " + option.replace("`", ""));
+                        entries.add(owner + ": " + option.replace("`", ""));
                     }
                 }
             }
@@ -75,16 +78,31 @@ class CliReferenceTest {
         return entries;
     }
 
-    private static void collect(CommandSpec command, List<String> entries) {
+    /** Returns the command and those below it, without groups such as {@code ns member}, which do nothing themselves. */
+    private static List<CommandSpec> commands(CommandSpec command) {
+        List<CommandSpec> all = new ArrayList<>();
+        if (command.parent() == null || command.subcommands().isEmpty()) {
+            all.add(command);
+        }
+        command.subcommands().values().forEach(child -> all.addAll(commands(child.getCommandSpec())));
+        return all;
+    }
+
+    private static String label(PositionalParamSpec parameter) {
+        return parameter.arity().min() == 0 ? "[" + parameter.paramLabel() + "]" : parameter.paramLabel();
+    }
+
+    private static void collect(CommandSpec command, Set<String> entries) {
         entries.add(command.qualifiedName());
+        CommandSpec admin = command.mixins().get("admin");
         for (OptionSpec option : command.options()) {
             for (String name : option.names()) {
                 if (command.parent() == null || command.parent().findOption(name) == null) {
-                    entries.add(command.qualifiedName() + ": " + name + value(option));
+                    boolean shared = admin != null && admin.findOption(name) != null;
+                    entries.add((shared ? ADMIN_SECTION : command.qualifiedName()) + ": " + name + value(option));
                 }
             }
         }
-        command.subcommands().values().forEach(child -> collect(child.getCommandSpec(), entries));
     }
 
     private static String value(OptionSpec option) {

@@ -20,6 +20,9 @@ import io.github.raftns.rpc.server.RequestHandler;
 import io.github.raftns.rpc.server.RpcServer;
 import io.github.raftns.rpc.server.ServerLimits;
 import io.github.raftns.rpc.transport.EventLoops;
+import io.github.raftns.rpc.wire.AdminReply;
+import io.github.raftns.rpc.wire.AdminRequest;
+import io.github.raftns.rpc.wire.AdminResult;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.BucketReply;
 import io.github.raftns.rpc.wire.BucketRequest;
@@ -40,10 +43,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A node as far as {@code ns} can see one: real frames over a real socket, answers from what the test put in. Rows and
@@ -78,8 +84,15 @@ final class FakeNode implements RequestHandler, AutoCloseable {
     /** How often a recount is answered with "not yet". */
     volatile int recountsRefused;
 
+    final List<AdminRequest> adminRequests = new CopyOnWriteArrayList<>();
+    /** Answers administration commands. A null reply leaves the request unanswered. */
+    volatile Function<AdminRequest, AdminReply> admin = request ->
+            AdminReply.newBuilder().setResult(AdminResult.NOT_AUTHORIZED).build();
+
     volatile boolean silent;
     volatile boolean broken;
+
+    private volatile CompletableFuture<Void> exiting = CompletableFuture.completedFuture(null);
 
     FakeNode(String id, int port) throws IOException {
         loops = EventLoops.start("fake-" + id, 1);
@@ -125,6 +138,12 @@ final class FakeNode implements RequestHandler, AutoCloseable {
         status = builder.build();
     }
 
+    /** Answers administration commands with these replies in turn, and then always with the last. */
+    void replies(AdminReply... replies) {
+        AtomicInteger next = new AtomicInteger();
+        admin = request -> replies[Math.min(next.getAndIncrement(), replies.length - 1)];
+    }
+
     void row(String key, String digest) {
         rows.put(key, digest);
         viewRows.put(key, digest);
@@ -145,11 +164,23 @@ final class FakeNode implements RequestHandler, AutoCloseable {
         if (silent) {
             return;
         }
-        call.reply(broken ? Response.error(ResponseCode.SYSTEM_ERROR, "disk on fire\nat line 1") : answer(call));
+        Response response =
+                broken ? Response.error(ResponseCode.SYSTEM_ERROR, "disk on fire\nat line 1") : answer(call);
+        if (response != null) {
+            call.reply(response);
+        }
+    }
+
+    /** Closes the node from within {@link #admin}, and returns the null that leaves the request unanswered. */
+    AdminReply exit() {
+        silent = true;
+        exiting = CompletableFuture.runAsync(server::close);
+        return null;
     }
 
     @Override
     public void close() {
+        exiting.join();
         server.close();
         loops.close();
     }
@@ -158,6 +189,7 @@ final class FakeNode implements RequestHandler, AutoCloseable {
         try {
             return switch (call.header().code()) {
                 case RequestCode.NODE_STATUS -> ok(status);
+                case RequestCode.ADMINISTER_CLUSTER -> administer(AdminRequest.parseFrom(body(call)));
                 case RequestCode.DIGEST_AT -> ok(
                         digestAt(DigestRequest.parseFrom(body(call)).getIndex()));
                 case RequestCode.BROKER_TABLE -> ok(brokers);
@@ -179,6 +211,12 @@ final class FakeNode implements RequestHandler, AutoCloseable {
         } catch (InvalidProtocolBufferException unreadable) {
             return Response.error(ResponseCode.SYSTEM_ERROR, unreadable.toString());
         }
+    }
+
+    private Response administer(AdminRequest request) {
+        adminRequests.add(request);
+        AdminReply reply = admin.apply(request);
+        return reply == null ? null : ok(reply);
     }
 
     private KvNamespaces namespaces() {

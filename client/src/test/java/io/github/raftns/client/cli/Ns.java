@@ -14,7 +14,7 @@ record Ns(int code, String out, String err) {
     private static final int UNUSED_PORT = FreePorts.one();
 
     /**
-     * Runs the command. The default address is replaced by a port that this JVM has reserved, and the default timeout
+     * Runs the command. The default addresses are replaced by a port that this JVM has reserved, and the default timeout
      * by one that a loaded machine does not reach.
      */
     static Ns run(String... given) {
@@ -22,10 +22,18 @@ record Ns(int code, String out, String err) {
         if (!all.contains("--address")) {
             all.addAll(List.of("--address", "127.0.0.1:" + UNUSED_PORT));
         }
+        boolean fallsBackToHttp = all.contains("recover") || all.containsAll(List.of("member", "list"));
+        if (fallsBackToHttp && !all.contains("--http")) {
+            all.addAll(List.of("--http", "127.0.0.1:" + UNUSED_PORT));
+        }
         if (!all.contains("--timeout")) {
             all.addAll(List.of("--timeout", Waits.LIMIT_SECONDS + "s"));
         }
-        String[] args = all.toArray(new String[0]);
+        return exactly(all.toArray(new String[0]));
+    }
+
+    /** Runs the command with no option added. The test must own every port that it can reach. */
+    static Ns exactly(String... args) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int code = NsMain.run(new PrintWriter(out, true), new PrintWriter(err, true), args);

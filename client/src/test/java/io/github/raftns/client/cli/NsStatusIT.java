@@ -162,4 +162,51 @@ class NsStatusIT {
                 .contains("{\"node\":\"3\",\"address\":\"" + cluster.node(3).address()
                         + "\",\"reachable\":false,\"problem\":\"connection refused\"}]");
     }
+
+    @Test
+    void jsonShowsTheConfiguredClusterIdAndTheHistory() {
+        assertThat(Ns.ask(cluster.all(), "status", "--json").out())
+                .contains("\"clusterId\":\"cluster-a\",\"historyId\":null");
+        cluster.all().forEach(node -> joinHistory(node, "h1"));
+
+        Ns ns = Ns.ask(cluster.all(), "status", "--json");
+
+        assertThat(ns.code()).isZero();
+        assertThat(ns.out()).contains("\"clusterId\":\"cluster-a\",\"historyId\":\"h1\"");
+    }
+
+    @Test
+    void nodesOfDifferentHistoriesAreAFinding() {
+        cluster.all().forEach(node -> joinHistory(node, "h1"));
+        joinHistory(cluster.node(3), "h2");
+
+        Ns ns = Ns.ask(cluster.all(), "status");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.err()).hasLineCount(1).contains("different histories", "h1 on nodes 1, 2; h2 on node 3");
+    }
+
+    @Test
+    void warningsAndReplicasAreShownWithoutFailing() {
+        FakeNode replica = cluster.node(3);
+        replica.status = replica.status.toBuilder()
+                .setRole("LEARNER")
+                .addWarnings("raft.peers differs")
+                .build();
+
+        Ns ns = Ns.ask(cluster.all(), "status");
+
+        assertThat(ns.code()).isZero();
+        assertThat(ns.lines().get(3)).contains("REPLICA");
+        assertThat(ns.err()).isEqualToIgnoringNewLines("ns: warning: node 3: raft.peers differs");
+        assertThat(Ns.ask(cluster.all(), "status", "--json").out())
+                .contains("\"voter\":false,\"troubles\":[],\"warnings\":[\"raft.peers differs\"]");
+    }
+
+    private static void joinHistory(FakeNode node, String history) {
+        node.status = node.status.toBuilder()
+                .setConfiguredClusterId("cluster-a")
+                .setClusterId(history)
+                .build();
+    }
 }

@@ -2,6 +2,8 @@ package io.github.raftns.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.rpc.wire.NodeStatus;
+import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -224,5 +226,21 @@ class NsVerifyIT {
                             + "\",\"odd\":[{\"node\":\"3\",\"source\":\"rows\",\"digest\":\"" + WRONG
                             + "\"},{\"node\":\"3\",\"source\":\"view\",\"digest\":\"" + WRONG + "\"}]}]");
         }
+    }
+
+    @Test
+    void membersWithoutAVoteDoNotCountTowardsTheMajority() {
+        for (int number : List.of(2, 3)) {
+            FakeNode node = cluster.node(number);
+            NodeStatus.Builder status = node.status.toBuilder();
+            status.getMembersBuilder(number - 1).setNonVoter(true);
+            node.status = status.build();
+            node.apply(10, "f".repeat(32));
+        }
+
+        Ns ns = Ns.ask(cluster.all(), "verify");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.err()).contains("node 2 (", "node 3 (").doesNotContain("node 1 (", "no majority");
     }
 }

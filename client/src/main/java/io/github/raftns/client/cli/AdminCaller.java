@@ -1,0 +1,247 @@
+package io.github.raftns.client.cli;
+
+import io.github.raftns.client.node.AdminOverHttp;
+import io.github.raftns.client.node.CallFailed;
+import io.github.raftns.client.node.NodeConnection;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.wire.AdminReply;
+import io.github.raftns.rpc.wire.AdminRequest;
+import io.github.raftns.rpc.wire.AdminResult;
+import io.github.raftns.rpc.wire.ClusterSummary;
+import io.github.raftns.rpc.wire.ListMembers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Sends an administration command to the first node that accepts it, and repeats it until the reply is final or the
+ * deadline has passed. Every command may be repeated, also on another node. All calls of one caller share the deadline.
+ * Main thread only.
+ */
+final class AdminCaller implements AutoCloseable {
+    private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
+
+    /** Lets a command take part in its own repetition. */
+    interface Repetition {
+        /** Returns the request to send after a PENDING or UNAVAILABLE reply. */
+        default AdminRequest next(AdminRequest sent, AdminReply reply) {
+            return sent;
+        }
+
+        /** Looks for the outcome by other means, when the command may have taken effect and no node accepts it. */
+        default Optional<AdminReply> outcomeWithoutReply() {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Holds the final reply to a command.
+     *
+     * @param node the address that answered
+     * @param repeated whether an earlier attempt may have taken effect
+     */
+    record Outcome(AdminReply reply, HostPort node, boolean repeated) {
+        /** Returns the reply if the command is done, and fails with the node's message otherwise. */
+        AdminReply done() throws CliFailure {
+            if (reply.getResult() != AdminResult.DONE) {
+                throw new CliFailure(
+                        reply.getMessage().isEmpty() ? node + " answers " + reply.getResult() : reply.getMessage());
+            }
+            return reply;
+        }
+    }
+
+    private interface Transport {
+        AdminReply send(HostPort address, AdminRequest request) throws CallFailed;
+    }
+
+    private final NsMain ns;
+    private final List<HostPort> remotingAddresses;
+    private final List<HostPort> httpAddresses;
+    private final String token;
+    private final Duration wait;
+    private final Nodes nodes;
+    private final long deadlineNanos;
+    private final Set<String> printed = new HashSet<>();
+
+    /** Whether any node has accepted a request, or may have. Until then, a round without a reply ends the command. */
+    private boolean reached;
+
+    AdminCaller(
+            NsMain ns, List<HostPort> remotingAddresses, List<HostPort> httpAddresses, String token, Duration wait) {
+        this.ns = ns;
+        this.remotingAddresses = new ArrayList<>(remotingAddresses);
+        this.httpAddresses = new ArrayList<>(httpAddresses);
+        this.token = token;
+        this.wait = wait;
+        nodes = ns.connect();
+        deadlineNanos = nodes.nanoTime() + wait.toNanos();
+    }
+
+    /** Asks for the members, as the leader knows them if there is one. */
+    ClusterSummary members() throws CliFailure {
+        return call(AdminRequest.newBuilder()
+                        .setListMembers(ListMembers.getDefaultInstance())
+                        .build())
+                .done()
+                .getCluster();
+    }
+
+    Outcome call(AdminRequest request) throws CliFailure {
+        return call(request, new Repetition() {});
+    }
+
+    /** Returns the first reply that is not PENDING, UNAVAILABLE or NOT_AUTHORIZED. */
+    Outcome call(AdminRequest first, Repetition repetition) throws CliFailure {
+        AdminRequest request = first;
+        boolean repeated = false;
+        while (true) {
+            Round round = round(request);
+            repeated |= round.lost;
+            String state;
+            if (round.reply != null) {
+                reached = true;
+                AdminResult result = round.reply.getResult();
+                if (result != AdminResult.PENDING && result != AdminResult.UNAVAILABLE) {
+                    return new Outcome(round.reply, round.node, repeated);
+                }
+                if (result == AdminResult.UNAVAILABLE) {
+                    askLast(round.node);
+                }
+                repeated = true;
+                request = repetition.next(request, round.reply);
+                state = round.reply.getMessage();
+                noteOnce(state);
+            } else {
+                reached |= round.lost;
+                Optional<AdminReply> found = repeated ? repetition.outcomeWithoutReply() : Optional.empty();
+                if (found.isPresent()) {
+                    return new Outcome(found.get(), remotingAddresses.get(0), true);
+                }
+                state = round.failure();
+                if (!reached || round.unauthorized == round.problems.size()) {
+                    throw new CliFailure(state + (repeated ? advice(request) : ""));
+                }
+            }
+            pause(state + (repeated ? advice(request) : ""));
+        }
+    }
+
+    /** Sends one request to one remoting port, without repeating it. */
+    AdminReply callOnce(HostPort address, AdminRequest request) throws CallFailed {
+        AdminRequest withToken = withToken(request);
+        if (!request.hasBeginBackup()) {
+            return nodes.call(address, node -> node.administer(withToken, ns.timeout()));
+        }
+        // Writing a backup may take all the time that is left. A node that hangs must not be given that long.
+        nodes.call(address, NodeConnection::status);
+        Duration within = Collections.max(List.of(ns.timeout(), Duration.ofNanos(deadlineNanos - nodes.nanoTime())));
+        return nodes.call(address, node -> node.administer(withToken, within));
+    }
+
+    /** Makes the next call try the other nodes before this one. */
+    void askLast(HostPort address) {
+        for (List<HostPort> addresses : List.of(remotingAddresses, httpAddresses)) {
+            if (addresses.remove(address)) {
+                addresses.add(address);
+            }
+        }
+    }
+
+    /** Waits before the next attempt, or fails with the given state if the deadline has passed. */
+    void pause(String state) throws CliFailure {
+        if (nodes.nanoTime() - deadlineNanos >= 0) {
+            throw new CliFailure("not finished within " + Timeouts.text(wait) + " (--wait): " + state);
+        }
+        nodes.pause(BETWEEN_ATTEMPTS);
+    }
+
+    /** Prints a line of progress to standard error, unless it was printed before. */
+    void noteOnce(String line) {
+        if (!line.isEmpty() && printed.add(line)) {
+            ns.note(line);
+        }
+    }
+
+    /** The connections, for requests that need no token. */
+    Nodes nodes() {
+        return nodes;
+    }
+
+    @Override
+    public void close() {
+        nodes.close();
+    }
+
+    private Round round(AdminRequest request) {
+        Round round = new Round();
+        round.tryEach(remotingAddresses, request, this::callOnce);
+        if (!round.connected) {
+            round.tryEach(
+                    httpAddresses,
+                    withToken(request),
+                    (address, sent) -> AdminOverHttp.send(address, sent, ns.timeout()));
+        }
+        return round;
+    }
+
+    private AdminRequest withToken(AdminRequest request) {
+        return request.toBuilder().setToken(token).build();
+    }
+
+    private static String advice(AdminRequest request) {
+        boolean readsOnly = request.hasListMembers()
+                || request.hasBeginBackup()
+                || (request.hasRecover() && request.getRecover().getConfirm().isEmpty());
+        return readsOnly ? "; the command can be repeated" : "; the command may still take effect and can be repeated";
+    }
+
+    /** Tries each address once, until a node accepts the request. */
+    private final class Round {
+        private final List<String> problems = new ArrayList<>();
+        private int unauthorized;
+        private boolean connected;
+        private boolean lost;
+
+        /** Both are null while no node has accepted the request. */
+        private AdminReply reply;
+
+        private HostPort node;
+
+        void tryEach(List<HostPort> addresses, AdminRequest request, Transport transport) {
+            for (HostPort address : List.copyOf(addresses)) {
+                try {
+                    AdminReply answer = transport.send(address, request);
+                    connected = true;
+                    if (answer.getResult() != AdminResult.NOT_AUTHORIZED) {
+                        reply = answer;
+                        node = address;
+                        return;
+                    }
+                    unauthorized++;
+                    problems.add(address + ": not authorized");
+                } catch (CallFailed failed) {
+                    connected |= failed.kind() != CallFailed.Kind.UNREACHABLE;
+                    lost |= failed.kind() == CallFailed.Kind.NO_ANSWER;
+                    problems.add(address + ": " + failed.getMessage());
+                }
+                askLast(address);
+            }
+        }
+
+        String failure() {
+            String reasons = String.join("; ", problems);
+            if (unauthorized == 0) {
+                return "no node answers: " + reasons;
+            }
+            return "no node accepts the command: " + reasons + "; "
+                    + (token.isEmpty() ? "" : "each node has its own token, so ")
+                    + "run it on a node against a loopback address, or copy the file admin-token from the data"
+                    + " directory of one of these nodes and give it with --token-file";
+        }
+    }
+}

@@ -1,0 +1,9 @@
+package io.github.raftns.client.cli;
+
+import picocli.CommandLine.Command;
+
+/** Groups the commands under {@code ns leader}. */
+@Command(name = "leader", description = "Moves the leadership.", subcommands = LeaderTransferCommand.class)
+final class LeaderCommand {
+    LeaderCommand() {}
+}
