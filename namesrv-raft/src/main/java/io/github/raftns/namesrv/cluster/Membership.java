@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  * @param members sorted by id
  */
 public record Membership(long revision, int featureLevel, boolean established, List<ClusterMember> members) {
+    /** The level of a cluster that was migrated from format 1. */
+    public static final int FIRST_FEATURE_LEVEL = 1;
+
     /** The newest feature level that this release can run. */
     public static final int NEWEST_FEATURE_LEVEL = 1;
 
@@ -48,6 +51,15 @@ public record Membership(long revision, int featureLevel, boolean established, L
         return members.stream()
                 .filter(member -> member.role() == MemberRole.VOTER && !member.leaving())
                 .toList();
+    }
+
+    /** Returns the members, or the given nodes as voters if no membership is known. */
+    public List<ClusterMember> orElseExpect(List<Member> listed) {
+        return members.isEmpty()
+                ? listed.stream()
+                        .map(node -> ClusterMember.expected(node, MemberRole.VOTER))
+                        .toList()
+                : members;
     }
 
     /** Returns the next revision, with this member added or replaced. */
