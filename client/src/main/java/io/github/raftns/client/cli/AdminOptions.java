@@ -27,8 +27,8 @@ final class AdminOptions {
             names = "--wait",
             paramLabel = "time",
             defaultValue = "60s",
-            description =
-                    "How long to repeat the request while it is pending or there is no leader. Default: ${DEFAULT-VALUE}")
+            description = "How long to repeat the request while it is pending or there is no leader."
+                    + " Default: ${DEFAULT-VALUE}")
     private Duration wait;
 
     @Spec(Spec.Target.MIXEE)

@@ -28,8 +28,8 @@ final class BackupCommand implements Callable<Integer> {
 
     @Option(
             names = "--stale",
-            description =
-                    "Take the state of the node that is asked as it is. This needs no leader, and may miss the latest writes.")
+            description = "Take the state of the node that is asked as it is."
+                    + " This needs no leader, and may miss the latest writes.")
     private boolean stale;
 
     @Option(names = "--force", description = "Replace FILE if it exists.")

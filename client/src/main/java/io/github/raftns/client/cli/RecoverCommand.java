@@ -24,7 +24,8 @@ import picocli.CommandLine.Spec;
         name = "recover",
         description = {
             "Recovers a cluster that has lost its majority for good, from the surviving node with the newest log.",
-            "Without --confirm it changes nothing and prints the plan, what may be lost, and the command that carries it out."
+            "Without --confirm it changes nothing and prints the plan, what may be lost,"
+                    + " and the command that carries it out."
         })
 final class RecoverCommand implements Callable<Integer> {
     /** The options that the printed command repeats, so that it reaches the same nodes. */

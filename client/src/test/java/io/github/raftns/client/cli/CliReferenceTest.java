@@ -78,7 +78,7 @@ class CliReferenceTest {
         return entries;
     }
 
-    /** Returns the command and those below it, without groups such as {@code ns member}, which do nothing themselves. */
+    /** Returns the command and those below it, without mere groups such as {@code ns member}. */
     private static List<CommandSpec> commands(CommandSpec command) {
         List<CommandSpec> all = new ArrayList<>();
         if (command.parent() == null || command.subcommands().isEmpty()) {

@@ -14,8 +14,8 @@ record Ns(int code, String out, String err) {
     private static final int UNUSED_PORT = FreePorts.one();
 
     /**
-     * Runs the command. The default addresses are replaced by a port that this JVM has reserved, and the default timeout
-     * by one that a loaded machine does not reach.
+     * Runs the command. The default addresses are replaced by a port that this JVM has reserved, and the default
+     * timeout by one that a loaded machine does not reach.
      */
     static Ns run(String... given) {
         List<String> all = new ArrayList<>(Arrays.asList(given));
