@@ -8,32 +8,41 @@ import java.nio.file.Path;
 public final class BackupUnreadable extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private BackupUnreadable(Path file, String causeAndAdvice, IOException cause) {
-        super(Printable.of(file + " " + causeAndAdvice), cause);
+    private final String problem;
+
+    private BackupUnreadable(Path file, String problem, String advice, IOException cause) {
+        super(Printable.of(file + " " + problem + "; " + advice), cause);
+        this.problem = problem;
     }
 
     static BackupUnreadable missing(Path file) {
-        return new BackupUnreadable(file, "does not exist; check the path, or copy the backup there", null);
+        return new BackupUnreadable(file, "does not exist", "check the path, or copy the backup there", null);
     }
 
     static BackupUnreadable inaccessible(Path file, IOException cause) {
-        return new BackupUnreadable(file, "cannot be read (" + cause + "); check its permissions and its disk", cause);
+        return new BackupUnreadable(
+                file, "cannot be read (" + cause + ")", "check its permissions and its disk", cause);
     }
 
     static BackupUnreadable notABackup(Path file) {
-        return new BackupUnreadable(file, "is not a raftns backup; name a file that `ns backup` wrote", null);
+        return new BackupUnreadable(file, "is not a raftns backup", "name a file that ns backup wrote", null);
     }
 
     static BackupUnreadable damaged(Path file, String finding) {
         return new BackupUnreadable(
-                file, "is cut off or altered (" + finding + "); copy it again, or use another backup", null);
+                file, "is cut off or altered (" + finding + ")", "copy it again, or use another backup", null);
     }
 
     static BackupUnreadable newerFormat(Path file, int format) {
         return new BackupUnreadable(
                 file,
-                "has the newer backup format " + format + ", and this release reads format " + BackupFile.FORMAT
-                        + "; use the release that wrote it, or a later one",
+                "has the newer backup format " + format + ", and this release reads format " + BackupFile.FORMAT,
+                "use the release that wrote it, or a later one",
                 null);
+    }
+
+    /** Returns the message without the path and the advice. */
+    String problem() {
+        return problem;
     }
 }
