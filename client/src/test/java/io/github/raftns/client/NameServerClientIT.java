@@ -180,6 +180,39 @@ class NameServerClientIT {
     }
 
     @Test
+    void aRestoredClusterIsReadAndGetsANewSessionWithoutTheLongWait() {
+        CompletableFuture<String> replaced = new CompletableFuture<>();
+        ClientOptions options = options().withListener(new ClusterListener() {
+            @Override
+            public void clusterReplaced(String formerId, String id) {
+                replaced.complete(formerId + " > " + id);
+            }
+        });
+        try (NameServerClient client = NameServerClient.start(options)) {
+            client.putKv("n", "k", "before");
+            assertThat(client.lookup("T").value()).isPresent();
+            nodes.forEach(SocketNode::kill);
+            routes.brokers.remove("T");
+            for (SocketNode each : nodes) {
+                each.node.configuredClusterId = "cluster-a";
+                each.node.clusterId = "restored";
+                each.node.ancestors = List.of("cluster-a");
+                each.node.index = 1;
+                each.node.requests.clear();
+                each.restart();
+            }
+
+            await().until(() -> client.lookup("T").value().isEmpty());
+            client.putKv("n", "k", "after");
+
+            assertThat(replaced).isCompletedWithValue("cluster-a > cluster-a");
+            assertThat(client.cluster().historyId()).isEqualTo("restored");
+            assertThat(nodes.stream().flatMap(each -> each.node.requests.stream()))
+                    .anyMatch(request -> request.code() == RequestCode.OPEN_SESSION);
+        }
+    }
+
+    @Test
     void closingFailsCallsInFlight() {
         NameServerClient client = NameServerClient.start(options());
         client.lookup("T");

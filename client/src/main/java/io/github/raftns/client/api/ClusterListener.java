@@ -19,9 +19,10 @@ public interface ClusterListener {
     default void standingChanged(HostPort node, Standing before, Standing now, String reason) {}
 
     /**
-     * All responding nodes belong to another cluster than before. If both ids are equal, the cluster's state was rolled
-     * back, as by a restored backup, and its leaders have been behind what this client had seen for forty seconds. The
-     * client forgets what it knew, such as the highest index that it has read.
+     * The client has moved to another cluster, or to another history of the same one, and has forgotten what it knew,
+     * such as the highest index that it has read. Both arguments are values of {@code raft.clusterId}. If they are equal,
+     * the cluster was restored, recovered, migrated, founded anew or rolled back, and acknowledged writes may be missing.
+     * {@link ClusterView#historyId} names the present history.
      */
     default void clusterReplaced(String formerId, String id) {}
 }

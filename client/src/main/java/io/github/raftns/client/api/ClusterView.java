@@ -8,19 +8,28 @@ import java.util.Optional;
 /**
  * Describes the cluster as this client knows it at one moment, from responses and probes.
  *
- * @param id of the cluster; empty until a node has reported it
+ * @param id the cluster's {@code raft.clusterId}; empty until a node has reported it
  * @param term the newest that any node has reported
  * @param leader of that term, when one is known
  * @param members as the cluster itself names them; unmodifiable, empty until a node has reported them
  * @param nodes the addresses that are asked; unmodifiable
+ * @param historyId changes when the cluster is restored, recovered, migrated or founded anew; log indexes and terms can
+ *     be compared only within one history. Empty until a node has reported it
  */
-public record ClusterView(String id, Term term, Optional<Member> leader, List<Member> members, List<NodeView> nodes) {
+public record ClusterView(
+        String id, Term term, Optional<Member> leader, List<Member> members, List<NodeView> nodes, String historyId) {
     public ClusterView {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(term, "term");
         Objects.requireNonNull(leader, "leader");
         members = List.copyOf(members);
         nodes = List.copyOf(nodes);
+        Objects.requireNonNull(historyId, "historyId");
+    }
+
+    /** Describes a cluster whose history has the cluster's own id. */
+    public ClusterView(String id, Term term, Optional<Member> leader, List<Member> members, List<NodeView> nodes) {
+        this(id, term, leader, members, nodes, id);
     }
 
     /** How many entries the node was behind the furthest one when each of them answered last. */

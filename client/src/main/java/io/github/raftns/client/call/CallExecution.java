@@ -144,8 +144,7 @@ abstract sealed class CallExecution permits HedgedRead, RetriedWrite {
             expire();
             return;
         }
-        if (!survivesClusterReplacement() && !isSameCluster()) {
-            fail(Reason.NO_ANSWER, "the cluster was replaced by another one");
+        if (failIfClusterReplaced()) {
             return;
         }
         Node node;
@@ -179,6 +178,15 @@ abstract sealed class CallExecution permits HedgedRead, RetriedWrite {
         });
         armDeadline(left);
         calls.timers().after(Calls.HEAD_START, () -> onSlowConnect(hedge));
+    }
+
+    /** Ends a call that must not reach a cluster that has replaced its own, and returns whether it did. */
+    final boolean failIfClusterReplaced() {
+        if (survivesClusterReplacement() || isSameCluster()) {
+            return false;
+        }
+        fail(Reason.NO_ANSWER, "the cluster was replaced by another one");
+        return true;
     }
 
     /** A connection that takes longer than its head start races with the next node's. */

@@ -53,6 +53,9 @@ final class RetriedWrite extends CallExecution {
 
     @Override
     void send(Node node, Transport transport, boolean hedge) {
+        if (failIfClusterReplaced()) { // while the connection was being made
+            return;
+        }
         long left = Math.max(1, leftNanos());
         if (isTooLate(left)) {
             expire();
@@ -118,12 +121,12 @@ final class RetriedWrite extends CallExecution {
 
     @Override
     LogIndex requiredIndex(IncomingResponse response) {
-        followCluster(); // the response's index belongs in the history of the cluster that answers now
         return LogIndex.NONE;
     }
 
     @Override
     void onAnswer(PendingAttempt attempt, IncomingResponse response, Stamp stamp) {
+        followCluster(); // the response's index belongs in the history of the cluster that answers now
         accept(attempt, response, stamp);
     }
 

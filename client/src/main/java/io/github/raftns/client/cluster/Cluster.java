@@ -41,7 +41,7 @@ public final class Cluster {
             MonotonicClock clock,
             ClusterListener listener) {
         this.awake = new AwakeClock(clock, timers);
-        Dialer addressed = ClusterIdTransport.dialer(dialer, this::id);
+        Dialer addressed = ClusterIdTransport.dialer(dialer, this::historyId);
         this.membership = new Membership(address -> new Node(address, addressed, limits.connectTimeout()));
         this.selector = new NodeSelector(membership);
         this.dedicated = new DedicatedConnections(this, selector, membership, addressed, limits, timers, clock);
@@ -93,8 +93,8 @@ public final class Cluster {
     }
 
     /** Empty until a node has reported it. */
-    private String id() {
-        return membership.view().clusterId();
+    private String historyId() {
+        return membership.view().historyId();
     }
 
     /** Returns a snapshot of what the client knows, for the application. */
@@ -103,7 +103,8 @@ public final class Cluster {
         List<NodeView> all = membership.nodes().stream()
                 .map(node -> new NodeView(node.address(), node.standing(), node.lastStamp()))
                 .toList();
-        return new ClusterView(known.clusterId(), known.term(), known.leader(), known.members(), all);
+        return new ClusterView(
+                known.identity().clusterId(), known.term(), known.leader(), known.members(), all, known.historyId());
     }
 
     /** Explains, for an error message, why no node is usable; empty if one is. */
@@ -131,14 +132,15 @@ public final class Cluster {
     private final class ProbeResults implements Prober.Listener {
         @Override
         public void responded(Node node, NodeStatus status, Stamp stamp, Duration took) {
-            String reported = status.getClusterId();
-            String ours = id();
-            if (membership.isForeign(node, reported, awake.nanoTime())) {
-                health.markDown(node, "it belongs to cluster " + reported + " and not to " + ours);
+            ClusterIdentity reported = ClusterIdentity.of(status);
+            ClusterIdentity ours = membership.view().identity();
+            boolean successor = !health.isLeaderless(stamp) && membership.isSuccessor(node, status);
+            if (!successor && membership.isForeign(node, reported.historyId(), awake.nanoTime())) {
+                health.markDown(node, "it belongs to " + reported.differenceFrom(ours));
                 health.probeAll(); // perhaps all of them do by now
                 return;
             }
-            discovery.onStatus(node, status, stamp, ours);
+            discovery.onStatus(node, status, stamp, ours.clusterId());
             discovery.onStamp(node, stamp, health.isLeaderless(stamp));
             health.probed(node, stamp, took.toNanos() <= latencies.hedgeDelayNanos());
             discovery.reconcile();

@@ -12,26 +12,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Adds the cluster id to each request. A node's address may have passed to another cluster, which must neither answer
+ * Adds the history id to each request. A node's address may have passed to another cluster, which must neither answer
  * this client's reads nor apply its writes. Any thread.
  */
 final class ClusterIdTransport implements Transport {
     private final Transport transport;
-    private final Supplier<String> clusterId;
+    private final Supplier<String> historyId;
 
-    private ClusterIdTransport(Transport transport, Supplier<String> clusterId) {
+    private ClusterIdTransport(Transport transport, Supplier<String> historyId) {
         this.transport = transport;
-        this.clusterId = clusterId;
+        this.historyId = historyId;
     }
 
-    /** @param clusterId empty while none is known */
+    /** @param historyId empty while none is known */
     @SuppressWarnings("FutureReturnValueIgnored") // its outcome goes to the one that is given
-    static Dialer dialer(Dialer dialer, Supplier<String> clusterId) {
+    static Dialer dialer(Dialer dialer, Supplier<String> historyId) {
         return (address, timeout) -> {
             CompletableFuture<Transport> dialled = new CompletableFuture<>();
             dialer.dial(address, timeout).whenComplete((transport, problem) -> {
                 if (problem == null) {
-                    dialled.complete(new ClusterIdTransport(transport, clusterId));
+                    dialled.complete(new ClusterIdTransport(transport, historyId));
                 } else {
                     dialled.completeExceptionally(problem);
                 }
@@ -47,7 +47,7 @@ final class ClusterIdTransport implements Transport {
 
     @Override
     public CompletableFuture<IncomingResponse> send(OutgoingRequest request, Duration timeout) {
-        String id = clusterId.get();
+        String id = historyId.get();
         // the status tells which cluster a node belongs to now
         return transport.send(
                 id.isEmpty() || request.code() == RequestCode.NODE_STATUS ? request : addressed(request, id), timeout);

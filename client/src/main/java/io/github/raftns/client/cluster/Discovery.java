@@ -137,7 +137,7 @@ final class Discovery {
         boolean ours = membership.isOurs(node);
         if (ours && !leaderless && claimsToLead(stamp) && rollbacks.isCertain(isBehind(stamp), awake.nanoTime())) {
             membership.forget();
-            onClusterReplaced(node, membership.view().clusterId());
+            onClusterReplaced(node, membership.view().identity().clusterId());
         }
         node.answered(stamp, awake.nanoTime());
         if (!ours || !membership.updateLeader(stamp)) {
@@ -170,6 +170,7 @@ final class Discovery {
         membership.nodes().forEach(Node::forgetStamp);
         // responses still due from the former cluster must not be taken for this one's
         membership.nodes().stream().filter(other -> other != node).forEach(Node::disconnect);
-        events.listener().clusterReplaced(formerId, membership.view().clusterId());
+        prober.hurry(membership.nodes()); // those that were marked down as foreign may be ours now
+        events.listener().clusterReplaced(formerId, membership.view().identity().clusterId());
     }
 }

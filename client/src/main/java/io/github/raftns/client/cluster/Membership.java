@@ -118,15 +118,27 @@ final class Membership {
     }
 
     /**
+     * Whether the node runs a history that continues ours, and no other node of ours has a leader. While one has, the
+     * node belongs to a copy that was restored beside the running cluster.
+     */
+    boolean isSuccessor(Node node, NodeStatus status) {
+        return view.identity().isContinuedBy(status) && nodes.stream().noneMatch(one -> one != node && hasLeader(one));
+    }
+
+    private static boolean hasLeader(Node node) {
+        return node.standing() == Standing.WELL || node.standing() == Standing.SLOW;
+    }
+
+    /**
      * Whether the node belongs to another cluster, and ours is not gone: a node of it answers, or none has been missed
      * for long. All may be away for a moment, and whoever went over then would change another cluster in good faith.
      *
-     * @param cluster that the node says it belongs to
+     * @param historyId that the node says it belongs to
      * @param now by the {@link AwakeClock}
      */
-    synchronized boolean isForeign(Node node, String cluster, long now) {
-        String ours = view.clusterId();
-        boolean other = !ours.isEmpty() && !ours.equals(cluster);
+    synchronized boolean isForeign(Node node, String historyId, long now) {
+        String ours = view.historyId();
+        boolean other = !ours.isEmpty() && !ours.equals(historyId);
         if (!other || nodes.stream().anyMatch(one -> one != node && CandidateAddresses.answers(one))) {
             onlyForeign = false;
             return other;
@@ -146,11 +158,18 @@ final class Membership {
      */
     synchronized boolean learn(Node node, NodeStatus status, Stamp stamp) {
         String id = status.getClusterId();
-        boolean known = view.clusterId().equals(id);
-        boolean replaced = !known && !view.clusterId().isEmpty();
-        node.setCluster(id);
+        boolean known = view.historyId().equals(id);
+        boolean replaced = !known && !view.historyId().isEmpty();
+        List<Member> before = view.members();
+        node.setHistoryId(id);
         // what was heard before any node had told its cluster may be another one's
-        view = (known ? view : View.UNKNOWN).withStatus(id, members(status), stamp);
+        view = (known ? view : View.UNKNOWN).withStatus(ClusterIdentity.of(status), members(status), stamp);
+        if (replaced) {
+            onlyForeign = false; // the wait for yet another cluster starts from now
+        }
+        if (replaced || !view.members().equals(before)) {
+            nonMembers.clear(); // one of these addresses may be that of a new member
+        }
         if (!view.members().isEmpty() && !view.hasMember(stamp.node())) {
             nonMembers.add(node.address());
         }
@@ -159,13 +178,13 @@ final class Membership {
 
     /** Whether it has told that it belongs to this cluster, if any node has told one. */
     boolean isOurs(Node node) {
-        String ours = view.clusterId();
-        return ours.isEmpty() || ours.equals(node.cluster());
+        String ours = view.historyId();
+        return ours.isEmpty() || ours.equals(node.historyId());
     }
 
     /** Of terms, leaders and members nothing is known any more. */
     synchronized void forget() {
-        view = View.UNKNOWN.withStatus(view.clusterId(), List.of(), Stamp.NONE);
+        view = View.UNKNOWN.withStatus(view.identity(), List.of(), Stamp.NONE);
         nonMembers.clear();
     }
 

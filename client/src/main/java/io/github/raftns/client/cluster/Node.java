@@ -34,7 +34,7 @@ public final class Node {
     private long unresponsiveSinceNanos;
 
     private volatile String id = "";
-    private volatile String cluster = "";
+    private volatile String historyId = "";
     private volatile Transport transport;
 
     /** Shared by all who want a connection while there is none. Guarded by this. */
@@ -57,13 +57,13 @@ public final class Node {
         return id;
     }
 
-    /** The cluster id that the node reports; empty until it was probed. */
-    String cluster() {
-        return cluster;
+    /** The history id that the node reports; empty until it was probed. */
+    String historyId() {
+        return historyId;
     }
 
-    void setCluster(String itsCluster) {
-        cluster = itsCluster;
+    void setHistoryId(String reported) {
+        historyId = reported;
     }
 
     public Standing standing() {

@@ -8,24 +8,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Holds the id, term, leader and members that the cluster has reported. It is only ever replaced by a newer one.
+ * Holds the identity, term, leader and members that the cluster has reported. It is only ever replaced by a newer one.
  *
- * @param clusterId empty until a node has told it
  * @param leader of the term
  * @param members empty until a node has told them
  * @param membersTerm in which they were told, and {@code membersIndex} how far the node was that told them
  */
 record View(
-        String clusterId,
+        ClusterIdentity identity,
         Term term,
         Optional<Member> leader,
         List<Member> members,
         Term membersTerm,
         LogIndex membersIndex) {
-    static final View UNKNOWN = new View("", Term.NONE, Optional.empty(), List.of(), Term.NONE, LogIndex.NONE);
+    static final View UNKNOWN =
+            new View(ClusterIdentity.UNKNOWN, Term.NONE, Optional.empty(), List.of(), Term.NONE, LogIndex.NONE);
 
     View {
         members = List.copyOf(members);
+    }
+
+    String historyId() {
+        return identity.historyId();
     }
 
     /** Whether this term, or a leader for it, is new. A newer term always wins; in one term there is one leader. */
@@ -35,19 +39,19 @@ record View(
     }
 
     View with(Term newer, Optional<Member> itsLeader) {
-        return new View(clusterId, newer, itsLeader, members, membersTerm, membersIndex);
+        return new View(identity, newer, itsLeader, members, membersTerm, membersIndex);
     }
 
     /**
      * What a node told of the cluster. Its list of members counts when it is at least as new as the known one, and
      * never that of a node without a leader: it may have been removed without knowing it.
      */
-    View withStatus(String id, List<Member> all, Stamp at) {
+    View withStatus(ClusterIdentity reported, List<Member> all, Stamp at) {
         int order = at.term().compareTo(membersTerm);
         boolean newer = order > 0 || (order == 0 && at.index().compareTo(membersIndex) >= 0);
         return newer && at.leader().isPresent() && !all.isEmpty()
-                ? new View(id, term, leader, all, at.term(), at.index())
-                : new View(id, term, leader, members, membersTerm, membersIndex);
+                ? new View(reported, term, leader, all, at.term(), at.index())
+                : new View(reported, term, leader, members, membersTerm, membersIndex);
     }
 
     boolean hasMember(String id) {

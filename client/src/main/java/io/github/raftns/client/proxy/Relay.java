@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
  * UPDATE_CONFIG (code 318)           a write, at most once          SYSTEM_BUSY
  * requests of brokers                refused: a broker must register with the nodes
  * requests of native clients         refused: they need no proxy
+ * ADMINISTER_CLUSTER                 refused: a node on this host would trust it as a loopback request
  * </pre>
  *
  * <p>It is called on the event loop, and replies on the event loop or the timer thread.

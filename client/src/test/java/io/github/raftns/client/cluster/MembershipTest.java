@@ -108,6 +108,59 @@ class MembershipTest {
         assertThat(scene.by(scene.write())).isSameAs(scene.first);
     }
 
+    @Test
+    void aReplicaThatIsListedBeforeItStartsServesReadsOnceItRuns() {
+        scene.start(scene.first.address);
+        ScriptedNode replica = scene.net.node("4");
+        replica.replica = true;
+        replica.refusing = true;
+        ScriptedNode.cluster(scene.first, scene.second, scene.third, replica);
+        scene.advance(20_000);
+        assertThat(scene.standing(replica)).isEqualTo(Standing.LEFT);
+
+        replica.refusing = false;
+        scene.advance(10_000);
+        assertThat(scene.standing(replica)).isEqualTo(Standing.WELL);
+        assertThat(scene.by(scene.write())).isSameAs(scene.first);
+
+        scene.nodes.forEach(voter -> voter.refusing = true);
+        scene.nodes.forEach(scene.net::cut);
+        assertThat(scene.read().join().stamp().node()).isEqualTo("4");
+    }
+
+    @Test
+    void aLeaderThatComesBackUnderAnotherAddressIsFollowed() {
+        scene.start(scene.first.address, scene.second.address, scene.third.address);
+        ScriptedNode moved = new ScriptedNode("1", new HostPort("moved", 9876));
+        scene.net.alias(moved, "moved");
+        scene.net.unreachable(scene.first.address);
+        scene.net.cut(scene.first);
+        ScriptedNode.cluster(moved, scene.second, scene.third);
+
+        scene.advance(30_000);
+
+        assertThat(scene.addresses())
+                .containsExactlyInAnyOrder(moved.address, scene.second.address, scene.third.address);
+        assertThat(scene.write()).isCompleted();
+        assertThat(moved.requests).hasSize(1);
+    }
+
+    @Test
+    void aMemberThatIsAddedAgainIsReachedByTheAddressOfTheSource() {
+        HostPort mapped = scene.net.alias(scene.third, "mapped");
+        scene.net.unreachable(scene.third.address);
+        ScriptedNode.cluster(scene.first, scene.second);
+        scene.third.members = scene.first.members;
+        scene.start(scene.first.address, mapped);
+        scene.advance(10_000);
+        assertThat(scene.addresses()).doesNotContain(mapped);
+
+        ScriptedNode.cluster(scene.first, scene.second, scene.third);
+        scene.advance(10_000);
+
+        assertThat(scene.addresses()).contains(mapped);
+    }
+
     // --- other clusters
 
     @Test

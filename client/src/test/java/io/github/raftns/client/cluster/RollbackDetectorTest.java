@@ -3,12 +3,21 @@ package io.github.raftns.client.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.api.Standing;
+import io.github.raftns.client.call.Call;
+import io.github.raftns.client.call.Reply;
 import io.github.raftns.client.testing.Scene;
 import io.github.raftns.client.testing.ScriptedNode;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever was heard that is true no more, or never was, is got over once nobody says it any more. */
 class RollbackDetectorTest {
@@ -16,6 +25,25 @@ class RollbackDetectorTest {
 
     private final Scene scene = new Scene();
     private final RollbackDetector rollbacks = new RollbackDetector();
+
+    /** The write's own reply is the one that makes the rollback certain. */
+    @ParameterizedTest
+    @ValueSource(ints = {ResponseCode.SYSTEM_BUSY, ResponseCode.NOT_LEADER})
+    void aWriteThatAReplacedClusterTurnsAwayIsNotRetriedThere(int code) {
+        ScriptedNode.cluster(scene.first);
+        scene.start(scene.first.address);
+        scene.home();
+        scene.advance(1_000);
+        scene.first.index = 5;
+        scene.first.script = request ->
+                scene.events.contains(FORGOTTEN) ? Response.ok() : Response.error(code, "nothing was changed");
+
+        CompletableFuture<Reply> write = scene.calls.call(Call.write(RequestCode.PUT_KV, Duration.ofMinutes(1)));
+        scene.advance(45_000);
+
+        assertThat(scene.failure(write)).hasMessageContaining("the cluster was replaced");
+        assertThat(scene.failure(write).mayHaveBeenApplied()).isFalse();
+    }
 
     @Test
     void aClusterThatWasRestoredFromACopyIsReadAgain() {

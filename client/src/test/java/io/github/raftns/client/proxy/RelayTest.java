@@ -146,6 +146,17 @@ class RelayTest {
         assertThat(changes.all).isEmpty();
     }
 
+    /** A node on the proxy's host would take the request for one from loopback, which needs no token. */
+    @Test
+    void clusterAdministrationIsNeverRelayed() {
+        int code = RequestCode.ADMINISTER_CLUSTER;
+        for (StockCall call : List.of(StockCall.of(code, Map.of()), StockCall.marked(code))) {
+            assertThat(handle(call).response.code()).isEqualTo(ResponseCode.REQUEST_CODE_NOT_SUPPORTED);
+        }
+        assertThat(calls.all).isEmpty();
+        assertThat(changes.all).isEmpty();
+    }
+
     @Test
     void whatNoNodeWouldServeIsAnsweredAsNodesDo() {
         assertThat(handle(StockCall.of(4711, Map.of())).response).isEqualTo(FrameworkReplies.notSupported(4711));

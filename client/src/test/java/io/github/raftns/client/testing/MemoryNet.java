@@ -82,7 +82,11 @@ public final class MemoryNet implements Dialer {
         } else {
             MemoryWire transport = new MemoryWire(node);
             wires.add(transport);
-            made.complete(transport);
+            if (node.connectDelay.isZero()) {
+                made.complete(transport);
+            } else {
+                time.after(node.connectDelay, () -> made.complete(transport));
+            }
         }
         return made;
     }

@@ -38,7 +38,16 @@ public final class ScriptedNode {
     /** No connection comes about, and none fails: packets are dropped. */
     public volatile boolean blackHole;
 
+    /** From a dial to its connection; only {@link MemoryNet} heeds it. */
+    public volatile Duration connectDelay = Duration.ZERO;
+
+    /** The history id. */
     public volatile String clusterId = "cluster-a";
+    /** Empty, as from a node of data format 1, unless a test sets it. */
+    public volatile String configuredClusterId = "";
+
+    public volatile List<String> ancestors = List.of();
+    public volatile boolean replica;
     public volatile long index = 10;
     public volatile long term = 3;
     /** {@code id@host:port}, empty for none. */
@@ -139,13 +148,20 @@ public final class ScriptedNode {
     private NodeStatus status() {
         NodeStatus.Builder status = NodeStatus.newBuilder()
                 .setClusterId(clusterId)
+                .setConfiguredClusterId(configuredClusterId)
+                .addAllAncestorIds(ancestors)
                 .setNodeId(id)
                 .setRemotingAddress(address.toString())
                 .setTerm(term)
                 .setAppliedIndex(index);
+        if (replica) {
+            status.setRole("LEARNER");
+        }
         for (ScriptedNode member : members) {
-            status.addMembers(
-                    NodeMember.newBuilder().setNodeId(member.id).setRemotingAddress(member.address.toString()));
+            status.addMembers(NodeMember.newBuilder()
+                    .setNodeId(member.id)
+                    .setRemotingAddress(member.address.toString())
+                    .setNonVoter(member.replica));
         }
         return status.build();
     }
