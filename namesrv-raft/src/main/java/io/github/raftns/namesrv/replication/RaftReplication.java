@@ -173,7 +173,6 @@ public final class RaftReplication implements AutoCloseable {
         Files.createDirectories(config.snapshotDirectory());
         ReplicatedState state = ReplicatedState.open(config.stateDirectory(), stores);
         toClose.push(state::close);
-        LogStorageOptions.register(); // after the store, which loads RocksDB and can say why it may not
         HistoryCheck history = new HistoryCheck(state.applied());
         ApplyPublisher publisher = new ApplyPublisher(listener, digests, indexes, completion);
         try (StoreSnapshot rows = state.snapshot()) {

@@ -31,10 +31,7 @@ final class Generations {
     Path recover() {
         Path pointer = directory.resolve(POINTER);
         if (Files.exists(pointer)) {
-            Path current = directory.resolve(pointedTo(pointer));
-            if (!Files.isDirectory(current)) {
-                throw new StoreFault(pointer + " names " + current.getFileName() + ", which is not there");
-            }
+            Path current = current();
             deleteAllBut(current);
             return current;
         }
@@ -49,6 +46,16 @@ final class Generations {
         Disk.createDirectory(first);
         pointTo(first);
         return first;
+    }
+
+    /** The generation that the pointer names. Changes nothing. */
+    Path current() {
+        Path pointer = directory.resolve(POINTER);
+        Path current = directory.resolve(pointedTo(pointer));
+        if (!Files.isDirectory(current)) {
+            throw new StoreFault(pointer + " names " + current.getFileName() + ", which is not there");
+        }
+        return current;
     }
 
     /** A directory for the next generation; the number was never used by one that may still have readers. */

@@ -62,6 +62,15 @@ public final class StateDirectory implements AutoCloseable {
     }
 
     /**
+     * Returns the directory of the store that counts, without changing or locking anything.
+     *
+     * @throws StoreFault when the pointer or the generation that it names is lost
+     */
+    public static Path currentGeneration(Path directory) {
+        return new Generations(directory).current();
+    }
+
+    /**
      * The live store, for its writer. Another thread's call on it may meet a store just replaced; readers take {@link
      * #snapshot()}.
      */

@@ -11,6 +11,7 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteOptions;
 
 /**
@@ -58,6 +59,27 @@ final class RocksDatabase implements AutoCloseable {
         RocksDB db = natives.own(RocksDB.open(options, directory.toString(), families, handles));
         handles.forEach(natives::own);
         return new RocksDatabase(directory, natives, db, handles.get(1));
+    }
+
+    /** Writes nothing into the directory, and verifies the checksum of every block of its table files. */
+    static RocksDatabase openReadOnly(Path directory) {
+        RocksLibrary.load();
+        NativeObjects natives = new NativeObjects();
+        try {
+            DBOptions options = natives.own(new DBOptions()).setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery);
+            ColumnFamilyOptions family = natives.own(new ColumnFamilyOptions());
+            List<ColumnFamilyDescriptor> families = List.of(
+                    new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family),
+                    new ColumnFamilyDescriptor(DatabaseOrigin.ROWS, family));
+            List<ColumnFamilyHandle> handles = new ArrayList<>();
+            RocksDB db = natives.own(RocksDB.openReadOnly(options, directory.toString(), families, handles));
+            handles.forEach(natives::own);
+            db.verifyChecksum();
+            return new RocksDatabase(directory, natives, db, handles.get(1));
+        } catch (RocksDBException e) {
+            natives.close();
+            throw new StoreFault("cannot read the store at " + directory + ": " + e.getMessage(), e);
+        }
     }
 
     /** The lock is the one failure an operator meets often enough to deserve its own message. */

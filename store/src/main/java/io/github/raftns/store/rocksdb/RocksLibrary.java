@@ -10,14 +10,14 @@ import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
 /** Loads RocksDB's native library before anything else of it is touched, and says what to do when that fails. */
-final class RocksLibrary {
+public final class RocksLibrary {
     private static final AtomicBoolean LOADED = new AtomicBoolean();
 
     private RocksLibrary() {}
 
     /** Any thread; does its work once. */
     @SuppressWarnings("IllegalCatch") // the loader wraps the I/O error of unpacking in a bare RuntimeException
-    static synchronized void load() {
+    public static synchronized void load() {
         if (LOADED.get()) {
             return;
         }

@@ -48,6 +48,15 @@ public final class RocksStore implements KeyValueStore {
         return new RocksStore(RocksDatabase.open(directory, settings), released);
     }
 
+    /**
+     * Opens a store or a checkpoint that nobody writes, without changing any of its files. Writes to it fail.
+     *
+     * @throws StoreFault when there is no store, or a file of it is missing or damaged
+     */
+    public static RocksStore openReadOnly(Path directory) {
+        return new RocksStore(RocksDatabase.openReadOnly(directory), () -> {});
+    }
+
     /** Opens stores with these settings, for whoever keeps directories of stores. */
     public static StoreOpener opener(RocksSettings settings) {
         return new StoreOpener() {

@@ -1,15 +1,13 @@
-package io.github.raftns.namesrv.replication;
+package io.github.raftns.namesrv.replication.disk;
 
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
-import org.rocksdb.RocksDB;
 
 /**
  * Limits the memory and disk that JRaft's log storage uses. Its defaults allow three memtables of 64 MiB twice over,
- * and a gigabyte of write-ahead log. JRaft takes these options once for the process, as RocksDB's own classes, which is
- * why this class alone in the package imports them.
+ * and a gigabyte of write-ahead log. JRaft takes these options once for the process.
  */
 final class LogStorageOptions {
     private static final long MEMTABLE_BYTES = 16L << 20;
@@ -18,7 +16,6 @@ final class LogStorageOptions {
     private static final int LOG_FILES_MAX = 4;
 
     static {
-        RocksDB.loadLibrary();
         DBOptions database = StorageOptionsFactory.getDefaultRocksDBOptions();
         database.setMaxTotalWalSize(WAL_BYTES_MAX);
         database.setKeepLogFileNum(LOG_FILES_MAX);
@@ -31,6 +28,6 @@ final class LogStorageOptions {
 
     private LogStorageOptions() {}
 
-    /** Does its work once, when the class is first used; the options live as long as the process. */
+    /** Does its work once, when the class is first used. RocksDB must be loaded by then. */
     static void register() {}
 }

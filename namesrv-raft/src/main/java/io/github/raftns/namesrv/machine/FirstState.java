@@ -1,0 +1,83 @@
+package io.github.raftns.namesrv.machine;
+
+import io.github.raftns.namesrv.cluster.Membership;
+import io.github.raftns.namesrv.command.AppliedPoint;
+import io.github.raftns.namesrv.command.ClusterSetting;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Term;
+import io.github.raftns.store.KeyValueStore;
+import io.github.raftns.store.Reads;
+import io.github.raftns.store.WriteBatch;
+import java.util.SortedMap;
+
+/**
+ * Fills an empty store with the state that a new history starts from. Rows are written in small batches, so a state of
+ * any size needs little memory. One thread uses it.
+ */
+public final class FirstState {
+    private static final int BATCH_BYTES_MAX = 1 << 20;
+
+    private final KeyValueStore store;
+    private WriteBatch batch = new WriteBatch();
+    private long batchBytes;
+
+    public FirstState(KeyValueStore store) {
+        this.store = store;
+    }
+
+    /** Returns whether a row is a key-value item, a namespace or a setting, none of which describes a broker. */
+    public static boolean isConfiguration(byte[] key) {
+        Table table = RowKeys.tableOf(key);
+        return table == Table.KV || table == Table.NAMESPACE || table == Table.SETTING;
+    }
+
+    /** Adds a row of another state. */
+    public void put(byte[] key, byte[] value) {
+        batch.put(key, value);
+        batchBytes += key.length + value.length;
+        if (batchBytes >= BATCH_BYTES_MAX) {
+            flush();
+        }
+    }
+
+    public void putSettings(SortedMap<ClusterSetting, Boolean> settings) {
+        settings.forEach((setting, on) -> put(RowKeys.setting(setting), RowValues.ofSetting(on)));
+    }
+
+    /** Adds all rows of another state, its applied point included. */
+    public void putAll(Reads state) {
+        state.scan(new byte[0], (key, value) -> {
+            put(key, value);
+            return true;
+        });
+    }
+
+    /** Returns a machine that applies log entries to the rows added so far. */
+    public StateMachine machine() {
+        flush();
+        return new StateMachine(store);
+    }
+
+    /** Drops the write sessions, replaces the membership, recounts the digest and moves the state to this entry. */
+    public AppliedPoint finish(LogIndex index, Term term, Membership membership) {
+        put(RowKeys.membership(), RowValues.of(membership));
+        flush();
+        store.scan(RowKeys.table(Table.SESSION), (key, value) -> {
+            batch.delete(key);
+            return true;
+        });
+        flush();
+        AppliedPoint point = new AppliedPoint(index, term, StateRows.recount(store));
+        put(RowKeys.applied(), RowValues.of(point));
+        flush();
+        return point;
+    }
+
+    private void flush() {
+        if (!batch.isEmpty()) {
+            store.write(batch);
+            batch = new WriteBatch();
+            batchBytes = 0;
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.github.raftns.namesrv.replication.disk;
+
+import io.github.raftns.namesrv.cluster.History;
+import io.github.raftns.namesrv.cluster.NodeId;
+import io.github.raftns.namesrv.cluster.Peer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Holds the content of {@code identity.properties}, which says whose data directory this is.
+ *
+ * @param incarnation empty in format 1
+ */
+record Identity(UUID clusterId, NodeId node, Optional<UUID> incarnation, History history) {
+    private static final String FORMAT = "2";
+    private static final String FORMAT_ONE = "1";
+
+    static Identity newIncarnation(UUID clusterId, NodeId node, History history) {
+        return new Identity(clusterId, node, Optional.of(UUID.randomUUID()), history);
+    }
+
+    boolean isFormatOne() {
+        return incarnation.isEmpty();
+    }
+
+    Peer peer() {
+        return new Peer(node, incarnation.orElseThrow());
+    }
+
+    void write(Path file) {
+        ChecksummedFile.write(
+                file,
+                "format=" + FORMAT,
+                "clusterId=" + clusterId,
+                "nodeId=" + node,
+                "incarnation=" + incarnation.orElseThrow(),
+                "historyId=" + history.id(),
+                "ancestors=" + text(history.ancestors()),
+                "replaced=" + text(history.replaced()));
+    }
+
+    /** @throws DirectoryRefused when it has a format that this release does not know */
+    static Identity read(Path file) throws Damage, DirectoryRefused {
+        Map<String, String> values = ChecksummedFile.readUnverified(file);
+        String format = values.getOrDefault("format", "");
+        if (format.matches("[0-9]+") && !format.equals(FORMAT) && !format.equals(FORMAT_ONE)) {
+            throw new DirectoryRefused(
+                    file + " has format '" + format + "', this release reads " + FORMAT_ONE + " and " + FORMAT);
+        }
+        if (format.equals(FORMAT_ONE) && !values.containsKey(ChecksummedFile.CHECKSUM)) {
+            // Without a checksum, only the last line shows that the others are complete.
+            value(file, values, "directoryId", UUID::fromString);
+            UUID clusterId = value(file, values, "clusterId", UUID::fromString);
+            return new Identity(
+                    clusterId, value(file, values, "nodeId", NodeId::new), Optional.empty(), History.first(clusterId));
+        }
+        values = ChecksummedFile.read(file);
+        return new Identity(
+                value(file, values, "clusterId", UUID::fromString),
+                value(file, values, "nodeId", NodeId::new),
+                Optional.of(value(file, values, "incarnation", UUID::fromString)),
+                new History(
+                        value(file, values, "historyId", UUID::fromString),
+                        value(file, values, "ancestors", Identity::ids),
+                        value(file, values, "replaced", Identity::ids)));
+    }
+
+    private static <T> T value(Path file, Map<String, String> values, String key, Function<String, T> parser)
+            throws Damage {
+        String text = values.getOrDefault(key, "");
+        try {
+            return parser.apply(text);
+        } catch (IllegalArgumentException unreadable) {
+            throw new Damage(file, "has no readable " + key + ": '" + text + "'");
+        }
+    }
+
+    private static String text(List<UUID> ids) {
+        return ids.stream().map(UUID::toString).collect(Collectors.joining(","));
+    }
+
+    private static List<UUID> ids(String text) {
+        return text.isEmpty()
+                ? List.of()
+                : Arrays.stream(text.split(",")).map(UUID::fromString).toList();
+    }
+}

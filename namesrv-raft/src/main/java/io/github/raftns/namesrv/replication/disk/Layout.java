@@ -1,0 +1,75 @@
+package io.github.raftns.namesrv.replication.disk;
+
+import io.github.raftns.store.checkpoint.DirectoryLock;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Names the files of a data directory. */
+record Layout(Path root) {
+    static final String IDENTITY = "identity.properties";
+
+    /** What belongs to one incarnation and is set aside with it. The identity leaves first and arrives last. */
+    static final List<String> CONTENT = List.of(IDENTITY, "raft", "state", "leader-contact", "damaged");
+
+    /** What says nothing about whether a directory is empty, or whose it is. */
+    private static final Pattern NEUTRAL = Pattern.compile(DirectoryLock.FILE_NAME
+            + "|lost\\+found|set-aside|staging|backup-export.*"
+            + "|(admin-token|promise|proven-paths)(\\..*)?"
+            + "|(identity\\.properties|leader-contact|damaged)\\.tmp"
+            + "|(node_describe|node_metrics|thread_pool_metrics)\\.log.*");
+
+    Path identity() {
+        return root.resolve(IDENTITY);
+    }
+
+    Path log() {
+        return root.resolve("raft/log");
+    }
+
+    Path meta() {
+        return root.resolve("raft/meta");
+    }
+
+    Path snapshots() {
+        return root.resolve("raft/snapshot");
+    }
+
+    Path state() {
+        return root.resolve("state");
+    }
+
+    Path leaderContact() {
+        return root.resolve("leader-contact");
+    }
+
+    Path damageMark() {
+        return root.resolve("damaged");
+    }
+
+    Path promise() {
+        return root.resolve("promise");
+    }
+
+    Path staging() {
+        return root.resolve("staging");
+    }
+
+    Path setAside() {
+        return root.resolve("set-aside");
+    }
+
+    /** Returns those of {@link #CONTENT} that exist. */
+    List<Path> content() {
+        return CONTENT.stream()
+                .map(root::resolve)
+                .filter(path -> Files.exists(path, LinkOption.NOFOLLOW_LINKS))
+                .toList();
+    }
+
+    static boolean isForeign(String name) {
+        return !CONTENT.contains(name) && !NEUTRAL.matcher(name).matches();
+    }
+}

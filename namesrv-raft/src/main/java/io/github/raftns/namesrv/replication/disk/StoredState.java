@@ -1,0 +1,60 @@
+package io.github.raftns.namesrv.replication.disk;
+
+import io.github.raftns.namesrv.cluster.LogPosition;
+import io.github.raftns.namesrv.cluster.Membership;
+import io.github.raftns.namesrv.command.AppliedPoint;
+import io.github.raftns.namesrv.command.StateDigest;
+import io.github.raftns.namesrv.machine.StateFault;
+import io.github.raftns.namesrv.machine.StateRows;
+import io.github.raftns.store.Reads;
+import io.github.raftns.store.StoreFault;
+import io.github.raftns.store.checkpoint.StateDirectory;
+import io.github.raftns.store.rocksdb.RocksStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Describes a store or a checkpoint whose rows were counted and match their digest. */
+record StoredState(Path store, AppliedPoint applied, Membership membership) {
+    /** @throws StateFault when a newer release wrote the rows */
+    static StoredState verifyCurrent(Path stateDirectory) throws Damage {
+        if (!Files.isDirectory(stateDirectory)) {
+            throw Damage.missing(stateDirectory);
+        }
+        try {
+            return verify(StateDirectory.currentGeneration(stateDirectory));
+        } catch (StoreFault fault) {
+            throw Damage.from(fault);
+        }
+    }
+
+    /** @throws StateFault when a newer release wrote the rows */
+    static StoredState verify(Path store) throws Damage {
+        Damage.requireDatabase(store);
+        try (RocksStore rows = RocksStore.openReadOnly(store)) {
+            StoredState state = new StoredState(store, StateRows.appliedPoint(rows), StateRows.membership(rows));
+            state.recount(rows);
+            return state;
+        } catch (StoreFault fault) {
+            throw Damage.from(fault);
+        }
+    }
+
+    LogPosition position() {
+        return new LogPosition(applied.term().number(), applied.index().value());
+    }
+
+    private void recount(Reads rows) throws Damage {
+        StateDigest counted;
+        try {
+            counted = StateRows.recount(rows);
+        } catch (StateFault unknownTable) {
+            if (membership.featureLevel() > Membership.NEWEST_FEATURE_LEVEL) {
+                throw unknownTable;
+            }
+            throw new Damage(store, "cannot be read: " + unknownTable.getMessage());
+        }
+        if (!counted.equals(applied.digest())) {
+            throw new Damage(store, "has rows with digest " + counted + ", not " + applied.digest());
+        }
+    }
+}
