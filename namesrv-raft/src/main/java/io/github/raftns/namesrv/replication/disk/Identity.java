@@ -88,6 +88,6 @@ record Identity(UUID clusterId, NodeId node, Optional<UUID> incarnation, History
     private static List<UUID> ids(String text) {
         return text.isEmpty()
                 ? List.of()
-                : Arrays.stream(text.split(",")).map(UUID::fromString).toList();
+                : Arrays.stream(text.split(",", -1)).map(UUID::fromString).toList();
     }
 }

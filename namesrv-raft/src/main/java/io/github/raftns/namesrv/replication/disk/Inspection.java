@@ -69,19 +69,31 @@ final class Inspection implements AutoCloseable {
     }
 
     DiskState diskState(Optional<Promise> promise) {
-        Condition condition =
-                !damages.isEmpty() ? Condition.DAMAGED : isFormatTwo() ? Condition.INTACT : Condition.FORMAT_ONE;
-        Optional<Replay> replay = condition == Condition.INTACT ? Optional.empty() : Optional.of(furthestReplay());
+        if (isFormatTwo() && damages.isEmpty()) {
+            Optional<StoredState> rows = newestRows(); // may find more damage
+            if (damages.isEmpty()) {
+                return describe(Condition.INTACT, lastLog, rows, promise);
+            }
+        }
+        Replay replay = furthestReplay();
+        if (replay.end().compareTo(lastLog) < 0) {
+            damages.add(new Damage(
+                    layout.log(),
+                    "cannot be applied beyond entry " + replay.end().index()));
+        }
+        return describe(
+                damages.isEmpty() ? Condition.FORMAT_ONE : Condition.DAMAGED, replay.end(), replay.rows(), promise);
+    }
+
+    private DiskState describe(
+            Condition condition, LogPosition last, Optional<StoredState> rows, Optional<Promise> promise) {
         return new DiskState(
                 condition,
                 identity.map(Identity::clusterId),
                 identity.map(Identity::history),
                 identity.flatMap(Identity::incarnation),
-                replay.map(Replay::end).orElse(lastLog),
-                replay.map(Replay::rows)
-                        .orElseGet(this::newestRows)
-                        .map(StoredState::membership)
-                        .orElse(Membership.NONE),
+                last,
+                rows.map(StoredState::membership).orElse(Membership.NONE),
                 isFormatOne() ? voters() : 0,
                 promise,
                 damages.isEmpty() ? "" : oneLine(damages.get(0).getMessage()));
@@ -101,7 +113,7 @@ final class Inspection implements AutoCloseable {
                 .orElseThrow();
     }
 
-    static String oneLine(String text) {
+    private static String oneLine(String text) {
         return text.replaceAll("\\p{Cntrl}+", " ").strip();
     }
 

@@ -82,10 +82,12 @@ final class LastSyncedFile implements AutoCloseable {
     }
 
     private static byte[] encode(LogPosition position) {
-        ByteBuffer bytes = ByteBuffer.allocate(BYTES).putLong(position.term()).putLong(position.index());
+        byte[] bytes = new byte[BYTES];
+        ByteBuffer buffer = ByteBuffer.wrap(bytes).putLong(position.term()).putLong(position.index());
         CRC32C crc = new CRC32C();
-        crc.update(bytes.array(), 0, POSITION_BYTES);
-        return bytes.putInt((int) crc.getValue()).array();
+        crc.update(bytes, 0, POSITION_BYTES);
+        buffer.putInt((int) crc.getValue());
+        return bytes;
     }
 
     @Override

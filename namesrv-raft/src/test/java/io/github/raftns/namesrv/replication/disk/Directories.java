@@ -45,7 +45,12 @@ final class Directories {
 
     static DataDirectory.Options options(Path path, NodeId node, Optional<UUID> cluster) {
         return new DataDirectory.Options(
-                path, node, cluster, new TreeMap<>(Map.of(ClusterSetting.values()[0], true)), Optional.empty(), true);
+                path,
+                node,
+                cluster,
+                new TreeMap<>(Map.of(ClusterSetting.ORDER_MESSAGE_ENABLE, true)),
+                Optional.empty(),
+                true);
     }
 
     static DataDirectory inspected(Path path) throws DirectoryRefused {
