@@ -98,6 +98,10 @@ final class RestoreE2E {
                 node.configFile().toString());
 
         assertThat(run.code(PATIENCE)).as("%s", run.err()).isEqualTo(Lifecycle.REFUSED_EXIT);
-        assertThat(run.err()).singleElement().asString().contains(backup.toString());
+        // The Raft port is already open when the file is read, and its library writes a notice of its own.
+        assertThat(run.err().stream().filter(line -> !line.startsWith("Sofa-Middleware-Log:")))
+                .singleElement()
+                .asString()
+                .contains(backup.toString());
     }
 }
