@@ -1,7 +1,9 @@
 package io.github.raftns.bench.micro;
 
 import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.cluster.NodeId;
+import io.github.raftns.namesrv.cluster.Peer;
 import io.github.raftns.namesrv.command.AppliedPoint;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
@@ -13,12 +15,17 @@ import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.leadership.LivenessReply;
+import io.github.raftns.namesrv.lifecycle.Hello;
+import io.github.raftns.namesrv.lifecycle.HelloReply;
+import io.github.raftns.namesrv.lifecycle.PeerCallHandler;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.ReplicationNotStarted;
 import io.github.raftns.namesrv.replication.apply.StateListener;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
+import io.github.raftns.namesrv.replication.peer.LinkFilter;
+import io.github.raftns.namesrv.replication.peer.PeerNetwork;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
@@ -26,6 +33,8 @@ import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.SystemTime;
+import io.github.raftns.rpc.wire.AdminReply;
+import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.store.Disk;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.StoreSnapshot;
@@ -33,15 +42,19 @@ import io.github.raftns.store.rocksdb.RocksSettings;
 import io.github.raftns.store.rocksdb.RocksStore;
 import io.github.raftns.testkit.FreePorts;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Mode;
@@ -82,19 +95,23 @@ public class ForwardBenchmark {
                     new HostPort("127.0.0.1", ports.get(NODES + i)),
                     new HostPort("127.0.0.1", ports.get(i))));
         }
-        UUID cluster = UUID.randomUUID();
+        UUID history = UUID.randomUUID();
+        UUID incarnation = UUID.randomUUID();
+        Map<Peer, Member> peers = members.stream()
+                .collect(Collectors.toMap(member -> new Peer(member.id(), incarnation), member -> member));
         for (Member self : members) {
             nodes.add(new Node(new ReplicationConfig(
-                    cluster,
+                    history,
                     self,
-                    members,
-                    false,
+                    incarnation,
+                    peers.keySet(),
+                    Membership.NEWEST_FEATURE_LEVEL,
                     directory.resolve(self.id().value()),
                     ReplicationTiming.electing(ELECTION_TIMEOUT),
                     ReplicationLimits.DEFAULT)));
         }
         for (Node node : nodes) {
-            node.start();
+            node.start(peers);
         }
         leader = nodes.get(0).leader.get(ELECTED_WITHIN_SECONDS, TimeUnit.SECONDS);
         follower = nodes.get(leader.equals(members.get(0)) ? 1 : 0).replication;
@@ -119,19 +136,37 @@ public class ForwardBenchmark {
     }
 
     /** A member whose controller gives the same outcome to every request. */
-    private static final class Node implements ControllerApi, LivenessQueryHandler, StateListener {
+    private static final class Node implements ControllerApi, LivenessQueryHandler, StateListener, PeerCallHandler {
         private final SystemTime time = new SystemTime("bench-forward-timer");
         private final LeadershipWatch watch = new LeadershipWatch();
         private final CompletableFuture<Member> leader = new CompletableFuture<>();
+        private final PeerNetwork network;
         private final RaftReplication replication;
 
         Node(ReplicationConfig config) {
-            replication = new RaftReplication(config, RocksStore.opener(RocksSettings.defaults()), watch, time, time);
+            network = new PeerNetwork(config.dataDirectory(), config.timing(), config.limits(), LinkFilter.OPEN, time);
+            network.listen(
+                    new InetSocketAddress(
+                            config.self().raft().host(), config.self().raft().port()),
+                    this);
+            replication = new RaftReplication(
+                    config, RocksStore.opener(RocksSettings.defaults()), watch, time, time, network);
             watch.onChange(belief -> belief.leader().ifPresent(leader::complete));
         }
 
-        void start() throws ReplicationNotStarted {
+        void start(Map<Peer, Member> peers) throws ReplicationNotStarted {
             replication.start(this, this, this);
+            replication.announce(peers);
+        }
+
+        @Override
+        public Optional<HelloReply> hello(Hello hello) {
+            return Optional.empty();
+        }
+
+        @Override
+        public CompletionStage<AdminReply> administerHere(AdminRequest request) {
+            throw new UnsupportedOperationException("no commands are sent here");
         }
 
         @Override
@@ -171,6 +206,7 @@ public class ForwardBenchmark {
 
         void close() {
             replication.close();
+            network.close();
             time.close();
         }
     }

@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.liveness.BrokerActivity;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.read.ReadBarrier;
 import io.github.raftns.namesrv.read.StateAudit;
+import io.github.raftns.namesrv.request.ClusterAdministration;
 import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.namesrv.watch.WatchManager;
@@ -33,6 +34,7 @@ public record HandlerDependencies(
         LeadershipWatch leadership,
         LeaderAge leaderAge,
         Supplier<NodeCondition> condition,
+        ClusterAdministration admin,
         WriteSubmitter submitter,
         ReadBarrier readBarrier,
         BrokerActivity liveness,

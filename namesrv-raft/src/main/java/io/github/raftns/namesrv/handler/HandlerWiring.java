@@ -54,7 +54,7 @@ public final class HandlerWiring {
 
     private RequestRouter router() {
         return new RequestRouter(
-                node.nodeInfo().clusterId(),
+                node.nodeInfo().history().id().toString(),
                 contexts,
                 connectionTracker(),
                 new FreshReads(node.readBarrier(), node.admission()),
@@ -114,6 +114,7 @@ public final class HandlerWiring {
         NativeReplies replies = new NativeReplies(
                 node.nodeInfo(), node.leadership(), node.leaderAge(), node.condition(), node.liveness(), node.audit());
         return new NativeHandler(
+                node.admin(),
                 node.leadership(),
                 node.submitter(),
                 node.admission(),

@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.command.OpenSession;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.request.ClusterAdministration;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.message.NativeRequest;
@@ -33,11 +34,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Handles the native requests for node status, state verification, sessions and watches, which only the raftns client
- * sends. Reads are served locally. Marking the state, and opening or closing a session, go through the Raft log. Status
+ * Handles the native requests for node status, state verification, sessions, watches and cluster commands, which only
+ * the raftns client sends. Reads are served locally. Marking the state, and opening or closing a session, go through the Raft log. Status
  * and digests are answered on the event loop, tables and recounts on a worker.
  */
 final class NativeHandler {
+    private final ClusterAdministration admin;
     private final LeadershipWatch leadership;
     private final WriteSubmitter submitter;
     private final AdmissionController admission;
@@ -48,6 +50,7 @@ final class NativeHandler {
 
     /** @param sessionIdle how long a session may stay unused before it can be evicted */
     NativeHandler(
+            ClusterAdministration admin,
             LeadershipWatch leadership,
             WriteSubmitter submitter,
             AdmissionController admission,
@@ -55,6 +58,7 @@ final class NativeHandler {
             NativeReplies replies,
             WorkerReplies workerReplies,
             WatchHandler watches) {
+        this.admin = admin;
         this.leadership = leadership;
         this.submitter = submitter;
         this.admission = admission;
@@ -127,6 +131,7 @@ final class NativeHandler {
                 onWorker(context, permit, () -> replies.bucket(asked.getIndex(), asked.getBucket()));
             }
             case RequestCode.KV_NAMESPACES -> onWorker(context, permit, () -> replies.kvNamespaces(context.view()));
+            case RequestCode.ADMINISTER_CLUSTER -> administer(context, permit, request);
             case RequestCode.END_WATCH -> watches.end(context, permit, request);
             case RequestCode.MARK_STATE -> submit(context, permit, new MarkState(), NativeHandler::markReply);
             case RequestCode.OPEN_SESSION -> submit(context, permit, new OpenSession(), this::sessionReply);
@@ -140,6 +145,14 @@ final class NativeHandler {
                 context.reply(RequestRouter.notSupported(request.code()));
             }
         }
+    }
+
+    private void administer(RequestContext context, Permit permit, NativeRequest request) {
+        context.releaseView();
+        admin.handle(request.body().buffer(), context.peer().isLoopback()).thenAccept(reply -> {
+            permit.close();
+            context.reply(Response.ok(EncodedBody.owning(reply)));
+        });
     }
 
     private static SessionId session(SessionClose asked) throws InvalidProtocolBufferException {

@@ -1,6 +1,9 @@
 package io.github.raftns.namesrv.handler;
 
+import io.github.raftns.namesrv.cluster.ClusterMember;
 import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.MemberRole;
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.command.GroupRecord;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.health.NodeCondition;
@@ -28,6 +31,7 @@ import io.github.raftns.rpc.wire.WriteMask;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 
 /** Builds the protobuf bodies of the replies that {@link NativeHandler} sends. Thread-safe. */
@@ -59,7 +63,11 @@ final class NativeReplies {
         Leadership raft = leadership.current();
         NodeCondition health = condition.get();
         NodeStatus.Builder status = NodeStatus.newBuilder()
-                .setClusterId(nodeInfo.clusterId())
+                .setClusterId(nodeInfo.history().id().toString())
+                .setConfiguredClusterId(nodeInfo.clusterId())
+                .addAllAncestorIds(nodeInfo.history().ancestors().stream()
+                        .map(UUID::toString)
+                        .toList())
                 .setNodeId(nodeInfo.self().id().value())
                 .setRemotingAddress(nodeInfo.self().remoting().toString())
                 .setRaftAddress(nodeInfo.self().raft().toString())
@@ -74,12 +82,20 @@ final class NativeReplies {
                 .setProcessId(nodeInfo.processId())
                 .setVersion(nodeInfo.version())
                 .setReady(health.ready())
-                .addAllTroubles(health.troubles());
-        for (Member member : nodeInfo.members()) {
+                .addAllTroubles(health.troubles())
+                .addAllWarnings(health.warnings());
+        Membership membership = view.configuration().membership();
+        for (ClusterMember row : membership.orElseExpect(nodeInfo.members())) {
+            Member member = row.id().equals(nodeInfo.self().id()) ? nodeInfo.self() : row.addresses();
+            boolean votes = membership.equals(Membership.NONE)
+                    || row.admission()
+                            .filter(admitted -> admitted.role() == MemberRole.VOTER)
+                            .isPresent();
             status.addMembers(NodeMember.newBuilder()
                     .setNodeId(member.id().value())
                     .setRemotingAddress(member.remoting().toString())
-                    .setRaftAddress(member.raft().toString()));
+                    .setRaftAddress(member.raft().toString())
+                    .setNonVoter(!votes));
         }
         return status.build();
     }

@@ -5,11 +5,13 @@ import java.util.List;
 /**
  * Describes the health of this node.
  *
- * @param ready whether clients should be sent here: nothing is stuck, and the disk has space
+ * @param ready whether clients should be sent here: the node is ready, and nothing is stuck
  * @param troubles what is wrong, one line each; empty when nothing is
+ * @param warnings what the operator should look at although the node is well
  */
-public record NodeCondition(boolean ready, List<String> troubles) {
+public record NodeCondition(boolean ready, List<String> troubles, List<String> warnings) {
     public NodeCondition {
         troubles = List.copyOf(troubles);
+        warnings = List.copyOf(warnings);
     }
 }

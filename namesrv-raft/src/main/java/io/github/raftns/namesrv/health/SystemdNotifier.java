@@ -54,7 +54,7 @@ public final class SystemdNotifier {
         return half == 0 ? Optional.empty() : Optional.of(Duration.ofNanos(half * 1_000));
     }
 
-    /** The node serves. */
+    /** The start is over: the node serves, or can only wait for other nodes. */
     public void ready() {
         send.accept("READY=1");
     }

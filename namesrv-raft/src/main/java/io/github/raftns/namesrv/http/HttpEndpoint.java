@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.http;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.github.raftns.namesrv.metrics.Health;
+import io.github.raftns.namesrv.request.ClusterAdministration;
 import io.github.raftns.rpc.time.DaemonThreads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -13,7 +14,8 @@ import java.util.function.Supplier;
 
 /**
  * Serves a node's HTTP port: {@code GET /livez} and {@code GET /readyz} (200 or 503, with JSON that says why),
- * {@code GET /metrics} (Prometheus text) and {@code GET /rocketmq/nsaddr}, the address list that clients poll.
+ * {@code GET /metrics} (Prometheus text), {@code GET /rocketmq/nsaddr}, the address list that clients poll, and
+ * {@link AdminRoute POST /admin}.
  *
  * <p>It has its own daemon threads, so that a busy node still answers. There are several because a request is read on
  * the thread that answers it, and a stalled client must not block the others. The time a client may take is a JDK
@@ -53,7 +55,8 @@ public final class HttpEndpoint implements AutoCloseable {
             Supplier<Health> health,
             Supplier<Readiness> readiness,
             Supplier<String> metrics,
-            Supplier<String> addresses)
+            Supplier<String> addresses,
+            ClusterAdministration admin)
             throws IOException {
         HttpServer server = HttpServer.create(address, BACKLOG);
         ExecutorService executor = Executors.newFixedThreadPool(THREADS, DaemonThreads.numbered("raftns-http"));
@@ -71,6 +74,7 @@ public final class HttpEndpoint implements AutoCloseable {
         // no line end: there are clients that would take it for a part of the last address
         server.createContext(
                 "/rocketmq/", exchange -> answer(exchange, ADDRESS_LIST, 200, "text/plain", addresses.get()));
+        server.createContext(AdminRoute.PATH, new AdminRoute(admin));
         server.start();
         return new HttpEndpoint(server, executor);
     }

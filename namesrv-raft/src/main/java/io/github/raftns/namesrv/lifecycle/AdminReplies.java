@@ -27,7 +27,7 @@ public final class AdminReplies {
         return AdminReply.newBuilder().setResult(result).setMessage(message).build();
     }
 
-    static CompletionStage<AdminReply> now(AdminResult result, String message) {
+    public static CompletionStage<AdminReply> now(AdminResult result, String message) {
         return CompletableFuture.completedFuture(of(result, message));
     }
 

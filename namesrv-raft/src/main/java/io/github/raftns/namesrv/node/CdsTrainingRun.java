@@ -127,7 +127,8 @@ final class CdsTrainingRun {
         for (RpcConnection connection : connections) {
             for (int i = 0; i < REPEATS; i++) {
                 broker = broker.grown();
-                nodes.forEach(node -> node.replication().giveLeadershipUp());
+                nodes.forEach(node -> node.replica()
+                        .ifPresent(replica -> replica.parts().replication.giveLeadershipUp()));
                 // A refusal is fine: on a busy machine an election may take longer than a registration waits.
                 awaitAll(List.of(connection.send(broker.registration(), TIMEOUT)));
             }
@@ -135,11 +136,8 @@ final class CdsTrainingRun {
     }
 
     private NameServerNode start(NodeConfig config) throws StartRefused {
-        DataDirectory directory = opened(DataDirectory.claim(config.dataDirectory(), DataDirectory.Owner.of(config)));
         return opened(NameServerNode.start(
-                config,
-                directory.clusterId(),
-                (reason, cause) -> fault.completeExceptionally(new IllegalStateException(reason, cause))));
+                config, (reason, cause) -> fault.completeExceptionally(new IllegalStateException(reason, cause))));
     }
 
     private void sendToAll(List<RpcConnection> nodes, OutgoingRequest request)

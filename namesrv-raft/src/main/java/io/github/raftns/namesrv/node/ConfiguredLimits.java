@@ -3,13 +3,15 @@ package io.github.raftns.namesrv.node;
 import io.github.raftns.namesrv.config.LivenessConfig;
 import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.config.SocketConfig;
+import io.github.raftns.namesrv.lifecycle.DiskState;
 import io.github.raftns.namesrv.liveness.LivenessLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
+import io.github.raftns.namesrv.replication.disk.DataDirectory;
 import io.github.raftns.rpc.codec.BodyLimits;
 import io.github.raftns.rpc.server.ServerLimits;
-import java.util.UUID;
+import java.util.Set;
 
 /** Translates a {@link NodeConfig} into the limits of each component, keeping their defaults for everything else. */
 final class ConfiguredLimits {
@@ -53,14 +55,29 @@ final class ConfiguredLimits {
                 .probing(times.probeAfter(), times.fenceAfter(), times.disconnectGrace());
     }
 
-    static ReplicationConfig replication(NodeConfig config, UUID clusterId) {
+    static ReplicationTiming timing(NodeConfig config) {
+        return ReplicationTiming.electing(config.electionTimeout()).withSnapshotInterval(config.snapshotInterval());
+    }
+
+    static ReplicationConfig replication(NodeConfig config, DiskState disk, int supportedLevel) {
         return new ReplicationConfig(
-                clusterId,
+                disk.history().orElseThrow().id(),
                 config.self(),
-                config.members(),
-                false,
+                disk.incarnation().orElseThrow(),
+                Set.of(),
+                supportedLevel,
                 config.dataDirectory(),
-                ReplicationTiming.electing(config.electionTimeout()).withSnapshotInterval(config.snapshotInterval()),
+                timing(config),
                 ReplicationLimits.DEFAULT);
+    }
+
+    static DataDirectory.Options directory(NodeConfig config) {
+        return new DataDirectory.Options(
+                config.dataDirectory(),
+                config.self().id(),
+                config.clusterId(),
+                config.clusterSettings(),
+                config.lifecycle().restoreFrom(),
+                config.lifecycle().restoreBrokers());
     }
 }

@@ -1,85 +1,127 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.admin.AdminGateway;
+import io.github.raftns.namesrv.admin.AdminToken;
 import io.github.raftns.namesrv.config.NodeConfig;
-import io.github.raftns.namesrv.health.EventLoopLagMonitor;
-import io.github.raftns.namesrv.health.IsolationMonitor;
-import io.github.raftns.namesrv.health.Watchdog;
 import io.github.raftns.namesrv.http.HttpEndpoint;
 import io.github.raftns.namesrv.http.Readiness;
 import io.github.raftns.namesrv.leadership.Leadership;
-import io.github.raftns.namesrv.replication.RaftReplication;
-import io.github.raftns.namesrv.replication.ReplicationNotStarted;
-import io.github.raftns.namesrv.replication.peer.LinkFilter;
+import io.github.raftns.namesrv.lifecycle.AdminReplies;
+import io.github.raftns.namesrv.lifecycle.CannotRun;
+import io.github.raftns.namesrv.lifecycle.DiskState;
+import io.github.raftns.namesrv.lifecycle.LifecycleSettings;
+import io.github.raftns.namesrv.lifecycle.NodeHost;
+import io.github.raftns.namesrv.lifecycle.NodeLifecycle;
+import io.github.raftns.namesrv.lifecycle.Replica;
+import io.github.raftns.namesrv.metrics.Health;
+import io.github.raftns.namesrv.replication.config.ReplicationLimits;
+import io.github.raftns.namesrv.replication.disk.DataDirectory;
+import io.github.raftns.namesrv.replication.disk.DirectoryRefused;
+import io.github.raftns.namesrv.replication.peer.PeerNetwork;
 import io.github.raftns.rpc.server.RpcServer;
-import io.github.raftns.store.rocksdb.RocksSettings;
-import io.github.raftns.store.rocksdb.RocksStore;
+import io.github.raftns.rpc.time.DaemonThreads;
+import io.github.raftns.rpc.time.SystemTime;
+import io.github.raftns.rpc.tls.ServerTls;
+import io.github.raftns.rpc.tls.TlsFault;
+import io.github.raftns.rpc.tls.TlsSettings;
+import io.github.raftns.rpc.wire.AdminReply;
+import io.github.raftns.rpc.wire.AdminRequest;
+import io.github.raftns.rpc.wire.AdminResult;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.OptionalLong;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Collectors;
 
 /**
- * Runs one node: starts its components in order, joins the Raft group, and stops everything in reverse order.
+ * Runs one node. It holds the data directory, the HTTP port and the Raft port from start to end. Its
+ * {@link NodeLifecycle} decides when a {@link NodeReplica} runs on the directory, and replaces it when the node must heal,
+ * is promoted or recovers. Only a replica opens the remoting port; until then brokers and clients ask another node.
  *
- * <p>{@link NodeAssembly} creates the components. {@link StartupGate} decides when the {@link RemotingPort} opens;
- * until then brokers and clients cannot connect, so they ask another node.
- *
- * <p>A node is started once and closed once. {@link #readiness} may be called on any thread.
+ * <p>A node is started once and closed once. Its other methods may be called on any thread.
  */
 public final class NameServerNode implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(NameServerNode.class);
-
-    private static final Duration CONTACT_SAVE_INTERVAL = Duration.ofSeconds(5);
-    private static final Duration SPACE_CHECK_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration IDLE_HEALTH_INTERVAL = Duration.ofMillis(500);
 
     private final NodeConfig config;
     private final FatalErrorHandler fatal;
-    private final NodeAssembly parts;
-    private final RemotingPort port;
-    private final StartupGate startup;
+    private final SystemTime lifecycleTime = new SystemTime("raftns-lifecycle");
+    /** Separate, so that the node reports its health while the lifecycle loads or copies a large state. */
+    private final SystemTime healthTime = new SystemTime("raftns-health");
+
+    private final CompletableFuture<Void> serving = new CompletableFuture<>();
+    private final List<Consumer<Health>> healthListeners = new CopyOnWriteArrayList<>();
     private final Deque<Runnable> toClose = new ArrayDeque<>(); // owned by the thread that starts or closes
+    private final AtomicBoolean closed = new AtomicBoolean();
+    private final NodeContext context;
+    private final NodeLifecycle lifecycle;
+    private final RaftPort raftPort;
+    private volatile NodeReplica latest; // null before the first; it may have stopped
 
     /** Receives the errors after which a node must not continue. */
     public interface FatalErrorHandler {
-        /** Called at most once, on a thread that may end the process. */
+        /**
+         * Called on a thread that may end the process.
+         *
+         * @param cause a {@link StartRefused} if a restart cannot help
+         */
         void fault(String reason, Throwable cause);
     }
 
-    private NameServerNode(NodeAssembly parts, FatalErrorHandler fatal) {
-        this.config = parts.config;
+    private NameServerNode(NodeConfig config, NodeOptions options, FatalErrorHandler fatal) throws StartRefused {
+        this.config = config;
         this.fatal = fatal;
-        this.parts = parts;
-        this.port = new RemotingPort(parts, fatal);
-        this.startup = new StartupGate(parts, port);
-        NodeGauges.register(parts, this::readiness);
+        toClose.push(lifecycleTime::close);
+        toClose.push(healthTime::close);
+        boolean made = false;
+        try {
+            ServerTls tls = loadTls(config.tls());
+            DataDirectory directory = openDirectory(options);
+            toClose.push(directory::close);
+            AdminGateway admin = new AdminGateway(loadToken(), this::administer);
+            PeerNetwork network = new PeerNetwork(
+                    config.dataDirectory(),
+                    ConfiguredLimits.timing(config),
+                    ReplicationLimits.DEFAULT,
+                    options.links(),
+                    healthTime);
+            toClose.push(network::close);
+            lifecycle = newLifecycle(options, directory, network);
+            context = new NodeContext(config, options, tls, network, admin, lifecycle::wake, fatal);
+            raftPort = new RaftPort(context, lifecycle, lifecycleTime);
+            made = true;
+        } finally {
+            if (!made) {
+                Closing.inReverseOrder(toClose);
+            }
+        }
     }
 
     /**
-     * Starts a node without waiting for it to catch up; {@link #serving} completes when its remoting port is open.
+     * Starts a node without waiting for its cluster; {@link #serving} completes when its remoting port is first open.
      *
-     * @param config a configuration whose data directory exists and belongs to this node
      * @throws StartRefused with the reason; nothing is left running then
      */
-    public static NameServerNode start(NodeConfig config, UUID clusterId, FatalErrorHandler fatal) throws StartRefused {
-        return start(
-                new NodeAssembly(config, clusterId, LinkFilter.OPEN, RocksStore.opener(RocksSettings.defaults())),
-                fatal);
+    public static NameServerNode start(NodeConfig config, FatalErrorHandler fatal) throws StartRefused {
+        return start(config, NodeOptions.production(), fatal);
     }
 
-    /** Starts a node from components that have not been started, and takes ownership of them. */
-    static NameServerNode start(NodeAssembly parts, FatalErrorHandler fatal) throws StartRefused {
-        NameServerNode node = new NameServerNode(parts, fatal);
+    static NameServerNode start(NodeConfig config, NodeOptions options, FatalErrorHandler fatal) throws StartRefused {
+        NameServerNode node = new NameServerNode(config, options, fatal);
         boolean started = false;
         try {
-            node.startComponents();
+            node.startHttp();
+            node.healthTime.every(IDLE_HEALTH_INTERVAL, node::reportIdleHealth);
+            node.raftPort.open();
             started = true;
             return node;
         } finally {
@@ -89,30 +131,73 @@ public final class NameServerNode implements AutoCloseable {
         }
     }
 
-    private void startComponents() throws StartRefused {
-        parts.closeActions().forEach(toClose::push);
-        startHttp();
-        startReplication();
-        parts.space.check(); // a node that is short of disk space reports it from the start
-        parts.registerHealthChecks();
-        startPeriodicTasks();
-        toClose.push(startup.start()::cancel);
-        toClose.push(parts.diskTime.every(SPACE_CHECK_INTERVAL, parts.space::check)::cancel);
-        // The watchdog starts last and stops first, so that it never reports a closing component as stuck.
-        toClose.push(parts.watchdog.start(parts.watchdogTime)::cancel);
+    private static ServerTls loadTls(TlsSettings settings) throws StartRefused {
+        try {
+            return ServerTls.load(settings);
+        } catch (TlsFault wrong) {
+            throw new StartRefused(wrong.getMessage(), wrong);
+        }
+    }
+
+    private DataDirectory openDirectory(NodeOptions options) throws StartRefused {
+        try {
+            return DataDirectory.open(ConfiguredLimits.directory(config), options.stores(), healthTime);
+        } catch (DirectoryRefused refused) {
+            throw new StartRefused(refused.getMessage(), refused);
+        }
+    }
+
+    private AdminToken loadToken() throws StartRefused {
+        try {
+            return AdminToken.load(config.dataDirectory());
+        } catch (IOException unusable) {
+            throw new StartRefused(
+                    config.dataDirectory().resolve(AdminToken.FILE_NAME) + " cannot be read or written: " + unusable,
+                    unusable);
+        }
+    }
+
+    private NodeLifecycle newLifecycle(NodeOptions options, DataDirectory directory, PeerNetwork network) {
+        return new NodeLifecycle(
+                new LifecycleSettings(
+                        config.clusterId(),
+                        config.self(),
+                        config.members(),
+                        config.lifecycle().bootstrap(),
+                        config.electionTimeout(),
+                        NodeAssembly.version(),
+                        options.supportedLevel()),
+                new NodeLifecycle.Ports(
+                        directory,
+                        new ConfiguredBackup(config.lifecycle().restoreFrom()),
+                        network.calls(),
+                        new Host(),
+                        lifecycleTime,
+                        lifecycleTime,
+                        UUID::randomUUID));
     }
 
     private void startHttp() throws StartRefused {
         if (config.httpPort() == 0) {
             return;
         }
+        String listed = config.members().stream()
+                .map(member -> member.remoting().toString())
+                .collect(Collectors.joining(";"));
         try {
             HttpEndpoint http = HttpEndpoint.start(
                     new InetSocketAddress(config.bindAddress(), config.httpPort()),
-                    parts.watchdog::health,
+                    () -> replica()
+                            .map(running -> running.parts().watchdog.health())
+                            .orElse(Health.LIVE),
                     this::readiness,
-                    parts.registry::text,
-                    parts.addresses::text);
+                    () -> replica()
+                            .map(running -> running.parts().registry.text())
+                            .orElseGet(NodeGauges::withoutReplica),
+                    () -> replica()
+                            .map(running -> running.parts().addresses.text())
+                            .orElse(listed),
+                    context.admin());
             toClose.push(http::close);
         } catch (IOException taken) {
             throw new StartRefused(
@@ -122,68 +207,68 @@ public final class NameServerNode implements AutoCloseable {
         }
     }
 
-    private void startReplication() throws StartRefused {
-        startup.loadingState();
-        // Listen before replication starts: a listener is not told of earlier changes.
-        parts.leadership.onChange(this::leadershipChanged);
-        toClose.push(parts.marked::close); // closed after replication, whose apply thread adds handles until it stops
-        try {
-            parts.replication.start(
-                    new ViewPublisher(parts.views, parts.marked, parts.notifier, parts.watches, fatal),
-                    parts.controller,
-                    parts.liveness);
-        } catch (ReplicationNotStarted refused) {
-            throw new StartRefused(refused.getMessage(), refused);
+    private CompletionStage<AdminReply> administer(AdminRequest request) {
+        if (!request.hasBeginBackup() && !request.hasReadBackup()) {
+            return raftPort.waitingFor()
+                    .map(why -> AdminReplies.now(AdminResult.UNAVAILABLE, why))
+                    .orElseGet(() -> lifecycle.administer(request));
         }
-        toClose.push(parts.replication::close);
-        startup.stateLoaded();
+        return replica()
+                .filter(NodeReplica::isServing)
+                .map(running -> request.hasBeginBackup()
+                        ? running.parts().backups.begin(request.getBeginBackup())
+                        : running.parts().backups.read(request.getReadBackup()))
+                .orElseGet(() -> AdminReplies.now(
+                        AdminResult.UNAVAILABLE,
+                        "this node is not serving: " + readiness().why()));
     }
 
-    private void startPeriodicTasks() {
-        toClose.push(parts.liveness.start()::cancel);
-        toClose.push(parts.watches.start()::cancel);
-        toClose.push(parts.idleSessions.start()::cancel);
-        toClose.push(parts.addresses.start(parts.time)::cancel);
-        toClose.push(parts.pauses.start(parts.time)::cancel);
-        toClose.push(parts.time.every(EventLoopLagMonitor.INTERVAL, parts.loopLag::sample)::cancel);
-        toClose.push(parts.time.every(IsolationMonitor.INTERVAL, this::checkIsolation)::cancel);
-        toClose.push(parts.diskTime.every(CONTACT_SAVE_INTERVAL, this::saveLeaderContact)::cancel);
-        if (parts.tls.hasFiles()) {
-            toClose.push(parts.diskTime.every(CERTIFICATE_CHECK_INTERVAL, this::reloadCertificate)::cancel);
-        }
-        toClose.push(parts.initialSettings(startup::hasCaughtUp).start()::cancel);
-    }
-
-    /** Completes when the remoting port is open, or exceptionally when the node is closed first. */
+    /** Completes when the remoting port is first open, or exceptionally when the node is closed before that. */
     public CompletionStage<Void> serving() {
-        return port.opened();
+        return serving;
     }
 
-    /** Reports whether the remoting port is open and the disk has enough free space, and if not, why. */
+    /** Reports whether brokers and clients should use this node, and if not, why. */
     public Readiness readiness() {
-        Leadership leadership = parts.leadership.current();
-        boolean stopping = port.isClosed();
-        boolean open = !stopping && port.hasOpened();
-        boolean ready = open && parts.space.whyNotReady().isEmpty();
-        return new Readiness(
-                ready,
-                ready
-                        ? ""
-                        : stopping
+        return replica()
+                .map(NodeReplica::readiness)
+                .orElseGet(() -> new Readiness(
+                        false,
+                        closed.get()
                                 ? "stopping"
-                                : open ? parts.space.whyNotReady().orElse("") : startup.waitingFor(),
-                leadership.role().name(),
-                leadership.term().number(),
-                leadership.leader().map(leader -> leader.id().value()).orElse(""),
-                parts.views.view().at().index().value());
+                                : raftPort.waitingFor()
+                                        .orElse(lifecycle.status().waitingFor()),
+                        Leadership.NONE.role().name(),
+                        0,
+                        "",
+                        0));
     }
 
-    Watchdog watchdog() {
-        return parts.watchdog;
+    /** Returns whether the node has no cluster with a leader to join. */
+    boolean waitsForOthers() {
+        return raftPort.waitingFor().isPresent() || !lifecycle.status().leaderReachable();
     }
 
-    RaftReplication replication() {
-        return parts.replication;
+    /** The listener is called after each round of health checks, and so also learns that checks still run. */
+    void onHealthCheck(Consumer<Health> listener) {
+        healthListeners.add(listener);
+    }
+
+    private void reportIdleHealth() {
+        if (replica().filter(NodeReplica::isWatched).isEmpty()) {
+            reportHealth(Health.LIVE);
+        }
+    }
+
+    private void reportHealth(Health health) {
+        synchronized (healthListeners) {
+            healthListeners.forEach(listener -> listener.accept(health));
+        }
+    }
+
+    /** Returns the replica that runs or is starting. */
+    Optional<NodeReplica> replica() {
+        return Optional.ofNullable(latest).filter(replica -> !replica.hasStopped());
     }
 
     /**
@@ -197,53 +282,41 @@ public final class NameServerNode implements AutoCloseable {
 
     /** Stops the node, with {@code closeServer} deciding what happens to the open connections. */
     void close(Consumer<RpcServer> closeServer) {
-        if (port.close(closeServer)) {
-            closeComponents();
-        }
-    }
-
-    /** Closes in reverse order of start. A component that throws does not keep the others open. */
-    private void closeComponents() {
-        if (toClose.isEmpty()) {
+        if (closed.getAndSet(true)) {
             return;
         }
-        try {
-            toClose.pop().run();
-        } finally {
-            closeComponents();
+        serving.completeExceptionally(new IllegalStateException("the node is closed"));
+        toClose.push(() -> replica().ifPresent(running -> running.close(closeServer)));
+        toClose.push(lifecycle::close);
+        Closing.inReverseOrder(toClose);
+    }
+
+    /** Reports on a thread of its own, because the handler closes the node and that waits for the lifecycle's thread. */
+    static void end(FatalErrorHandler fatal, String reason, Throwable cause) {
+        DaemonThreads.named("raftns-fault")
+                .newThread(() -> fatal.fault(reason, cause))
+                .start();
+    }
+
+    private final class Host implements NodeHost {
+        @Override
+        public Replica start(DiskState disk) throws CannotRun {
+            NodeReplica replica = new NodeReplica(new NodeAssembly(context, disk));
+            replica.parts().watchdog.onCheck(NameServerNode.this::reportHealth);
+            latest = replica;
+            replica.start();
+            replica.serving().thenRun(() -> serving.complete(null));
+            return replica;
         }
-    }
 
-    private void leadershipChanged(Leadership leadership) {
-        LOG.info(
-                "event=leadership node={} role={} term={} leader={}",
-                config.self().id(),
-                leadership.role(),
-                leadership.term(),
-                leadership.leader().map(leader -> leader.id().value()).orElse("none"));
-        startup.leadershipChanged(leadership);
-    }
-
-    /** Saves nothing before the node has caught up: only then does the time of contact tell the age of its state. */
-    private void saveLeaderContact() {
-        OptionalLong age = parts.replication.leaderContact().ageMillis();
-        if (startup.hasCaughtUp() && age.isPresent() && age.getAsLong() < CONTACT_SAVE_INTERVAL.toMillis() * 2) {
-            parts.leaderContactFile.write(parts.time.millis() - age.getAsLong());
+        @Override
+        public void refuse(CannotRun reason) {
+            end(fatal, reason.getMessage(), new StartRefused(reason.getMessage(), reason));
         }
-    }
 
-    /** Before the port opens there are no clients to disconnect. */
-    private void checkIsolation() {
-        if (port.opened().isDone()) {
-            parts.isolation.check();
-        }
-    }
-
-    private void reloadCertificate() {
-        switch (parts.tls.lookAgain()) {
-            case RENEWED -> parts.metrics.certificateRenewed();
-            case REFUSED -> parts.metrics.certificateRefused();
-            case UNCHANGED -> {}
+        @Override
+        public void fail(RuntimeException cause) {
+            end(fatal, String.valueOf(cause.getMessage()), cause);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.addresses.AddressList;
 import io.github.raftns.namesrv.addresses.StatusProbe;
 import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.admission.AdmissionLimits;
+import io.github.raftns.namesrv.backup.BackupExports;
 import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.controller.Controller;
 import io.github.raftns.namesrv.controller.ControllerLimits;
@@ -23,6 +24,7 @@ import io.github.raftns.namesrv.health.PauseDetector;
 import io.github.raftns.namesrv.health.Watchdog;
 import io.github.raftns.namesrv.leadership.LeaderAge;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.lifecycle.DiskState;
 import io.github.raftns.namesrv.liveness.LivenessService;
 import io.github.raftns.namesrv.metrics.Health;
 import io.github.raftns.namesrv.metrics.MetricsRegistry;
@@ -31,7 +33,6 @@ import io.github.raftns.namesrv.notify.BrokerNotifier;
 import io.github.raftns.namesrv.notify.NoticeLimits;
 import io.github.raftns.namesrv.probe.BrokerProbe;
 import io.github.raftns.namesrv.replication.RaftReplication;
-import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.session.IdleSessions;
@@ -46,25 +47,22 @@ import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
 import io.github.raftns.rpc.server.RpcServer;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.tls.ServerTls;
-import io.github.raftns.rpc.tls.TlsFault;
 import io.github.raftns.rpc.tls.TlsMode;
-import io.github.raftns.rpc.tls.TlsSettings;
 import io.github.raftns.rpc.transport.EventLoops;
-import io.github.raftns.store.StoreOpener;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the components of one node and connects them to each other. It starts none of their work:
- * {@link NameServerNode} does that, and closes them.
+ * Creates the components of one replica and connects them to each other. It starts none of their work:
+ * {@link NodeReplica} does that, and closes them.
  *
  * <p>All fields are final, so any thread may read them.
  */
@@ -86,6 +84,7 @@ final class NodeAssembly {
      */
     private static final int WORKER_QUEUE_CAPACITY = 3 * AdmissionLimits.DEFAULT.registrations();
 
+    final NodeContext context;
     final NodeConfig config;
     final ServerTls tls;
     final LeaderContactFile leaderContactFile;
@@ -132,17 +131,18 @@ final class NodeAssembly {
     final IsolationMonitor isolation;
     final PauseDetector pauses;
 
-    private final UUID clusterId;
+    final ClusterMembers members;
+    final BackupExports backups;
+    final MemberState memberState;
 
-    /**
-     * @param links decides which messages between nodes pass; {@link LinkFilter#OPEN} except in tests
-     * @param stores opens the store of the replicated state
-     * @throws StartRefused when the TLS settings cannot be used; nothing has been created then
-     */
-    NodeAssembly(NodeConfig config, UUID clusterId, LinkFilter links, StoreOpener stores) throws StartRefused {
-        this.config = config;
-        this.clusterId = clusterId;
-        tls = loadTls(config.tls());
+    private final DiskState disk;
+
+    /** @param disk an intact directory */
+    NodeAssembly(NodeContext context, DiskState disk) {
+        this.context = context;
+        this.disk = disk;
+        config = context.config();
+        tls = context.tls();
         leaderContactFile = new LeaderContactFile(config.dataDirectory());
 
         registry = new MetricsRegistry();
@@ -157,7 +157,21 @@ final class NodeAssembly {
         workers = new WorkerPool("raftns-worker", Math.max(2, cores), WORKER_QUEUE_CAPACITY);
 
         replication = new RaftReplication(
-                ConfiguredLimits.replication(config, clusterId), stores, leadership, time, time, links);
+                ConfiguredLimits.replication(config, disk, context.options().supportedLevel()),
+                context.options().stores(),
+                leadership,
+                time,
+                time,
+                context.network());
+        members = new ClusterMembers(config, views, replication.addresses());
+        backups = new BackupExports(
+                config.dataDirectory(),
+                disk.clusterId().orElseThrow(),
+                disk.history().orElseThrow().id(),
+                replication::stateSnapshot,
+                replication.barrier(),
+                time,
+                time);
         leaderAge = () -> replication.leaderContact().ageMillis().orElse(-1);
 
         brokerClient = new RpcClient(loops, time, BROKER_CLIENT_LIMITS);
@@ -166,7 +180,7 @@ final class NodeAssembly {
         // Members normally share one TLS mode. This client uses TLS only if that mode enforces it.
         memberClient = new RpcClient(
                 loops, time, MEMBER_CLIENT_LIMITS, tls.mode() == TlsMode.ENFORCING ? tls : ServerTls.disabled());
-        addresses = new AddressList(config::members, new StatusProbe(memberClient, time), time);
+        addresses = new AddressList(members::joined, new StatusProbe(memberClient, time), time);
         probe = new BrokerProbe(probeClient, time, time, PROBE_REDIAL);
 
         // Each of these methods reads only fields that are assigned above its call.
@@ -181,23 +195,16 @@ final class NodeAssembly {
         watchdog = new Watchdog(watchdogTime, metrics, config.health().stuckAfter());
         space = newDiskSpaceMonitor();
         isolation = new IsolationMonitor(leaderAge, config.maxStaleness(), metrics);
+        memberState = new MemberState(isolation::isIsolated);
         pauses = new PauseDetector(time);
         watches = newWatchManager();
-    }
-
-    private static ServerTls loadTls(TlsSettings settings) throws StartRefused {
-        try {
-            return ServerTls.load(settings);
-        } catch (TlsFault wrong) {
-            throw new StartRefused(wrong.getMessage(), wrong);
-        }
     }
 
     private LivenessService newLivenessService() {
         return new LivenessService(
                 new LivenessService.Ports(
                         config.self().id(),
-                        config::members,
+                        members::joined,
                         new ViewBrokerDirectory(views),
                         leadership,
                         replication.forwarder(),
@@ -287,7 +294,8 @@ final class NodeAssembly {
         return HandlerWiring.createRouter(
                 new HandlerDependencies(
                         new NodeInfo(
-                                clusterId.toString(),
+                                disk.clusterId().orElseThrow().toString(),
+                                disk.history().orElseThrow(),
                                 config.self(),
                                 ProcessHandle.current().pid(),
                                 version(),
@@ -297,6 +305,7 @@ final class NodeAssembly {
                         leadership,
                         leaderAge,
                         this::condition,
+                        context.admin(),
                         submitter,
                         replication.barrier(),
                         liveness,
@@ -323,8 +332,9 @@ final class NodeAssembly {
 
     /** Collects the problems that {@code ns status} shows for this node. */
     private NodeCondition condition() {
-        List<String> troubles = new ArrayList<>();
-        space.whyNotReady().ifPresent(troubles::add);
+        List<String> troubles = new ArrayList<>(memberState.status().alarms());
+        Optional<String> notReady = whyNotReady();
+        notReady.ifPresent(troubles::add);
         if (liveness.selfPreservationOn()) {
             troubles.add("so many brokers would go at once that none is fenced, and leases run once more");
         }
@@ -332,7 +342,15 @@ final class NodeAssembly {
         for (Health.Stuck stuck : health.stuck()) {
             troubles.add(stuck.part() + " has been stuck for " + stuck.millis() + " ms");
         }
-        return new NodeCondition(space.whyNotReady().isEmpty() && health.live(), troubles);
+        return new NodeCondition(
+                notReady.isEmpty() && health.live(),
+                troubles,
+                memberState.status().warnings());
+    }
+
+    /** Returns why clients should not be sent to this node although its remoting port is open. */
+    Optional<String> whyNotReady() {
+        return space.whyNotReady().or(memberState::whyNotReady);
     }
 
     /** Tells the watchdog which threads must make progress. Call it once, after replication has started. */
@@ -367,7 +385,7 @@ final class NodeAssembly {
                 notifier::close);
     }
 
-    private static String version() {
+    static String version() {
         String version = NodeAssembly.class.getPackage().getImplementationVersion();
         return version == null ? "development" : version;
     }

@@ -18,9 +18,29 @@ final class NodeGauges {
 
     static void register(NodeAssembly parts, Supplier<Readiness> readiness) {
         registerRaft(parts.metrics, parts);
+        registerMembership(parts.metrics, parts);
         registerState(parts.metrics, parts.views, parts.config);
         registerHealth(parts.metrics, parts, readiness);
         registerLoad(parts.metrics, parts);
+    }
+
+    /** Returns the metrics of a node that runs no replica, in the text format of Prometheus. */
+    static String withoutReplica() {
+        return "# TYPE raftns_live gauge\nraftns_live 1.0\n# TYPE raftns_ready gauge\nraftns_ready 0.0\n";
+    }
+
+    private static void registerMembership(NodeMetrics metrics, NodeAssembly parts) {
+        metrics.gauge("raftns.feature.level", "The cluster's feature level", () -> parts.members
+                .membership()
+                .featureLevel());
+        metrics.gauge(
+                "raftns.members",
+                "Members of the cluster, replicas included",
+                () -> parts.members.membership().members().size());
+        metrics.gauge(
+                "raftns.alarms",
+                "Nodes with another state digest, and other histories of this cluster that have a leader",
+                () -> parts.memberState.status().alarms().size());
     }
 
     private static void registerRaft(NodeMetrics metrics, NodeAssembly parts) {

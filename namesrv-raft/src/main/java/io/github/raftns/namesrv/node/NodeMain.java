@@ -21,9 +21,6 @@ public final class NodeMain implements Callable<Integer> {
     /** As the stock command exits for a bad option. */
     private static final int EXIT_USAGE = 1;
 
-    /** The node could not start as asked: what the stock command's -1 is to a shell. */
-    private static final int EXIT_REFUSED = 255;
-
     @Option(
             names = {"-c", "--configFile"},
             paramLabel = "FILE",
@@ -53,7 +50,8 @@ public final class NodeMain implements Callable<Integer> {
 
     /**
      * Does not return while the node runs. Exit codes: 143 after a clean stop on SIGTERM (130 on SIGINT), as every JVM
-     * ends on a signal; 1 for a wrong option; 255 when it could not start as asked; 70 when it must not go on.
+     * ends on a signal; 1 for a wrong option; 255 when it could not start as asked or has been
+     * removed; 70 when it must not go on.
      */
     public static void main(String[] arguments) {
         CommandLine commandLine = new CommandLine(new NodeMain());
@@ -87,7 +85,7 @@ public final class NodeMain implements Callable<Integer> {
             return 0;
         } catch (ConfigFault | StartRefused refused) {
             System.err.println("mqnamesrv: " + refused.getMessage());
-            return EXIT_REFUSED;
+            return NodeProcess.EXIT_REFUSED;
         }
     }
 }

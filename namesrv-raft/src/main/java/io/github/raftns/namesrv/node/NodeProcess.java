@@ -1,6 +1,9 @@
 package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.replication.disk.DataDirectory;
+import io.github.raftns.namesrv.replication.disk.DirectoryRefused;
+import java.security.Security;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
@@ -9,10 +12,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs a node as an operating system process. It checks the data directory and the ports before it changes anything,
  * prints the lines that scripts wait for, and stops cleanly on SIGTERM. After a fatal error it prints one line and
- * exits with code 70. Runs on the main thread.
+ * exits with code 70, or with 255 if a restart cannot help. Runs on the main thread.
  */
 final class NodeProcess {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
+
+    /** The node cannot run as asked, and a restart will not help: what the stock command's -1 is to a shell. */
+    static final int EXIT_REFUSED = 255;
 
     /** The state machine failed, or something else that only a restart can mend. */
     private static final int EXIT_FAULT = 70;
@@ -27,27 +33,28 @@ final class NodeProcess {
 
     /** Returns after a clean stop. */
     static void run(NodeConfig config) throws StartRefused {
-        DataDirectory.inspect(config.dataDirectory(), DataDirectory.Owner.of(config));
+        cacheNamesBriefly();
+        try {
+            DataDirectory.check(ConfiguredLimits.directory(config));
+        } catch (DirectoryRefused refused) {
+            throw new StartRefused(refused.getMessage(), refused);
+        }
         Ports.probe("listenPort", config.bindAddress(), config.self().remoting().port());
-        Ports.probe(
-                "raft.peers", config.self().raft().host(), config.self().raft().port());
+        if (Ports.localAddress(config.lifecycle().raftBindAddress()).isPresent()) {
+            Ports.probe(
+                    Ports.raftPurpose(config),
+                    config.lifecycle().raftBindAddress(),
+                    config.self().raft().port());
+        }
         if (config.httpPort() != 0) {
             Ports.probe("raft.httpPort", config.bindAddress(), config.httpPort());
         }
         config.warnings().forEach(LOG::warn);
         boundHttpExchanges();
         CountDownLatch stopped = new CountDownLatch(1);
-        DataDirectory directory = DataDirectory.claim(config.dataDirectory(), DataDirectory.Owner.of(config));
-        NameServerNode node = null;
-        try {
-            node = NameServerNode.start(config, directory.clusterId(), NodeProcess::endWithFault);
-        } finally {
-            if (node == null) {
-                directory.close();
-            }
-        }
+        NameServerNode node = NameServerNode.start(config, NodeProcess::endWithFault);
         Supervisor manager = Supervisor.of(System.getenv(), node);
-        stopAtExit(node, directory, manager, stopped);
+        stopAtExit(node, manager, stopped);
         node.serving()
                 .thenRun(() -> System.out.println("The Name Server boot success. serializeType=JSON, address "
                         + config.bindAddress() + ":" + config.self().remoting().port()));
@@ -58,20 +65,28 @@ final class NodeProcess {
         }
     }
 
+    /** The JVM keeps an answer for 30 s and a failure for 10 s, which would hide a peer's new address for that long. */
+    private static void cacheNamesBriefly() {
+        if (Security.getProperty("networkaddress.cache.ttl") == null
+                && System.getProperty("sun.net.inetaddr.ttl") == null) {
+            Security.setProperty("networkaddress.cache.ttl", "2");
+            Security.setProperty("networkaddress.cache.negative.ttl", "1");
+        }
+    }
+
     /** The JDK's HTTP server takes timeouts only this way. Without them a stalled client keeps a thread forever. */
     private static void boundHttpExchanges() {
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", HTTP_SECONDS_MAX);
         System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", HTTP_SECONDS_MAX);
     }
 
-    private static void stopAtExit(
-            NameServerNode node, DataDirectory directory, Supervisor manager, CountDownLatch stopped) {
+    private static void stopAtExit(NameServerNode node, Supervisor manager, CountDownLatch stopped) {
         Thread stop = new Thread(
                 () -> {
                     try {
                         manager.stopping();
                         node.close();
-                        directory.close();
+
                         manager.close();
                     } finally {
                         stopped.countDown();
@@ -98,6 +113,10 @@ final class NodeProcess {
     }
 
     private static void endWithFault(String reason, Throwable cause) {
+        if (cause instanceof StartRefused) {
+            System.err.println("mqnamesrv: " + reason);
+            System.exit(EXIT_REFUSED);
+        }
         LOG.error("event=fault reason=\"{}\"", reason, cause);
         System.err.println("mqnamesrv: this node cannot go on: " + reason);
         System.exit(EXIT_FAULT);

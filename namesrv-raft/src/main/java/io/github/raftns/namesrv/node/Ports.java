@@ -1,14 +1,39 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.config.NodeConfig;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.util.Optional;
 
-/** Checks that a port can be bound, before the node creates anything. Used on the main thread. */
+/** Checks that a port can be bound, before the node creates anything. */
 final class Ports {
     private Ports() {}
+
+    /** Returns the address to bind, or empty for a name that does not resolve to an address of this host now. */
+    static Optional<InetAddress> localAddress(String host) {
+        try {
+            InetAddress address = InetAddress.getByName(host);
+            boolean literal = host.contains(":") || host.equals(address.getHostAddress());
+            boolean local = address.isLoopbackAddress()
+                    || address.isAnyLocalAddress()
+                    || NetworkInterface.getByInetAddress(address) != null;
+            return literal || local ? Optional.of(address) : Optional.empty();
+        } catch (UnknownHostException | SocketException notNow) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the key to name when the Raft port cannot be bound. */
+    static String raftPurpose(NodeConfig config) {
+        return config.lifecycle().raftBindAddress().equals(config.self().raft().host())
+                ? "raft.peers"
+                : "raft.bindAddress";
+    }
 
     /**
      * Binds the port and releases it again.

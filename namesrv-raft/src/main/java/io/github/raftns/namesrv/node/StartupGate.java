@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.leadership.Leadership;
+import io.github.raftns.namesrv.lifecycle.LifecycleStatus;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.server.RpcServer;
@@ -24,8 +25,9 @@ import org.slf4j.LoggerFactory;
  * topic" for an existing topic may create that topic on other brokers. It opens at the first of two events:
  *
  * <ul>
- *   <li>The node has applied everything up to the leader's read index, and the {@link WarmUp} has ended.
- *   <li>No leader has been known for {@code raft.maxStaleness}, and the last leader contact recorded on disk is younger
+ *   <li>The node is an active member, has applied everything up to the leader's read index, and the {@link WarmUp}
+ *       has ended.
+ *   <li>No leader has answered for {@code raft.maxStaleness}, and the last leader contact recorded on disk is younger
  *       than {@code raft.serveStaleFor}. The node then serves the state it has; see {@link StaleStart}.
  * </ul>
  *
@@ -33,13 +35,11 @@ import org.slf4j.LoggerFactory;
  */
 final class StartupGate {
     private static final Logger LOG = LoggerFactory.getLogger(NameServerNode.class); // where operators find the events
-    private static final String LOADING = "loading the state";
     private static final Duration STALE_CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final NodeAssembly parts;
     private final RemotingPort port;
-    private final AtomicReference<String> waitingFor = new AtomicReference<>("starting");
-    private volatile boolean caughtUp;
+    private final AtomicReference<String> waitingFor = new AtomicReference<>("no leader has been heard yet");
 
     StartupGate(NodeAssembly parts, RemotingPort port) {
         this.parts = parts;
@@ -48,20 +48,8 @@ final class StartupGate {
 
     /** Returns why the port is not open yet, as {@code /readyz} shows it. */
     String waitingFor() {
-        return waitingFor.get();
-    }
-
-    /** Returns whether the node has caught up with a leader at some time since its start. */
-    boolean hasCaughtUp() {
-        return caughtUp;
-    }
-
-    void loadingState() {
-        waitingFor.set(LOADING);
-    }
-
-    void stateLoaded() {
-        waitingFor.compareAndSet(LOADING, "no leader has been heard yet"); // unless leadershipChanged came first
+        LifecycleStatus status = parts.memberState.status();
+        return status.isActiveMember() ? waitingFor.get() : status.waitingFor();
     }
 
     void leadershipChanged(Leadership leadership) {
@@ -85,10 +73,13 @@ final class StartupGate {
                     LOG.info("event=not-warm reason=\"{}\"", failure.toString());
                     return null; // a node that is slow at first is better than none
                 });
-        CompletionStage<Void> upToDate = parts.replication.caughtUp().thenRun(() -> {
-            caughtUp = true;
-            waitingFor.set("warming up");
-        });
+        CompletionStage<Void> upToDate = parts.memberState
+                .firstActive()
+                .thenCompose(active -> parts.replication.caughtUp())
+                .thenRun(() -> {
+                    parts.memberState.markCaughtUp();
+                    waitingFor.set("warming up");
+                });
         port.openAfter(upToDate.runAfterBoth(warm, () -> {}), "caught up with the leader");
         return staleCheck;
     }
@@ -97,7 +88,9 @@ final class StartupGate {
         if (port.opened().isDone()) {
             return;
         }
-        staleStart.check(parts.leadership.current().leader().isPresent()).ifPresent(decision -> {
+        boolean leaderKnown = parts.leadership.current().leader().isPresent()
+                || parts.memberState.status().leaderReachable();
+        staleStart.check(leaderKnown).ifPresent(decision -> {
             if (decision.serve()) {
                 port.openAfter(CompletableFuture.completedFuture(null), decision.why());
             } else {

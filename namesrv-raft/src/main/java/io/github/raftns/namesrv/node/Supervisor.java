@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.http.Readiness;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.transport.UnixDatagrams;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.slf4j.LoggerFactory;
 final class Supervisor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
     private static final String SOCKET = "NOTIFY_SOCKET";
+    private static final Duration WAIT_FOR_OTHERS = Duration.ofSeconds(5);
 
     private final Optional<UnixDatagrams> socket;
     private final Optional<SystemdNotifier> notice;
@@ -34,9 +36,24 @@ final class Supervisor implements AutoCloseable {
         Supervisor manager = new Supervisor(environment, open(environment.getOrDefault(SOCKET, "")), node);
         manager.notice.ifPresent(notice -> {
             node.serving().thenRun(notice::ready);
-            node.watchdog().onCheck(notice::onCheck);
+            node.onHealthCheck(notice::onCheck);
+            manager.endStartWhenOnlyWaiting(node, notice);
         });
         return manager;
+    }
+
+    /**
+     * Ends the start of a node that can only wait, so that {@code systemctl start} returns on the first host of a cluster.
+     * While a leader is there to catch up with, it returns only when the node serves, which paces a rolling restart.
+     */
+    private void endStartWhenOnlyWaiting(NameServerNode node, SystemdNotifier notifier) {
+        clock.after(WAIT_FOR_OTHERS, () -> {
+            if (node.waitsForOthers()) {
+                notifier.ready();
+            } else if (!node.serving().toCompletableFuture().isDone()) {
+                endStartWhenOnlyWaiting(node, notifier);
+            }
+        });
     }
 
     private static Optional<UnixDatagrams> open(String name) {

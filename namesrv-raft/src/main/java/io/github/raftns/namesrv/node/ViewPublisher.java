@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.cluster.ClusterMember;
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.command.AppliedPoint;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.namesrv.machine.StateRows;
@@ -11,29 +13,34 @@ import io.github.raftns.namesrv.watch.WatchManager;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.StoreSnapshot;
 import java.util.List;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Publishes a new route view for each change that replication applies, and passes the change on to watches and broker
- * notifications. Runs on the apply thread.
+ * Publishes a new route view for each change that replication applies, and passes the change on to watches, broker
+ * notifications and the lifecycle. Runs on the apply thread.
  */
 final class ViewPublisher implements StateListener {
+    private static final Logger LOG = LoggerFactory.getLogger(NameServerNode.class); // where operators find the events
+
     private final RouteViewHolder views;
     private final MarkedStates marked;
     private final BrokerNotifier notifier;
     private final WatchManager watches;
-    private final NameServerNode.FatalErrorHandler fatal;
+    private final NodeContext node;
 
     ViewPublisher(
             RouteViewHolder views,
             MarkedStates marked,
             BrokerNotifier notifier,
             WatchManager watches,
-            NameServerNode.FatalErrorHandler fatal) {
+            NodeContext node) {
         this.views = views;
         this.marked = marked;
         this.notifier = notifier;
         this.watches = watches;
-        this.fatal = fatal;
+        this.node = node;
     }
 
     @Override
@@ -42,12 +49,32 @@ final class ViewPublisher implements StateListener {
         views.publish(point, changes);
         notifier.applied(before, changes);
         watches.applied(before, changes, views.view());
+        reportMembership(before);
     }
 
     @Override
     public void reset(AppliedPoint point, Reads rows) {
+        RouteView before = views.view();
         views.reset(point, sink -> StateRows.forEach(rows, sink));
         watches.reset(views.view());
+        reportMembership(before);
+    }
+
+    private void reportMembership(RouteView before) {
+        Membership now = views.view().configuration().membership();
+        if (now.revision() != before.configuration().membership().revision()) {
+            LOG.info(
+                    "event=membership revision={} featureLevel={} members=\"{}\"",
+                    now.revision(),
+                    now.featureLevel(),
+                    now.members().stream().map(ViewPublisher::describe).collect(Collectors.joining(", ")));
+            node.clusterChanged().run();
+        }
+    }
+
+    private static String describe(ClusterMember row) {
+        return row.addresses() + " " + row.role() + (row.leaving() ? " leaving" : "")
+                + row.admission().map(admitted -> " " + admitted.incarnation()).orElse("");
     }
 
     @Override
@@ -57,6 +84,6 @@ final class ViewPublisher implements StateListener {
 
     @Override
     public void failed(String reason, Throwable cause) {
-        fatal.fault(reason, cause);
+        node.fatal().fault(reason, cause);
     }
 }

@@ -1,7 +1,6 @@
 package io.github.raftns.namesrv.replication;
 
 import com.alipay.sofa.jraft.Status;
-import com.alipay.sofa.jraft.entity.PeerId;
 import io.github.raftns.namesrv.metrics.StallDetector;
 import io.github.raftns.namesrv.metrics.WatchedSection;
 import io.github.raftns.namesrv.replication.apply.FaultReporter;
@@ -12,13 +11,14 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Transfers the leadership away from a leader whose disk or apply thread is stuck. When proposals are waiting and one
  * log write or one entry has been in progress for the stall timeout, it starts a transfer to the most up-to-date
- * follower, and repeats that after each further timeout.
+ * live voter, and repeats that after each further timeout.
  *
  * <p>It reports a fatal fault, since this replica would block the group, in two cases: a transfer cannot even start
  * within the timeout, because JRaft holds its lock during the stuck write; or {@value #TRANSFERS_MAX} transfers have
@@ -36,6 +36,7 @@ final class LeaderStall {
     static final int TRANSFERS_MAX = 15;
 
     private final LiveNode node;
+    private final Supplier<Status> transfer;
     private final IntSupplier waiting;
     private final List<Work> works;
     private final FaultReporter faults;
@@ -48,12 +49,14 @@ final class LeaderStall {
     private volatile boolean transferring;
 
     /**
+     * @param transfer starts a leadership transfer; may block
      * @param waiting how many proposals JRaft holds
      * @param works whatever a proposal must pass here
      * @param worker one thread that may be held up
      */
     LeaderStall(
             LiveNode node,
+            Supplier<Status> transfer,
             IntSupplier waiting,
             List<WatchedSection> works,
             FaultReporter faults,
@@ -61,6 +64,7 @@ final class LeaderStall {
             Executor worker,
             Duration stallTimeout) {
         this.node = node;
+        this.transfer = transfer;
         this.waiting = waiting;
         this.works = works.stream().map(Work::new).toList();
         this.faults = faults;
@@ -118,12 +122,11 @@ final class LeaderStall {
 
     private void transfer() {
         try {
-            node.call(open -> {
-                Status status = open.transferLeadershipTo(PeerId.ANY_PEER);
-                if (!status.isOk()) {
-                    LOG.warn("the leadership stays here: {}", status.getErrorMsg());
-                }
-            });
+            Status status = transfer.get();
+            if (!status.isOk()) {
+                LOG.warn("the leadership stays here: {}", status.getErrorMsg());
+            }
+
         } finally {
             transferring = false;
         }

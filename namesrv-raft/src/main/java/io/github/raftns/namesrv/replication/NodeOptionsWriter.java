@@ -1,30 +1,34 @@
 package io.github.raftns.namesrv.replication;
 
 import com.alipay.sofa.jraft.StateMachine;
-import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.option.ApplyTaskMode;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
-import io.github.raftns.namesrv.replication.config.Peers;
+import com.alipay.sofa.jraft.rpc.RpcClient;
+import io.github.raftns.namesrv.cluster.RaftConfiguration;
+import io.github.raftns.namesrv.replication.config.PeerIds;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
-import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.replication.peer.PeerNodeOptions;
 import java.time.Duration;
+import java.util.Set;
 
 /** Translates a {@link ReplicationConfig} into JRaft's mutable options. No other class sets them. */
 final class NodeOptionsWriter {
     private static final int APPLY_BATCH = 64;
     private static final int SNAPSHOT_CHUNK_BYTES = 1 << 20;
     private static final int READ_INDEX_LAG_MAX = 5_000;
+    /** How many entries a new voter may lack when it begins to count; commits may have to wait until it has them. */
+    private static final int CATCH_UP_MARGIN = 64;
 
     private NodeOptionsWriter() {}
 
-    static PeerNodeOptions write(ReplicationConfig config, StateMachine machine, LinkFilter links) {
-        PeerNodeOptions options = new PeerNodeOptions(links, config.limits().frameBytesMax());
+    static PeerNodeOptions write(ReplicationConfig config, StateMachine machine, RpcClient client) {
+        PeerNodeOptions options = new PeerNodeOptions(client);
         ReplicationTiming timing = config.timing();
         options.setFsm(machine);
-        options.setInitialConf(config.joining() ? new Configuration() : new Peers(config.members()).configuration());
+        options.setInitialConf(PeerIds.of(RaftConfiguration.of(config.initialVoters(), Set.of())));
+        options.setCatchupMargin(CATCH_UP_MARGIN);
         options.setLogUri(config.logDirectory().toString());
         options.setRaftMetaUri(config.metaDirectory().toString());
         options.setSnapshotUri(config.snapshotDirectory().toString());

@@ -1,14 +1,12 @@
 package io.github.raftns.namesrv.replication;
 
 import com.alipay.sofa.jraft.Closure;
-import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.NodeManager;
-import com.alipay.sofa.jraft.RaftServiceFactory;
 import com.alipay.sofa.jraft.core.NodeImpl;
-import com.alipay.sofa.jraft.entity.PeerId;
-import com.alipay.sofa.jraft.rpc.RaftClientService;
 import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.Peer;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.leadership.ControllerApi;
 import io.github.raftns.namesrv.leadership.Forwarder;
@@ -30,16 +28,13 @@ import io.github.raftns.namesrv.replication.apply.StateListener;
 import io.github.raftns.namesrv.replication.apply.TakenSnapshot;
 import io.github.raftns.namesrv.replication.apply.WatchedApply;
 import io.github.raftns.namesrv.replication.apply.WatchedStores;
-import io.github.raftns.namesrv.replication.config.JvmSettings;
-import io.github.raftns.namesrv.replication.config.Peers;
+import io.github.raftns.namesrv.replication.config.PeerAddresses;
+import io.github.raftns.namesrv.replication.config.PeerIds;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
-import io.github.raftns.namesrv.replication.peer.EnvelopeSerializer;
 import io.github.raftns.namesrv.replication.peer.LeaderContact;
-import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.replication.peer.PeerForwarder;
+import io.github.raftns.namesrv.replication.peer.PeerNetwork;
 import io.github.raftns.namesrv.replication.peer.PeerNodeOptions;
-import io.github.raftns.namesrv.replication.peer.PeerRpcFactory;
-import io.github.raftns.namesrv.replication.peer.PeerServer;
 import io.github.raftns.namesrv.replication.peer.StandbyConnections;
 import io.github.raftns.namesrv.replication.peer.ThreadPools;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -53,6 +48,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -61,6 +57,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,7 +77,7 @@ public final class RaftReplication implements AutoCloseable {
 
     private final ReplicationConfig config;
     private final StoreOpener stores;
-    private final LinkFilter links;
+    private final PeerNetwork network;
     private final LeadershipWatch watch;
     private final MonotonicClock clock;
     private final Timers timers;
@@ -90,7 +87,7 @@ public final class RaftReplication implements AutoCloseable {
     private final FaultReporter faults = new FaultReporter();
     private final DigestHistory digests = new DigestHistory();
     private final WatchedWork work = WatchedWork.begin();
-    private final Node node;
+    private final NodeImpl node;
     private final LiveNode live;
     private final AppliedIndexes indexes;
     private final LogProposer proposer;
@@ -98,7 +95,10 @@ public final class RaftReplication implements AutoCloseable {
     private final LeaderContact contact;
     private final PeerForwarder forwarder;
     private final RpcClient client;
-    private final Membership membership;
+    private final RaftGroup group;
+    private final PeerAddresses addresses = new PeerAddresses();
+    private final LeadershipEvents leadership;
+    private volatile ReplicatedState state; // null until it is opened
     private volatile Supplier<TakenSnapshot> takenSnapshot = () -> TakenSnapshot.NONE;
     private volatile LongSupplier appliedBytes = () -> 0;
     private volatile boolean closing;
@@ -106,27 +106,19 @@ public final class RaftReplication implements AutoCloseable {
 
     /** @param stores opens the state's store */
     public RaftReplication(
-            ReplicationConfig config, StoreOpener stores, LeadershipWatch watch, MonotonicClock clock, Timers timers) {
-        this(config, stores, watch, clock, timers, LinkFilter.OPEN);
-    }
-
-    /** The same with links that tests can cut. */
-    public RaftReplication(
             ReplicationConfig config,
             StoreOpener stores,
             LeadershipWatch watch,
             MonotonicClock clock,
             Timers timers,
-            LinkFilter links) {
-        JvmSettings.apply(config.dataDirectory());
-        EnvelopeSerializer.install();
+            PeerNetwork network) {
         this.config = config;
         this.stores = new WatchedStores(stores, work.stateWrites());
-        this.links = links;
+        this.network = network;
         this.watch = watch;
         this.clock = clock;
         this.timers = timers;
-        this.node = RaftServiceFactory.createRaftNode(config.group(), Peers.peerOf(config.self()));
+        this.node = new NodeImpl(config.group(), PeerIds.of(config.peer()));
         this.live = new LiveNode(node);
         this.indexes = new AppliedIndexes(completion, timers, config.limits().waitersMax());
         this.proposer = new LogProposer(live, config, timers, completion, this::leaderHint);
@@ -136,13 +128,14 @@ public final class RaftReplication implements AutoCloseable {
                 this::isActiveLeader,
                 indexes::applied,
                 config.timing().electionTimeout().multipliedBy(2));
-        this.client = PeerRpcFactory.client(links, config.limits().frameBytesMax());
+        this.client = network.newAddressClient();
         this.forwarder = new PeerForwarder(client, config, completion, timers, contact);
-        this.membership = new Membership(live, proposer, timers, completion);
+        this.group = new RaftGroup(node, live, timers, completion);
+        this.leadership = new LeadershipEvents(watch, addresses, config.self());
     }
 
     /**
-     * Opens the state, joins the group and listens to peers. The listener's {@code reset} comes before anything else.
+     * Opens the state and joins the group. The listener's {@code reset} comes before anything else.
      *
      * @param controller takes what followers send to a leader
      * @param queryHandler answers what a leader asks
@@ -171,7 +164,7 @@ public final class RaftReplication implements AutoCloseable {
         Files.createDirectories(config.logDirectory());
         Files.createDirectories(config.metaDirectory());
         Files.createDirectories(config.snapshotDirectory());
-        ReplicatedState state = ReplicatedState.open(config.stateDirectory(), stores);
+        state = ReplicatedState.open(config.stateDirectory(), stores);
         toClose.push(state::close);
         HistoryCheck history = new HistoryCheck(state.applied());
         ApplyPublisher publisher = new ApplyPublisher(listener, digests, indexes, completion);
@@ -185,9 +178,10 @@ public final class RaftReplication implements AutoCloseable {
                 history,
                 snapshots,
                 publisher,
-                new LeadershipEvents(watch, new Peers(config.members()), config.self()),
+                leadership,
                 faults,
                 config.limits(),
+                config.supportedLevel(),
                 work.applying());
         appliedBytes = loop::appliedBytes;
         toClose.push(snapshotWorker::shutdown);
@@ -202,28 +196,28 @@ public final class RaftReplication implements AutoCloseable {
 
     private void startNode(ApplyLoop loop, ControllerApi controller, LivenessQueryHandler queryHandler)
             throws ReplicationNotStarted {
-        PeerNodeOptions options = NodeOptionsWriter.write(config, new WatchedApply(loop, work.applying()), links);
+        PeerNodeOptions options = NodeOptionsWriter.write(
+                config, new WatchedApply(loop, work.applying()), network.newPeerClient(addresses));
         options.setServiceFactory(new WatchedStorages(work.logWrites()));
-        PeerServer server = new PeerServer(config, controller, queryHandler);
         client.init(options);
         toClose.push(forwarder::close);
-        NodeManager.getInstance().addAddress(Peers.endpointOf(config.self()));
-        toClose.push(() -> NodeManager.getInstance().removeAddress(Peers.endpointOf(config.self())));
+        NodeManager.getInstance().addAddress(PeerIds.endpointOf(config.peer()));
+        toClose.push(() -> NodeManager.getInstance().removeAddress(PeerIds.endpointOf(config.peer())));
         toClose.push(this::stopNode);
-        toClose.push(server::close);
+        toClose.push(network::detach);
         if (!node.init(options)) {
             FaultReporter.Fault fault =
                     faults.first().orElse(new FaultReporter.Fault("JRaft has logged the reason", null));
             throw new ReplicationNotStarted(
                     "node " + config.self().id() + " cannot start: " + fault.reason(), fault.cause());
         }
-        server.listen();
+        network.attach(config.historyId(), controller, queryHandler);
         live.open();
         toClose.push(live::close);
         toClose.push(timers.every(config.timing().electionTimeout(), UrgentThreads::raise)::cancel);
         watchForStalls();
         keepConnections();
-        watch.onChange(leadership -> confirmLeadership());
+        watch.onChange(changed -> confirmLeadership());
         toClose.push(timers.every(config.timing().electionTimeout().dividedBy(2), this::confirmLeadership)::cancel);
         LOG.info(
                 "node {} is in group {} at {}",
@@ -233,23 +227,58 @@ public final class RaftReplication implements AutoCloseable {
     }
 
     private void keepConnections() {
-        RaftClientService raft = ((NodeImpl) node).getRpcService();
         ExecutorService worker = ThreadPools.bounded("standby-connections", 1, 1);
-        StandbyConnections standby = new StandbyConnections(
-                config.members().stream()
-                        .filter(member -> !member.equals(config.self()))
-                        .map(Peers::endpointOf)
-                        .toList(),
-                // Connect JRaft's client only to a reachable peer: a candidate would wait for a pending dial.
-                peer -> client.checkConnection(peer, true) && raft.connect(peer),
-                worker);
+        StandbyConnections standby = new StandbyConnections(this::expectedPeers, this::dial, worker);
         toClose.push(worker::shutdownNow);
         toClose.push(standby.keep(timers)::cancel);
+    }
+
+    private List<Endpoint> expectedPeers() {
+        return Stream.concat(group.configuration().voters().stream(), addresses.answering().stream())
+                .distinct()
+                .map(PeerIds::endpointOf)
+                .toList();
+    }
+
+    /** Begins to connect both JRaft's client and the forwarder's, and returns whether both are connected already. */
+    private boolean dial(Endpoint peer) {
+        boolean forwards = addresses
+                .locate(peer)
+                .filter(address -> client.checkConnection(PeerNetwork.endpointOf(address), true))
+                .isPresent();
+        return node.getRpcService().checkConnection(peer, true) && forwards;
+    }
+
+    /** Says where these peers are now. A started node reaches no peer before it has been announced. */
+    public void announce(Map<Peer, Member> peers) {
+        addresses.announce(peers);
+        peers.keySet().forEach(peer -> dial(PeerIds.endpointOf(peer)));
+        leadership.refresh(group.configuration().learners().contains(config.peer()));
+    }
+
+    public PeerAddresses addresses() {
+        return addresses;
+    }
+
+    /** Returns the group's configuration and leadership; usable between start and close. */
+    public RaftGroup group() {
+        return group;
+    }
+
+    /** Returns a handle on the present state, which the caller must close; usable between start and close. */
+    public StoreSnapshot stateSnapshot() {
+        return state.snapshot();
+    }
+
+    /** Returns whether this node leads and a quorum has recently confirmed that. */
+    public boolean isConfirmedLeader() {
+        return isActiveLeader() && contact.ageMillis().orElse(-1) == 0;
     }
 
     private void watchForStalls() {
         LeaderStall stall = new LeaderStall(
                 live,
+                group::transferLeadership,
                 proposer::inFlight,
                 List.of(work.logWrites(), work.applying()),
                 faults,
@@ -371,28 +400,13 @@ public final class RaftReplication implements AutoCloseable {
     }
 
     /**
-     * Adds a node to the group, which must run with an empty directory and {@code joining}. On the leader only. Fails
-     * with {@link MembershipNotChanged}; the change may then still come to pass.
-     */
-    public CompletionStage<Void> addMember(Member member, Duration timeout) {
-        return membership.add(member, timeout);
-    }
-
-    /** The same for a node that leaves; its directory must be deleted before it ever comes back. */
-    public CompletionStage<Void> removeMember(Member member, Duration timeout) {
-        return membership.remove(member, timeout);
-    }
-
-    /**
      * Gives the leadership to another node, if this one has it: for a node that is to be drained, or whose disk is
      * nearly full.
      */
     public void giveLeadershipUp() {
-        live.call(open -> {
-            if (open.isLeader(false)) {
-                LOG.info("giving the leadership up: {}", open.transferLeadershipTo(PeerId.ANY_PEER));
-            }
-        });
+        if (live.isLeader()) {
+            LOG.info("giving the leadership up: {}", group.transferLeadership());
+        }
     }
 
     /** Idempotent. Blocks until everything is given back. */
@@ -405,15 +419,12 @@ public final class RaftReplication implements AutoCloseable {
     /** Stays until a read index passes, which proves the successor's first commit: that may need this node's disk. */
     private void handLeadershipOver() {
         CountDownLatch successor = new CountDownLatch(1);
-        watch.onChange(leadership -> {
-            if (leadership.leader().isPresent() && !leadership.isLeader()) {
+        watch.onChange(changed -> {
+            if (changed.leader().isPresent() && !changed.isLeader()) {
                 caughtUp(SUCCESSOR_POLL).thenRun(successor::countDown);
             }
         });
-        boolean[] handing = new boolean[1];
-        live.call(open -> handing[0] = open.isLeader(false)
-                && open.transferLeadershipTo(PeerId.ANY_PEER).isOk());
-        if (!handing[0]) {
+        if (!group.transferLeadership().isOk()) {
             return;
         }
         try {

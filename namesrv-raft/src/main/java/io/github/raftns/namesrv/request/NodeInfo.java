@@ -1,17 +1,20 @@
 package io.github.raftns.namesrv.request;
 
+import io.github.raftns.namesrv.cluster.History;
 import io.github.raftns.namesrv.cluster.Member;
 import java.util.List;
 import java.util.Objects;
 
 /**
- * Holds the facts about a node that do not change while it runs.
+ * Holds the facts about a node that do not change while its replica runs.
  *
+ * @param clusterId the value of {@code raft.clusterId}
  * @param self this node as configured
  * @param version the raftns version
- * @param members all configured nodes, including this one
+ * @param members the nodes of {@code raft.peers}, which stand in for the membership until the state has one
  */
-public record NodeInfo(String clusterId, Member self, long processId, String version, List<Member> members) {
+public record NodeInfo(
+        String clusterId, History history, Member self, long processId, String version, List<Member> members) {
     public NodeInfo {
         Objects.requireNonNull(clusterId, "clusterId");
         Objects.requireNonNull(self, "self");

@@ -15,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,8 +33,14 @@ class HttpEndpointIT {
     @BeforeEach
     void start() throws IOException {
         address = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.one());
-        endpoint =
-                HttpEndpoint.start(address, () -> health, () -> readiness, () -> "raftns_ready 1\n", () -> addresses);
+        endpoint = HttpEndpoint.start(
+                address,
+                () -> health,
+                () -> readiness,
+                () -> "raftns_ready 1\n",
+                () -> addresses,
+                (request, fromLoopback) -> CompletableFuture.completedFuture(
+                        (request.remaining() + " " + fromLoopback).getBytes(StandardCharsets.UTF_8)));
     }
 
     @AfterEach

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.client.node.NodeConnector;
 import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.config.ConfigFault;
 import io.github.raftns.namesrv.config.ConfigFile;
 import io.github.raftns.namesrv.config.NodeConfig;
@@ -86,7 +87,8 @@ public final class Cluster implements AutoCloseable {
     private final Map<Integer, NameServerNode> running = new ConcurrentHashMap<>();
     private final ConcurrentLinkedQueue<String> faults = new ConcurrentLinkedQueue<>();
     private final Links links = new Links();
-    private final ElectionControl elections = new ElectionControl();
+    private final ElectionControl elections = new ElectionControl(
+            member -> dataDirectory(Integer.parseInt(member.id().value())));
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final EventLoops loops = EventLoops.start("cluster-test", 1);
     private final SystemTime time = new SystemTime("cluster-test-timer");
@@ -253,9 +255,9 @@ public final class Cluster implements AutoCloseable {
             Files.createDirectories(dataDirectory(node));
             NameServerNode started = TestNodes.start(
                     configuration(node),
-                    clusterId,
                     (reason, cause) -> faults.add("node " + node + ": " + reason),
-                    links.of(member(node)));
+                    links.of(member(node)),
+                    Membership.NEWEST_FEATURE_LEVEL);
             running.put(node, started);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

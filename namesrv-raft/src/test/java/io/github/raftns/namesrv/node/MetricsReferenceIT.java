@@ -18,7 +18,6 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
@@ -113,8 +112,8 @@ class MetricsReferenceIT {
                         "raft.peers=1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1),
                         "raft.httpPort=" + ports.get(2),
                         "raft.dataDir=" + Files.createDirectory(directory.resolve("data"))));
-        try (NameServerNode node = NameServerNode.start(
-                ConfigFile.read(file, directory, new Properties()), UUID.randomUUID(), (reason, cause) -> {
+        try (NameServerNode node =
+                NameServerNode.start(ConfigFile.read(file, directory, new Properties()), (reason, cause) -> {
                     throw new AssertionError(reason, cause);
                 })) {
             node.serving().toCompletableFuture().get(60, TimeUnit.SECONDS);

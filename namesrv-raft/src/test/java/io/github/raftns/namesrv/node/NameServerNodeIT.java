@@ -31,7 +31,7 @@ class NameServerNodeIT {
     void aClosedNodeIsNoLongerReadyAndCanBeStartedAgainInItsDirectory() throws Exception {
         NodeConfig config = config(FreePorts.one());
         for (int run = 0; run < 2; run++) {
-            NameServerNode node = NameServerNode.start(config, CLUSTER, (reason, cause) -> {
+            NameServerNode node = NameServerNode.start(config, (reason, cause) -> {
                 throw new AssertionError(reason, cause);
             });
             node.serving().toCompletableFuture().get(30, TimeUnit.SECONDS);
@@ -50,7 +50,7 @@ class NameServerNodeIT {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             AtomicReference<NameServerNode> node = new AtomicReference<>();
             CompletableFuture<String> closedAfter = new CompletableFuture<>();
-            node.set(NameServerNode.start(config(taken.getLocalPort()), CLUSTER, (reason, cause) -> {
+            node.set(NameServerNode.start(config(taken.getLocalPort()), (reason, cause) -> {
                 await().atMost(Duration.ofSeconds(10)).until(() -> node.get() != null);
                 Thread closer = new Thread(node.get()::close, "closer");
                 closer.start();

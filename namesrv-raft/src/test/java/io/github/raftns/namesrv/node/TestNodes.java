@@ -4,24 +4,21 @@ import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.rpc.server.RpcServer;
-import io.github.raftns.store.rocksdb.RocksSettings;
-import io.github.raftns.store.rocksdb.RocksStore;
-import java.util.UUID;
 
 /** Gives tests in other packages the access to a node that fault injection needs. */
 public final class TestNodes {
     private TestNodes() {}
 
-    /** Starts a node whose messages to and from other nodes pass through {@code links}. */
+    /** Starts a node that supports this feature level, and whose messages to other nodes pass through {@code links}. */
     public static NameServerNode start(
-            NodeConfig config, UUID clusterId, NameServerNode.FatalErrorHandler fatal, LinkFilter links)
+            NodeConfig config, NameServerNode.FatalErrorHandler fatal, LinkFilter links, int featureLevel)
             throws StartRefused {
         return NameServerNode.start(
-                new NodeAssembly(config, clusterId, links, RocksStore.opener(RocksSettings.defaults())), fatal);
+                config, new NodeOptions(links, NodeOptions.production().stores(), featureLevel), fatal);
     }
 
     public static RaftReplication replication(NameServerNode node) {
-        return node.replication();
+        return node.replica().orElseThrow().parts().replication;
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.command.PutKv;
 import io.github.raftns.namesrv.config.ConfigFile;
 import io.github.raftns.namesrv.config.NodeConfig;
@@ -115,14 +116,24 @@ class WatchdogOfNodeIT {
 
             stores.hang();
             put(node);
-            await().atMost(TIMEOUT).until(() -> !node.watchdog().health().live());
+            await().atMost(TIMEOUT).until(() -> !node.replica()
+                    .orElseThrow()
+                    .parts()
+                    .watchdog
+                    .health()
+                    .live());
             told.stopping(); // a mark in the stream: between it and the thaw there must be no WATCHDOG=1
             manager.await("STOPPING=1|STATUS=stopping", TIMEOUT);
-            await().atMost(TIMEOUT)
-                    .until(() -> node.watchdog().health().stuck().stream().anyMatch(stuck -> stuck.millis() > 1_000));
+            await().atMost(TIMEOUT).until(() -> node.replica().orElseThrow().parts().watchdog.health().stuck().stream()
+                    .anyMatch(stuck -> stuck.millis() > 1_000));
             assertThat(manager.rest()).doesNotContain("WATCHDOG=1");
             stores.goOn();
-            await().atMost(TIMEOUT).until(() -> node.watchdog().health().live());
+            await().atMost(TIMEOUT).until(() -> node.replica()
+                    .orElseThrow()
+                    .parts()
+                    .watchdog
+                    .health()
+                    .live());
             manager.await("WATCHDOG=1", TIMEOUT);
             told.close();
         } finally {
@@ -144,7 +155,7 @@ class WatchdogOfNodeIT {
     }
 
     private static void put(NameServerNode node) {
-        var ignored = node.replication()
+        var ignored = TestNodes.replication(node)
                 .proposer()
                 .propose(new PutKv(new KvKey(new KvNamespace("n"), "k"), new KvValue("v")));
     }
@@ -160,8 +171,10 @@ class WatchdogOfNodeIT {
                         + "\n" + more);
         NodeConfig config = ConfigFile.read(file, temporary, new Properties());
         // a leader that hangs alone is a fault in the end: a process would exit, and this one does not
-        NameServerNode node =
-                NameServerNode.start(new NodeAssembly(config, CLUSTER, LinkFilter.OPEN, stores), (reason, cause) -> {});
+        NameServerNode node = NameServerNode.start(
+                config,
+                new NodeOptions(LinkFilter.OPEN, stores, Membership.NEWEST_FEATURE_LEVEL),
+                (reason, cause) -> {});
         node.serving().toCompletableFuture().get(60, TimeUnit.SECONDS);
         return node;
     }

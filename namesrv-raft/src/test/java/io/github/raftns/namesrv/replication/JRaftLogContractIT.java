@@ -123,7 +123,7 @@ class JRaftLogContractIT extends LogContract {
         }
 
         private Path log(int node) {
-            return replicas.config(node, false).dataDirectory().resolve("raft");
+            return replicas.config(node).dataDirectory().resolve("raft");
         }
 
         private static void copyTree(Path from, Path to) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.Status;
-import com.alipay.sofa.jraft.entity.PeerId;
 import io.github.raftns.namesrv.metrics.WatchedSection;
 import io.github.raftns.namesrv.replication.apply.FaultReporter;
 import java.lang.reflect.Proxy;
@@ -36,6 +35,10 @@ class LeaderStallTest {
         node.open();
         new LeaderStall(
                         node,
+                        () -> {
+                            handed.incrementAndGet();
+                            return Status.OK();
+                        },
                         waiting::get,
                         List.of(logWrites, applying),
                         faults,
@@ -48,13 +51,8 @@ class LeaderStallTest {
     private Node node() {
         return (Node) Proxy.newProxyInstance(
                 LeaderStallTest.class.getClassLoader(), new Class<?>[] {Node.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("isLeader")) {
-                        return leading.get();
-                    }
-                    assertThat(method.getName()).isEqualTo("transferLeadershipTo");
-                    assertThat(arguments[0]).isEqualTo(PeerId.ANY_PEER);
-                    handed.incrementAndGet();
-                    return Status.OK();
+                    assertThat(method.getName()).isEqualTo("isLeader");
+                    return leading.get();
                 });
     }
 

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.Task;
 import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -44,8 +46,9 @@ class LogProposerTest {
         ReplicationConfig config = new ReplicationConfig(
                 UUID.randomUUID(),
                 SELF,
-                List.of(SELF),
-                false,
+                UUID.randomUUID(),
+                Set.of(),
+                Membership.NEWEST_FEATURE_LEVEL,
                 Path.of("data"),
                 ReplicationTiming.DEFAULT,
                 ONE_AT_A_TIME);

@@ -13,12 +13,19 @@ import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.leadership.LivenessReply;
+import io.github.raftns.namesrv.lifecycle.Hello;
+import io.github.raftns.namesrv.lifecycle.HelloReply;
+import io.github.raftns.namesrv.lifecycle.PeerCallHandler;
 import io.github.raftns.namesrv.read.ReadNotPossible;
 import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
+import io.github.raftns.namesrv.replication.peer.PeerNetwork;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.SystemTime;
+import io.github.raftns.rpc.wire.AdminReply;
+import io.github.raftns.rpc.wire.AdminRequest;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,13 +36,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /** One running node of a {@link ReplicaGroup}; its controller proposes what is forwarded to it. */
-public final class Replica implements AutoCloseable, ControllerApi, LivenessQueryHandler {
+public final class Replica implements AutoCloseable, ControllerApi, LivenessQueryHandler, PeerCallHandler {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final ReplicationConfig config;
     private final LeadershipWatch watch = new LeadershipWatch();
     private final RecordingListener listener = new RecordingListener();
     private final SystemTime time;
+    private final PeerNetwork network;
     private final RaftReplication replication;
     private final List<LivenessQuery> queries = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> dials = new CompletableFuture<>();
@@ -43,11 +51,24 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
     Replica(ReplicationConfig config, FailingStores stores, LinkFilter links) {
         this.config = config;
         this.time = new SystemTime("timers-" + config.self().id());
-        this.replication = new RaftReplication(config, stores, watch, time, time, links);
+        this.network = new PeerNetwork(config.dataDirectory(), config.timing(), config.limits(), links, time);
+        this.replication = new RaftReplication(config, stores, watch, time, time, network);
     }
 
     void start() throws ReplicationNotStarted {
+        network.listen(
+                new InetSocketAddress(member().raft().host(), member().raft().port()), this);
         replication.start(listener, this, this);
+    }
+
+    @Override
+    public Optional<HelloReply> hello(Hello hello) {
+        return Optional.empty();
+    }
+
+    @Override
+    public CompletionStage<AdminReply> administerHere(AdminRequest request) {
+        throw new UnsupportedOperationException("no commands are sent here");
     }
 
     public Member member() {
@@ -174,6 +195,7 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
     @Override
     public void close() {
         replication.close();
+        network.close();
         listener.closeMarks();
         time.close();
     }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.cluster.NodeId;
+import io.github.raftns.namesrv.cluster.Peer;
 import io.github.raftns.namesrv.command.StateDigest;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
@@ -23,10 +25,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Three nodes in one process, on real sockets and real disks, and the operations that tests need: stop, start, cut,
@@ -41,20 +48,26 @@ public final class ReplicaGroup implements AutoCloseable {
     private final ReplicationLimits limits;
     private final UUID cluster = UUID.randomUUID();
     private final List<Member> members = new ArrayList<>();
+    private final List<UUID> incarnations = new ArrayList<>();
+    private final Set<Peer> founders = new HashSet<>();
     private final List<FailingStores> stores = new ArrayList<>();
     private final Links links = new Links();
-    private final ElectionControl elections = new ElectionControl();
+    private final ElectionControl elections;
     private final TreeMap<Integer, Replica> running = new TreeMap<>();
 
     private ReplicaGroup(Path directory, int size, ReplicationLimits limits) {
         this.directory = directory;
         this.limits = limits;
+        this.elections =
+                new ElectionControl(member -> directory.resolve(member.id().value()));
         List<Integer> ports = FreePorts.take(2 * size);
         for (int i = 0; i < size; i++) {
             members.add(new Member(
                     new NodeId("n" + i),
                     new HostPort("127.0.0.1", ports.get(size + i)),
                     new HostPort("127.0.0.1", ports.get(i))));
+            incarnations.add(UUID.randomUUID());
+            founders.add(peer(i));
             stores.add(new FailingStores(RocksStore.opener(RocksSettings.defaults())));
         }
     }
@@ -82,32 +95,37 @@ public final class ReplicaGroup implements AutoCloseable {
         return group;
     }
 
-    ReplicationConfig config(int index, boolean joining) {
+    Peer peer(int index) {
+        return new Peer(members.get(index).id(), incarnations.get(index));
+    }
+
+    ReplicationConfig config(int index) {
         return new ReplicationConfig(
                 cluster,
                 members.get(index),
-                members,
-                joining,
+                incarnations.get(index),
+                founders.contains(peer(index)) ? founders : Set.of(),
+                Membership.NEWEST_FEATURE_LEVEL,
                 directory.resolve("n" + index),
                 ReplicationTiming.electing(ELECTION_TIMEOUT),
                 limits);
     }
 
     Replica start(int index) {
-        return start(index, false);
-    }
-
-    Replica start(int index, boolean joining) {
-        Replica replica = new Replica(config(index, joining), stores.get(index), links.of(members.get(index)));
+        Replica replica = new Replica(config(index), stores.get(index), links.of(members.get(index)));
         // a listening socket of the node that was stopped may linger for a moment
         await().atMost(STABLE).pollInterval(LOOK).untilAsserted(() -> assertThat(canBind(members.get(index)))
                 .isTrue());
         try {
             replica.start();
         } catch (ReplicationNotStarted failure) {
-            throw new AssertionError(failure);
+            replica.close();
+            throw new AssertionError(failure.getMessage(), failure);
         }
         running.put(index, replica);
+        Map<Peer, Member> peers =
+                IntStream.range(0, members.size()).boxed().collect(Collectors.toMap(this::peer, members::get));
+        running.values().forEach(node -> node.replication().announce(peers));
         return replica;
     }
 
@@ -129,6 +147,7 @@ public final class ReplicaGroup implements AutoCloseable {
 
     void wipe(int index) {
         Disk.deleteTree(directory.resolve("n" + index));
+        incarnations.set(index, UUID.randomUUID());
     }
 
     void cut(int one, int other) {

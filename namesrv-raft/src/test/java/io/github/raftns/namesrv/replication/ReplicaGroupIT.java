@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.cluster.NodeId;
+import io.github.raftns.namesrv.cluster.RaftConfiguration;
+import io.github.raftns.namesrv.command.ChangeMembership;
 import io.github.raftns.namesrv.command.ChangePermission;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ControllerRequest;
@@ -19,7 +22,6 @@ import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.namesrv.machine.StateMachine;
 import io.github.raftns.namesrv.machine.StateRows;
 import io.github.raftns.namesrv.read.ReadPolicy;
-import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.testing.BlackHole;
 import io.github.raftns.rpc.model.BrokerName;
@@ -27,7 +29,6 @@ import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
-import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.store.Disk;
 import io.github.raftns.store.StoreSnapshot;
 import io.github.raftns.store.checkpoint.StateDirectory;
@@ -38,6 +39,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -355,26 +357,31 @@ class ReplicaGroupIT {
     }
 
     @Test
-    void aWipedNodeComesBackThroughRemovalAndJoining() throws Exception {
+    void aWipedNodeReplacesItsFormerIncarnationInOneChange() throws Exception {
         try (ReplicaGroup group = ReplicaGroup.started(directory)) {
             Replica leader = group.leader();
             int lost = group.indexOf(group.others(leader).get(0));
             leader.applied(Brokers.register("before"));
-            leader.replication()
-                    .removeMember(group.member(lost), ReplicaGroup.STABLE)
-                    .toCompletableFuture()
-                    .get(20, TimeUnit.SECONDS);
             group.stop(lost);
             group.wipe(lost);
             leader.replication().snapshotNow().toCompletableFuture().get(20, TimeUnit.SECONDS);
             leader.applied(Brokers.register("between"));
             leader.replication().snapshotNow().toCompletableFuture().get(20, TimeUnit.SECONDS);
 
-            Replica fresh = group.start(lost, true);
-            leader.replication()
-                    .addMember(group.member(lost), ReplicaGroup.STABLE)
-                    .toCompletableFuture()
-                    .get(20, TimeUnit.SECONDS);
+            Replica fresh = group.start(lost);
+            RaftConfiguration target =
+                    RaftConfiguration.of(Set.of(group.peer(0), group.peer(1), group.peer(2)), Set.of());
+            // a change fails while the leader has no connection to the newcomer yet
+            await().atMost(ReplicaGroup.STABLE)
+                    .ignoreExceptionsMatching(failure -> failure.getCause() instanceof ConfigurationNotChanged)
+                    .untilAsserted(() -> leader.replication()
+                            .group()
+                            .reconfigure(target, () -> leader.replication()
+                                    .proposer()
+                                    .propose(new ChangeMembership(Membership.NONE)))
+                            .toCompletableFuture()
+                            .get(20, TimeUnit.SECONDS));
+            assertThat(leader.replication().group().configuration()).isEqualTo(target);
 
             Outcome word = leader.propose(Brokers.register("after"));
             group.awaitEqualAt(((Outcome.Applied) word).index());
@@ -657,7 +664,7 @@ class ReplicaGroupIT {
                     .get()
                     .asString()
                     .contains("another history")
-                    .contains("Keep its directory");
+                    .contains("Move its data directory away");
             assertThat(back.listener().applied().index()).isEqualTo(index);
         }
     }
@@ -674,14 +681,9 @@ class ReplicaGroupIT {
             group.stop(at);
             replaceState(victim.config().stateDirectory(), group.stores(at), index, new Term(99));
 
-            try (SystemTime time = new SystemTime("refused");
-                    RaftReplication refused =
-                            new RaftReplication(victim.config(), group.stores(at), victim.watch(), time, time)) {
-                assertThatThrownBy(() -> refused.start(victim.listener(), victim, victim))
-                        .isInstanceOf(ReplicationNotStarted.class)
-                        .hasMessageContaining("another history");
-                assertThat(victim.listener().failure()).isEmpty();
-            }
+            assertThatThrownBy(() -> group.start(at))
+                    .hasCauseInstanceOf(ReplicationNotStarted.class)
+                    .hasMessageContaining("another history");
 
             Disk.deleteTree(victim.config().stateDirectory());
             group.start(at); // the snapshot alone is as good as the state
@@ -695,29 +697,6 @@ class ReplicaGroupIT {
             var batch = new StateMachine(forged.current()).begin();
             batch.apply(index, term, Brokers.register("forged"));
             batch.commit();
-        }
-    }
-
-    @Test
-    void aTakenPortIsTheReasonWhyANodeDoesNotStart() {
-        try (ReplicaGroup group = ReplicaGroup.started(directory);
-                SystemTime time = new SystemTime("second")) {
-            Replica first = group.replica(0);
-            ReplicationConfig config = first.config();
-            ReplicationConfig second = new ReplicationConfig(
-                    config.cluster(),
-                    config.self(),
-                    config.members(),
-                    false,
-                    directory.resolve("second"),
-                    config.timing(),
-                    config.limits());
-            try (RaftReplication refused = new RaftReplication(second, group.stores(0), first.watch(), time, time)) {
-                assertThatThrownBy(() -> refused.start(first.listener(), first, first))
-                        .isInstanceOf(ReplicationNotStarted.class)
-                        .hasMessageContaining("n0");
-            }
-            assertThat(first.listener().failure()).isEmpty();
         }
     }
 

@@ -1,20 +1,21 @@
 package io.github.raftns.namesrv.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.cluster.NodeId;
+import io.github.raftns.namesrv.cluster.Peer;
+import io.github.raftns.namesrv.replication.config.PeerIds;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
-import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.replication.peer.PeerNodeOptions;
 import io.github.raftns.rpc.model.HostPort;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -26,44 +27,21 @@ class ReplicationConfigTest {
         return new Member(new NodeId(id), new HostPort("ns1", port + 1000), new HostPort("ns1", port));
     }
 
-    private static ReplicationConfig config(Member self, List<Member> members, boolean joining) {
+    private static ReplicationConfig config() {
         return new ReplicationConfig(
-                CLUSTER, self, members, joining, Path.of("data"), ReplicationTiming.DEFAULT, ReplicationLimits.DEFAULT);
-    }
-
-    @Test
-    void theNodeMustBeAMemberAndMembersMustDiffer() {
-        Member one = member("a", 1);
-        assertThatThrownBy(() -> config(one, List.of(member("b", 2)), false))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("not among");
-        assertThatThrownBy(() -> config(one, List.of(one, member("a", 2)), false))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("one id");
-        assertThatThrownBy(() -> config(one, List.of(one, member("b", 1)), false))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("Raft address");
-    }
-
-    @Test
-    void aSlowConnectIsRefusedSinceItHoldsElectionsUp() {
-        assertThatThrownBy(() -> new ReplicationTiming(
-                        Duration.ofSeconds(1),
-                        Duration.ofMillis(500),
-                        Duration.ofMillis(201),
-                        Duration.ofSeconds(3),
-                        Duration.ofSeconds(5),
-                        Duration.ofSeconds(2),
-                        Duration.ofMinutes(20)))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("fifth");
+                CLUSTER,
+                member("a", 1),
+                UUID.randomUUID(),
+                Set.of(),
+                Membership.NEWEST_FEATURE_LEVEL,
+                Path.of("data"),
+                ReplicationTiming.DEFAULT,
+                ReplicationLimits.DEFAULT);
     }
 
     @Test
     void theDefaultsAreThoseThatWereMeasured() {
-        Member self = member("a", 1);
-        PeerNodeOptions options =
-                NodeOptionsWriter.write(config(self, List.of(self, member("b", 2)), false), null, LinkFilter.OPEN);
+        PeerNodeOptions options = NodeOptionsWriter.write(config(), null, null);
         assertThat(options.getElectionTimeoutMs()).isEqualTo(1_000);
         assertThat(options.getRaftOptions().getMaxElectionDelayMs()).isEqualTo(500);
         assertThat(options.getRpcConnectTimeoutMs()).isEqualTo(200);
@@ -76,16 +54,15 @@ class ReplicationConfigTest {
         assertThat(options.getRaftOptions().getReadOnlyOptions()).isEqualTo(ReadOnlyOption.ReadOnlySafe);
         assertThat(options.getRaftOptions().getMaxLogsInMemoryBytes()).isEqualTo(256L << 20);
         assertThat(options.getSnapshotIntervalSecs()).isEqualTo(1_200);
-        assertThat(options.getInitialConf().toString()).isEqualTo("ns1:1,ns1:2");
-        assertThat(config(self, List.of(self), false).group()).isEqualTo("raftns-" + CLUSTER);
+        assertThat(options.getInitialConf().isEmpty()).isTrue();
+        assertThat(config().group()).isEqualTo("raftns-" + CLUSTER);
     }
 
     @Test
-    void aJoiningNodeBringsNoConfiguration() {
-        Member self = member("a", 1);
-        assertThat(NodeOptionsWriter.write(config(self, List.of(self), true), null, LinkFilter.OPEN)
-                        .getInitialConf()
-                        .isEmpty())
-                .isTrue();
+    void aPeerIdSurvivesJRaftsTextFormWhateverTheNodeIdHolds() {
+        Peer peer = new Peer(new NodeId("ns_0.a-b"), UUID.randomUUID());
+
+        assertThat(PeerIds.peerOf(PeerId.parsePeer(PeerIds.of(peer).toString()).getEndpoint()))
+                .isEqualTo(peer);
     }
 }

@@ -163,6 +163,11 @@ final class Channel implements Peer {
     }
 
     @Override
+    public boolean isLoopback() {
+        return false;
+    }
+
+    @Override
     public String remoteAddress() {
         return "10.1.0." + broker.place() + ":" + id;
     }

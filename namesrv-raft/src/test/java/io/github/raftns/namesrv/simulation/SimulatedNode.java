@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.admission.AdmissionLimits;
+import io.github.raftns.namesrv.cluster.History;
 import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.AppliedPoint;
@@ -67,6 +68,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -323,12 +325,15 @@ final class SimulatedNode {
         PauseDetector pauses = new PauseDetector(time);
         router = HandlerWiring.createRouter(
                 new HandlerDependencies(
-                        new NodeInfo("simulated", member(), number, "1", members),
+                        new NodeInfo("simulated", History.first(new UUID(0, 1)), member(), number, "1", members),
                         new NoConfiguration(),
                         views,
                         leadership,
                         this::leaderAge,
-                        () -> new NodeCondition(true, List.of()),
+                        () -> new NodeCondition(true, List.of(), List.of()),
+                        (request, fromLoopback) -> {
+                            throw new AssertionError("no cluster command is sent here");
+                        },
                         submitter,
                         barrier,
                         liveness,

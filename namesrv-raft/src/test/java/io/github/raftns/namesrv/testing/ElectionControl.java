@@ -7,10 +7,12 @@ import com.alipay.sofa.jraft.option.ReplicatorOptions;
 import com.alipay.sofa.jraft.util.ThreadId;
 import io.github.raftns.namesrv.cluster.Member;
 import java.lang.reflect.Field;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Decides when the Raft nodes of a test may hold an election, by reaching into JRaft in this JVM.
@@ -28,7 +30,13 @@ public final class ElectionControl {
     /** The configured election timeouts of the members that are pinned. */
     private final Map<Member, Integer> configuredMillis = new HashMap<>();
 
+    private final Function<Member, Path> directory;
     private boolean faultSincePin;
+
+    /** @param directory gives a member's data directory, by which its JRaft node is found */
+    public ElectionControl(Function<Member, Path> directory) {
+        this.directory = directory;
+    }
 
     /** Makes these running members put up with ten seconds of silence. The heartbeat interval does not change. */
     public synchronized void pin(List<Member> members) {
@@ -81,10 +89,14 @@ public final class ElectionControl {
         }
     }
 
-    private static Optional<NodeImpl> find(Member member) {
+    private Optional<NodeImpl> find(Member member) {
         return NodeManager.getInstance().getAllNodes().stream()
-                .filter(node ->
-                        node.getNodeId().getPeerId().getPort() == member.raft().port())
+                .filter(node -> directory
+                        .apply(member)
+                        .resolve("raft")
+                        .resolve("log")
+                        .toString()
+                        .equals(node.getOptions().getLogUri()))
                 .map(NodeImpl.class::cast)
                 .findFirst();
     }

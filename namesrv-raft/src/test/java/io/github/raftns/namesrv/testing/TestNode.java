@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.admission.AdmissionLimits;
+import io.github.raftns.namesrv.cluster.History;
 import io.github.raftns.namesrv.controller.Controller;
 import io.github.raftns.namesrv.controller.ControllerLimits;
 import io.github.raftns.namesrv.forwarding.SubmitLimits;
@@ -21,6 +22,7 @@ import io.github.raftns.namesrv.liveness.LivenessService;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.node.ViewBrokerDirectory;
 import io.github.raftns.namesrv.read.StateAudit;
+import io.github.raftns.namesrv.request.ClusterAdministration;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.watch.WatchLimits;
@@ -36,12 +38,15 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * Runs node n1 as the leader, with the real handlers, controller, state machine, view and liveness, on manual time and
  * without a network.
  */
 public final class TestNode {
+    public static final History HISTORY = History.first(new UUID(0, 1));
+
     /** Ordinal of RocketMQ 5.3.3. */
     private static final int VERSION = 479;
 
@@ -63,7 +68,10 @@ public final class TestNode {
     final Audit audit = new Audit();
     final ScriptedConfiguration configuration = new ScriptedConfiguration();
     public long leaderAgeMillis;
-    public NodeCondition condition = new NodeCondition(true, List.of());
+    public ClusterAdministration admin = (request, fromLoopback) -> {
+        throw new AssertionError("no cluster command is expected");
+    };
+    public NodeCondition condition = new NodeCondition(true, List.of(), List.of());
     public RuntimeException leaderAgeFault; // thrown once
     public Runnable beforeLeaderAge = () -> {}; // run once
 
@@ -109,12 +117,13 @@ public final class TestNode {
                         Nodes.N1.id(), leadership, controller, forwarder, barrier, time, time, workers, metrics),
                 SubmitLimits.DEFAULT);
         HandlerDependencies dependencies = new HandlerDependencies(
-                new NodeInfo("test", Nodes.N1, 42, "1.0", List.of(Nodes.N1, Nodes.N2, Nodes.N3)),
+                new NodeInfo("test", HISTORY, Nodes.N1, 42, "1.0", List.of(Nodes.N1, Nodes.N2, Nodes.N3)),
                 configuration,
                 log.window(),
                 leadership,
                 this::leaderAge,
                 () -> condition,
+                (request, fromLoopback) -> admin.handle(request, fromLoopback),
                 submitter,
                 barrier,
                 activity,

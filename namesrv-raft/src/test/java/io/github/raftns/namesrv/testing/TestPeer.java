@@ -36,6 +36,11 @@ public final class TestPeer implements Peer {
     }
 
     @Override
+    public boolean isLoopback() {
+        return false;
+    }
+
+    @Override
     public String remoteAddress() {
         return "127.0.0.1:50000";
     }

@@ -230,6 +230,11 @@ final class Watcher implements Peer {
     }
 
     @Override
+    public boolean isLoopback() {
+        return false;
+    }
+
+    @Override
     public String remoteAddress() {
         return "watcher-" + id;
     }

@@ -15,6 +15,9 @@ public interface Peer {
      */
     String remoteAddress();
 
+    /** Returns whether the socket itself comes from a loopback address, and no PROXY header named another peer. */
+    boolean isLoopback();
+
     /** What the handler attached, or null. Event loop of this peer only. */
     Object attachment();
 

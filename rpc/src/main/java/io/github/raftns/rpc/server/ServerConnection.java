@@ -18,6 +18,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -107,6 +108,13 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     @Override
     public String remoteAddress() {
         return remoteAddress;
+    }
+
+    @Override
+    public boolean isLoopback() {
+        return remoteAddress.equals(socketAddress)
+                && channel.remoteAddress() instanceof InetSocketAddress socket
+                && socket.getAddress().isLoopbackAddress();
     }
 
     @Override

@@ -9,12 +9,14 @@ import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import io.github.raftns.namesrv.command.ChangeMembership;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.CommandCodec;
 import io.github.raftns.namesrv.command.MarkState;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.machine.AppliedBatch;
 import io.github.raftns.namesrv.machine.Batch;
+import io.github.raftns.namesrv.machine.StateFault;
 import io.github.raftns.namesrv.metrics.WatchedSection;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.rpc.model.LogIndex;
@@ -44,6 +46,7 @@ public final class ApplyLoop extends StateMachineAdapter {
     private final LeadershipEvents leadership;
     private final FaultReporter faults;
     private final ReplicationLimits limits;
+    private final int supportedLevel;
     private final WatchedSection section;
     private final LongAdder appliedBytes = new LongAdder(); // read by any thread
 
@@ -56,6 +59,7 @@ public final class ApplyLoop extends StateMachineAdapter {
             LeadershipEvents leadership,
             FaultReporter faults,
             ReplicationLimits limits,
+            int supportedLevel,
             WatchedSection section) {
         this.state = state;
         this.history = history;
@@ -64,6 +68,7 @@ public final class ApplyLoop extends StateMachineAdapter {
         this.leadership = leadership;
         this.faults = faults;
         this.limits = limits;
+        this.supportedLevel = supportedLevel;
         this.section = section;
     }
 
@@ -128,6 +133,11 @@ public final class ApplyLoop extends StateMachineAdapter {
             return; // it has a proposal only if JRaft delivers it twice; the outcome is then no longer known
         }
         Command command = CommandCodec.decode(entries.getData());
+        if (command instanceof ChangeMembership change && change.next().featureLevel() > supportedLevel) {
+            throw new StateFault(
+                    "the cluster has moved to feature level " + change.next().featureLevel()
+                            + ", but this release supports only level " + supportedLevel + "; upgrade this node");
+        }
         progress.applied(batch.apply(index, new Term(entries.getTerm()), command), command instanceof MarkState);
     }
 

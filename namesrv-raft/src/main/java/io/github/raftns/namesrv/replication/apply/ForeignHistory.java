@@ -8,9 +8,7 @@ final class ForeignHistory extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     ForeignHistory(String what) {
-        super(what
-                + ": this node holds the state of another history. Keep its directory, run on the other nodes,"
-                + " and do not start this one on an empty directory: it would have forgotten its votes"
-                + " (see docs/operations/recovery.md)");
+        super(what + ": this node holds the state of another history. Move its data directory away and start it again;"
+                + " it then rejoins by itself (see docs/operations/recovery.md)");
     }
 }

@@ -2,40 +2,60 @@ package io.github.raftns.namesrv.replication.apply;
 
 import com.alipay.sofa.jraft.entity.PeerId;
 import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.Peer;
 import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.replication.config.Peers;
+import io.github.raftns.namesrv.replication.config.PeerAddresses;
+import io.github.raftns.namesrv.replication.config.PeerIds;
 import io.github.raftns.rpc.model.Term;
 import java.util.Optional;
 
 /**
- * Publishes JRaft's leader changes to the {@link LeadershipWatch}. Only the apply thread calls it, so the changes are
- * published in order.
+ * Publishes JRaft's leader changes to the {@link LeadershipWatch}, in order. The apply thread reports the changes, and
+ * any thread may {@link #refresh} them.
  */
 public final class LeadershipEvents {
     private final LeadershipWatch watch;
-    private final Peers peers;
+    private final PeerAddresses addresses;
     private final Member self;
     private Term term = Term.NONE;
+    private boolean leading;
+    private boolean learner;
+    private Optional<Peer> followed = Optional.empty();
 
-    public LeadershipEvents(LeadershipWatch watch, Peers peers, Member self) {
+    public LeadershipEvents(LeadershipWatch watch, PeerAddresses addresses, Member self) {
         this.watch = watch;
-        this.peers = peers;
+        this.addresses = addresses;
         this.self = self;
     }
 
-    void leading(Term now) {
-        term = now;
-        watch.publish(new Leadership(Leadership.Role.LEADER, term, Optional.of(self)));
+    synchronized void leading(Term now) {
+        change(now, true, Optional.empty());
     }
 
-    /** A leader that is not in the configuration counts as no leader, since nothing can be sent to it. */
-    void following(PeerId leader, Term now) {
-        term = now;
-        watch.publish(new Leadership(Leadership.Role.FOLLOWER, term, peers.memberOf(leader)));
+    synchronized void following(PeerId leader, Term now) {
+        change(now, false, Optional.of(PeerIds.peerOf(leader.getEndpoint())));
     }
 
-    void lost() {
-        watch.publish(new Leadership(Leadership.Role.FOLLOWER, term, Optional.empty()));
+    synchronized void lost() {
+        change(term, false, Optional.empty());
+    }
+
+    /** Publishes again, because the leader's address or this node's role may have changed. */
+    public synchronized void refresh(boolean isLearner) {
+        learner = isLearner;
+        change(term, leading, followed);
+    }
+
+    /** A leader whose address is not known yet counts as no leader, since nothing can be sent to it. */
+    private void change(Term now, boolean leads, Optional<Peer> leader) {
+        term = now;
+        leading = leads;
+        followed = leader;
+        Leadership.Role otherwise = learner ? Leadership.Role.LEARNER : Leadership.Role.FOLLOWER;
+        watch.publish(
+                leads
+                        ? new Leadership(Leadership.Role.LEADER, term, Optional.of(self))
+                        : new Leadership(otherwise, term, leader.flatMap(addresses::of)));
     }
 }

@@ -1,54 +1,48 @@
 package io.github.raftns.namesrv.replication.config;
 
 import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.Peer;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 
 /**
  * Describes this node's place in its Raft group.
  *
- * @param cluster part of the Raft group's name, so that nodes of two clusters never vote together
- * @param self this node
- * @param members all nodes, this one included
- * @param joining true for a node with an empty directory that is to be added to a running group: it starts without a
- *     configuration and gets it from the leader. A founder that lost its directory has forgotten its votes and must
- *     join too.
+ * @param historyId names the Raft group, so that nodes of two histories never vote together
+ * @param incarnation of the data directory
+ * @param initialVoters used only while the log is empty. A node always passes none, because it has its configuration
+ *     from founding or gets it from the leader
+ * @param supportedLevel the newest feature level whose entries this node may apply
  * @param dataDirectory holds {@code raft/log}, {@code raft/meta}, {@code raft/snapshot} and {@code state}, on one file
  *     system
  */
 public record ReplicationConfig(
-        UUID cluster,
+        UUID historyId,
         Member self,
-        List<Member> members,
-        boolean joining,
+        UUID incarnation,
+        Set<Peer> initialVoters,
+        int supportedLevel,
         Path dataDirectory,
         ReplicationTiming timing,
         ReplicationLimits limits) {
-    /**
-     * @throws IllegalArgumentException when this node is not among the members, or an id or Raft address is there twice
-     */
     public ReplicationConfig {
-        Objects.requireNonNull(cluster, "cluster");
+        Objects.requireNonNull(historyId, "historyId");
         Objects.requireNonNull(self, "self");
+        Objects.requireNonNull(incarnation, "incarnation");
         Objects.requireNonNull(dataDirectory, "dataDirectory");
         Objects.requireNonNull(timing, "timing");
         Objects.requireNonNull(limits, "limits");
-        members = List.copyOf(members);
-        if (!members.contains(self)) {
-            throw new IllegalArgumentException("node " + self.id() + " is not among the members");
-        }
-        if (members.stream().map(Member::id).distinct().count() < members.size()) {
-            throw new IllegalArgumentException("two members have one id");
-        }
-        if (members.stream().map(Member::raft).distinct().count() < members.size()) {
-            throw new IllegalArgumentException("two members have one Raft address");
-        }
+        initialVoters = Set.copyOf(initialVoters);
+    }
+
+    public Peer peer() {
+        return new Peer(self.id(), incarnation);
     }
 
     public String group() {
-        return "raftns-" + cluster;
+        return PeerIds.group(historyId);
     }
 
     public Path logDirectory() {

@@ -7,8 +7,7 @@ import java.time.Duration;
  *
  * @param electionTimeout silence of the leader after which a follower stands for election
  * @param electionDelayMax the random part on top of it
- * @param connectTimeout of a connection to a peer; JRaft connects under its write lock, so it must be a fraction of the
- *     election timeout, or one unreachable host delays elections by minutes
+ * @param connectTimeout how long a forwarded write or a liveness message waits for a connection
  * @param rpcTimeout of a message to a peer
  * @param proposalTimeout after which the outcome of a proposal is reported as unknown
  * @param stallTimeout how long one write of the log, or the applying of one entry, may take a leader while proposals
@@ -34,10 +33,6 @@ public record ReplicationTiming(
         positive("proposalTimeout", proposalTimeout);
         positive("stallTimeout", stallTimeout);
         positive("snapshotInterval", snapshotInterval);
-        if (connectTimeout.multipliedBy(5).compareTo(electionTimeout) > 0) {
-            throw new IllegalArgumentException(
-                    "connectTimeout " + connectTimeout + " is more than a fifth of electionTimeout " + electionTimeout);
-        }
         if (snapshotInterval.toSeconds() < 1) {
             throw new IllegalArgumentException("snapshotInterval " + snapshotInterval + " is less than a second");
         }

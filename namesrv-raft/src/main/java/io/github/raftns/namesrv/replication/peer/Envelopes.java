@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Lists the only classes that may travel between nodes as Hessian: three requests and their replies, matched by exact
+ * Lists the only classes that may travel between nodes as Hessian: four requests and their replies, matched by exact
  * name. The names are sent on the wire, so nodes cannot talk to each other across a rename or a move of one of these
  * classes. Any thread.
  */
@@ -15,7 +15,9 @@ final class Envelopes {
             HeartbeatReportRequest.class,
             HeartbeatReportReply.class,
             LivenessQueryRequest.class,
-            LivenessQueryReply.class);
+            LivenessQueryReply.class,
+            LifecycleRequest.class,
+            LifecycleReply.class);
 
     private Envelopes() {}
 

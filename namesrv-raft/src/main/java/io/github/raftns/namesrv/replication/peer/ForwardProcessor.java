@@ -5,8 +5,10 @@ import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.OutcomeCodec;
 import io.github.raftns.namesrv.leadership.ControllerApi;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,17 +19,18 @@ import org.slf4j.LoggerFactory;
 final class ForwardProcessor extends PeerProcessor<ForwardRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(ForwardProcessor.class);
 
-    private final ControllerApi controller;
+    private final Supplier<Optional<ReplicaHandlers>> replica;
 
-    ForwardProcessor(String clusterId, ControllerApi controller, Executor workers) {
-        super(ForwardRequest.class, ForwardReply::new, clusterId, workers);
-        this.controller = controller;
+    ForwardProcessor(Supplier<Optional<ReplicaHandlers>> replica, Executor workers) {
+        super(ForwardRequest.class, ForwardReply::new, workers);
+        this.replica = replica;
     }
 
     @Override
-    CompletionStage<byte[]> answer(byte[] content) {
-        return controller
-                .handle(ControllerRequestCodec.decode(ByteBuffer.wrap(content)))
+    CompletionStage<byte[]> answer(ForwardRequest request) {
+        return addressee(request, replica)
+                .controller()
+                .handle(ControllerRequestCodec.decode(ByteBuffer.wrap(request.content())))
                 .exceptionally(ForwardProcessor::failed)
                 .thenApply(OutcomeCodec::encode);
     }

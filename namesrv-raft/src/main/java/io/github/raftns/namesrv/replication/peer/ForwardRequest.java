@@ -7,7 +7,7 @@ final class ForwardRequest extends PeerRequest {
     /** For Hessian alone, which fills the fields. */
     private ForwardRequest() {}
 
-    ForwardRequest(String clusterId, byte[] content) {
-        super(clusterId, content);
+    ForwardRequest(String historyId, byte[] content) {
+        super(historyId, content);
     }
 }

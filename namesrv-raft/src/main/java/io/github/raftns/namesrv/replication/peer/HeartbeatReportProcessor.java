@@ -1,23 +1,26 @@
 package io.github.raftns.namesrv.replication.peer;
 
 import io.github.raftns.namesrv.leadership.ControllerApi;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /** Passes a follower's heartbeat report to the {@link ControllerApi} and returns its result. */
 final class HeartbeatReportProcessor extends PeerProcessor<HeartbeatReportRequest> {
-    private final ControllerApi controller;
+    private final Supplier<Optional<ReplicaHandlers>> replica;
 
     /** @param workers separate from those of forwarded writes, so that no write delays a report */
-    HeartbeatReportProcessor(String clusterId, ControllerApi controller, Executor workers) {
-        super(HeartbeatReportRequest.class, HeartbeatReportReply::new, clusterId, workers);
-        this.controller = controller;
+    HeartbeatReportProcessor(Supplier<Optional<ReplicaHandlers>> replica, Executor workers) {
+        super(HeartbeatReportRequest.class, HeartbeatReportReply::new, workers);
+        this.replica = replica;
     }
 
     @Override
-    CompletionStage<byte[]> answer(byte[] content) {
-        return CompletableFuture.completedStage(
-                HeartbeatReportCodec.encode(controller.handleReport(HeartbeatReportCodec.decodeReport(content))));
+    CompletionStage<byte[]> answer(HeartbeatReportRequest request) {
+        return CompletableFuture.completedStage(HeartbeatReportCodec.encode(addressee(request, replica)
+                .controller()
+                .handleReport(HeartbeatReportCodec.decodeReport(request.content()))));
     }
 }

@@ -7,7 +7,7 @@ final class HeartbeatReportRequest extends PeerRequest {
     /** For Hessian alone, which fills the fields. */
     private HeartbeatReportRequest() {}
 
-    HeartbeatReportRequest(String clusterId, byte[] content) {
-        super(clusterId, content);
+    HeartbeatReportRequest(String historyId, byte[] content) {
+        super(historyId, content);
     }
 }

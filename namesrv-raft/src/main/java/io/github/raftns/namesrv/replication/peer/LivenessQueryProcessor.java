@@ -1,23 +1,28 @@
 package io.github.raftns.namesrv.replication.peer;
 
 import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Passes the leader's liveness query to this node's {@link LivenessQueryHandler}, and sends the reply when it is ready.
  */
 final class LivenessQueryProcessor extends PeerProcessor<LivenessQueryRequest> {
-    private final LivenessQueryHandler queryHandler;
+    private final Supplier<Optional<ReplicaHandlers>> replica;
 
     /** @param workers separate from those of forwarded writes, so that no write delays a reply */
-    LivenessQueryProcessor(String clusterId, LivenessQueryHandler queryHandler, Executor workers) {
-        super(LivenessQueryRequest.class, LivenessQueryReply::new, clusterId, workers);
-        this.queryHandler = queryHandler;
+    LivenessQueryProcessor(Supplier<Optional<ReplicaHandlers>> replica, Executor workers) {
+        super(LivenessQueryRequest.class, LivenessQueryReply::new, workers);
+        this.replica = replica;
     }
 
     @Override
-    CompletionStage<byte[]> answer(byte[] content) {
-        return queryHandler.handleQuery(LivenessQueryCodec.decodeQuery(content)).thenApply(LivenessQueryCodec::encode);
+    CompletionStage<byte[]> answer(LivenessQueryRequest request) {
+        return addressee(request, replica)
+                .queries()
+                .handleQuery(LivenessQueryCodec.decodeQuery(request.content()))
+                .thenApply(LivenessQueryCodec::encode);
     }
 }

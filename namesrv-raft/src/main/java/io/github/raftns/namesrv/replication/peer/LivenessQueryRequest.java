@@ -7,7 +7,7 @@ final class LivenessQueryRequest extends PeerRequest {
     /** For Hessian alone, which fills the fields. */
     private LivenessQueryRequest() {}
 
-    LivenessQueryRequest(String clusterId, byte[] content) {
-        super(clusterId, content);
+    LivenessQueryRequest(String historyId, byte[] content) {
+        super(historyId, content);
     }
 }

@@ -13,28 +13,44 @@ import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.github.raftns.rpc.model.HostPort;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends this node's requests to its peers through bolt's client, subject to the node's {@link LinkFilter}. Over a cut
- * link nothing is sent and no answer arrives. Any thread.
+ * Sends this node's requests to its peers through bolt's client. JRaft calls it while it holds its lock for an election,
+ * so it never waits for a name or a connection: without one a call fails at once, and a dial begins in the background.
+ * Over a link that the {@link LinkFilter} has cut, nothing is sent and no answer arrives. Any thread.
  */
 final class PeerClient implements RpcClient {
     private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
 
     private final BoltRpcClient bolt;
+    private final Function<Endpoint, Optional<HostPort>> addresses;
+    private final AddressResolver resolver;
     private final LinkFilter links;
 
-    PeerClient(BoltRpcClient bolt, LinkFilter links) {
-        this.bolt = bolt;
+    /** @param addresses gives the Raft address for an endpoint, which may be the name of a peer */
+    PeerClient(
+            com.alipay.remoting.rpc.RpcClient client,
+            Function<Endpoint, Optional<HostPort>> addresses,
+            AddressResolver resolver,
+            LinkFilter links) {
+        this.bolt = new BoltRpcClient(client);
+        this.addresses = addresses;
+        this.resolver = resolver;
         this.links = links;
     }
 
+    /** Ignores the options: bolt must not redial by itself, as it would go on dialling an address that a peer has left. */
     @Override
     public boolean init(RpcOptions options) {
-        return bolt.init(options);
+        RpcOptions own = new RpcOptions();
+        own.setEnableBoltReconnect(false);
+        return bolt.init(own);
     }
 
     @Override
@@ -49,46 +65,64 @@ final class PeerClient implements RpcClient {
 
     @Override
     public boolean checkConnection(Endpoint peer, boolean createIfAbsent) {
-        if (!open(peer)) {
-            return false;
-        }
-        forgetDeadPool(peer);
-        return bolt.checkConnection(peer, createIfAbsent);
+        return connection(peer, createIfAbsent).isPresent();
+    }
+
+    private Optional<Endpoint> connection(Endpoint peer, boolean dial) {
+        return address(peer).flatMap(resolver::now).filter(socket -> {
+            forgetDeadPool(socket);
+            return bolt.checkConnection(socket, dial);
+        });
+    }
+
+    private Optional<HostPort> address(Endpoint peer) {
+        return addresses.apply(peer).filter(address -> links.open(address.toString()));
     }
 
     /**
      * A connection that ends while bolt 1.6.12 is still making it is put into the peer's pool afterwards, and as long
      * as there is a pool nobody dials: for ten minutes, until it expires. Whoever needs a peer checks first.
      */
-    private void forgetDeadPool(Endpoint peer) {
+    private void forgetDeadPool(Endpoint socket) {
         var pools = ((DefaultConnectionManager) bolt.getRpcClient().getConnectionManager()).getConnPools();
-        var making = pools.get(peer.toString());
+        var making = pools.get(socket.toString());
         ConnectionPool pool =
                 making != null && making.isDone() ? FutureTaskUtil.getFutureTaskResult(making, LOG) : null;
         if (pool != null && pool.isAsyncCreationDone() && pool.getAll().stream().noneMatch(Connection::isFine)) {
-            pools.remove(peer.toString(), making); // not one that has taken its place meanwhile
+            pools.remove(socket.toString(), making); // not one that has taken its place meanwhile
         }
     }
 
     @Override
     public void closeConnection(Endpoint peer) {
-        bolt.closeConnection(peer);
+        addresses.apply(peer).flatMap(resolver::now).ifPresent(bolt::closeConnection);
     }
 
+    /** Does nothing, as bolt's events name addresses and not peers. A leader retries its replicators by a timer too. */
     @Override
-    public void registerConnectEventListener(ReplicatorGroup replicators) {
-        bolt.registerConnectEventListener(replicators);
-    }
+    public void registerConnectEventListener(ReplicatorGroup replicators) {}
 
     @Override
     public Object invokeSync(Endpoint peer, Object request, InvokeContext context, long timeoutMs)
             throws InterruptedException, RemotingException {
-        if (!open(peer)) {
-            throw cut(peer);
+        return invoke(peer, connection(peer, true).orElseThrow(() -> notConnected(peer)), request, context, timeoutMs);
+    }
+
+    /** Dials on the calling thread if there is no connection, so that a refused one ends the call at once. */
+    Object dialAndInvoke(Endpoint peer, Endpoint socket, Object request, long timeoutMs)
+            throws InterruptedException, RemotingException {
+        if (address(peer).isEmpty()) {
+            throw notConnected(peer);
         }
-        Object answer = bolt.invokeSync(peer, request, context, timeoutMs);
-        if (!open(peer)) {
-            throw cut(peer);
+        forgetDeadPool(socket);
+        return invoke(peer, socket, request, null, timeoutMs);
+    }
+
+    private Object invoke(Endpoint peer, Endpoint socket, Object request, InvokeContext context, long timeoutMs)
+            throws InterruptedException, RemotingException {
+        Object answer = bolt.invokeSync(socket, request, context, timeoutMs);
+        if (address(peer).isEmpty()) {
+            throw notConnected(peer);
         }
         if (answer instanceof Throwable failure) {
             throw new RemotingException(failure);
@@ -100,18 +134,12 @@ final class PeerClient implements RpcClient {
     public void invokeAsync(
             Endpoint peer, Object request, InvokeContext context, InvokeCallback callback, long timeoutMs)
             throws InterruptedException, RemotingException {
-        if (!open(peer)) {
-            throw cut(peer);
-        }
-        bolt.invokeAsync(peer, request, context, new LinkedCallback(peer, callback), timeoutMs);
+        Endpoint socket = connection(peer, true).orElseThrow(() -> notConnected(peer));
+        bolt.invokeAsync(socket, request, context, new LinkedCallback(peer, callback), timeoutMs);
     }
 
-    private boolean open(Endpoint peer) {
-        return links.open(peer.toString());
-    }
-
-    private static InvokeTimeoutException cut(Endpoint peer) {
-        return new InvokeTimeoutException("no link to " + peer);
+    private static InvokeTimeoutException notConnected(Endpoint peer) {
+        return new InvokeTimeoutException("no connection to " + peer);
     }
 
     /** Loses an answer that arrives over a link cut meanwhile; an answer that is none is a failure. */
@@ -126,8 +154,8 @@ final class PeerClient implements RpcClient {
 
         @Override
         public void complete(Object result, Throwable failure) {
-            if (failure == null && !open(peer)) {
-                callback.complete(null, cut(peer));
+            if (failure == null && address(peer).isEmpty()) {
+                callback.complete(null, notConnected(peer));
             } else if (result instanceof Throwable refused) {
                 callback.complete(null, refused);
             } else {

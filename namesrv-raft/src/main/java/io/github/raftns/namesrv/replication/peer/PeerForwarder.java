@@ -17,7 +17,6 @@ import io.github.raftns.namesrv.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessReply;
-import io.github.raftns.namesrv.replication.config.Peers;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.rpc.time.Timers;
 import java.nio.ByteBuffer;
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends forwarded writes and heartbeat reports to the leader, and liveness queries to other nodes, over the Raft port.
- * Sending runs on threads of its own, since bolt blocks its caller when it has no connection. Nothing is sent before a
+ * Sending runs on threads of its own, since it serializes whole registrations. Nothing is sent before a
  * connection exists, so that "not sent" is certain. Thread-safe.
  */
 public final class PeerForwarder implements Forwarder, AutoCloseable {
@@ -44,7 +43,7 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
     private static final int ENVELOPE_BYTES_MAX = 64 << 10; // three bytes a chunk of 32 KiB, names, header
 
     private final RpcClient client;
-    private final String clusterId;
+    private final String historyId;
     private final int frameBytesMax;
     private final Duration connectTimeout;
     private final ExecutorService senders;
@@ -59,7 +58,7 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
     public PeerForwarder(
             RpcClient client, ReplicationConfig config, Executor completion, Timers timers, LeaderContact contact) {
         this.client = client;
-        this.clusterId = config.cluster().toString();
+        this.historyId = config.historyId().toString();
         this.frameBytesMax = config.limits().frameBytesMax();
         this.connectTimeout = config.timing().connectTimeout();
         this.senders = ThreadPools.bounded("forward", SENDERS, config.limits().forwardsInFlightMax());
@@ -84,8 +83,8 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
         if (!free.tryAcquire()) {
             return CompletableFuture.completedFuture(new Outcome.Overloaded("forwards in flight"));
         }
-        ForwardRequest request = new ForwardRequest(clusterId, bytes);
-        Sending sending = new Sending(writeQueue, Peers.endpointOf(leader), request, timeout) {
+        ForwardRequest request = new ForwardRequest(historyId, bytes);
+        Sending sending = new Sending(writeQueue, PeerNetwork.endpointOf(leader.raft()), request, timeout) {
             @Override
             void answered(Object reply) {
                 outcome.complete(outcomeIn(reply));
@@ -113,8 +112,8 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
         long sent = contact.now();
         LivenessCall<HeartbeatReportResult> call =
                 new LivenessCall<>(
-                        Peers.endpointOf(leader),
-                        new HeartbeatReportRequest(clusterId, HeartbeatReportCodec.encode(report)),
+                        PeerNetwork.endpointOf(leader.raft()),
+                        new HeartbeatReportRequest(historyId, HeartbeatReportCodec.encode(report)),
                         timeout,
                         HeartbeatReportReply.class,
                         HeartbeatReportResult.NOT_ACCEPTED) {
@@ -134,8 +133,8 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
     public CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout) {
         LivenessCall<Optional<LivenessReply>> call =
                 new LivenessCall<>(
-                        Peers.endpointOf(member),
-                        new LivenessQueryRequest(clusterId, LivenessQueryCodec.encode(query)),
+                        PeerNetwork.endpointOf(member.raft()),
+                        new LivenessQueryRequest(historyId, LivenessQueryCodec.encode(query)),
                         timeout,
                         LivenessQueryReply.class,
                         Optional.empty()) {

@@ -1,25 +1,17 @@
 package io.github.raftns.namesrv.replication.peer;
 
 import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.rpc.RpcClient;
 
-/**
- * Extends JRaft's node options with what the process-wide {@link PeerRpcFactory} must know about this node. Written
- * once, before the node starts.
- */
+/** Extends JRaft's node options with the client that the process-wide {@link PeerRpcFactory} must give this node. */
 public final class PeerNodeOptions extends NodeOptions {
-    private final LinkFilter links;
-    private final int frameBytesMax;
+    private final RpcClient client;
 
-    public PeerNodeOptions(LinkFilter links, int frameBytesMax) {
-        this.links = links;
-        this.frameBytesMax = frameBytesMax;
+    public PeerNodeOptions(RpcClient client) {
+        this.client = client;
     }
 
-    LinkFilter links() {
-        return links;
-    }
-
-    int frameBytesMax() {
-        return frameBytesMax;
+    RpcClient client() {
+        return client;
     }
 }

@@ -4,14 +4,16 @@ import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import io.github.raftns.namesrv.command.CommandFormatException;
 import io.github.raftns.rpc.model.Printable;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles one kind of request from the other nodes. A request that is from another cluster, has no content or cannot be
+ * Handles one kind of request from the other nodes. A request that is for another history, has no content or cannot be
  * decoded is refused with a text that says why. The answer is sent whenever it is there, on whichever thread brings it.
  * Runs on a bounded pool that it is given.
  *
@@ -22,24 +24,34 @@ abstract class PeerProcessor<Q extends PeerRequest> implements RpcProcessor<Q> {
 
     private final Class<Q> kind;
     private final BiFunction<String, byte[], PeerReply> replies;
-    private final String clusterId;
     private final Executor workers;
 
     /** @param replies makes the reply from a refusal (empty: none) and a content */
-    PeerProcessor(Class<Q> kind, BiFunction<String, byte[], PeerReply> replies, String clusterId, Executor workers) {
+    PeerProcessor(Class<Q> kind, BiFunction<String, byte[], PeerReply> replies, Executor workers) {
         this.kind = kind;
         this.replies = replies;
-        this.clusterId = clusterId;
         this.workers = workers;
     }
 
     /**
      * The content of the reply, sooner or later.
      *
-     * @throws IllegalArgumentException when the content of the request cannot be read
+     * @throws IllegalArgumentException when the request cannot be read or is not for this node
      * @throws CommandFormatException likewise
      */
-    abstract CompletionStage<byte[]> answer(byte[] content);
+    abstract CompletionStage<byte[]> answer(Q request);
+
+    /**
+     * Returns the replica that the request is meant for.
+     *
+     * @throws IllegalArgumentException when no replica of the request's history runs here
+     */
+    static ReplicaHandlers addressee(PeerRequest request, Supplier<Optional<ReplicaHandlers>> replica) {
+        return replica.get()
+                .filter(running -> running.historyId().equals(request.historyId()))
+                .orElseThrow(() ->
+                        new IllegalArgumentException("this node runs no replica of history " + request.historyId()));
+    }
 
     @Override
     public final String interest() {
@@ -53,17 +65,13 @@ abstract class PeerProcessor<Q extends PeerRequest> implements RpcProcessor<Q> {
 
     @Override
     public final void handleRequest(RpcContext context, Q request) {
-        if (!clusterId.equals(request.clusterId())) {
-            refuse(context, "this is cluster " + clusterId + ", not " + request.clusterId());
-            return;
-        }
         if (request.content() == null) {
             refuse(context, "the content is missing");
             return;
         }
         CompletionStage<byte[]> answer;
         try {
-            answer = answer(request.content());
+            answer = answer(request);
         } catch (IllegalArgumentException | CommandFormatException broken) {
             refuse(context, String.valueOf(broken.getMessage()));
             return;

@@ -10,20 +10,20 @@ import java.io.Serializable;
 abstract class PeerRequest implements Serializable {
     private static final long serialVersionUID = 1L;
 
-    private String clusterId;
+    private String historyId;
     private byte[] content;
 
     /** For Hessian alone, which fills the fields. */
     PeerRequest() {}
 
-    PeerRequest(String clusterId, byte[] content) {
-        this.clusterId = clusterId;
+    PeerRequest(String historyId, byte[] content) {
+        this.historyId = historyId;
         this.content = content;
     }
 
     /** Null when the sender left it out. */
-    String clusterId() {
-        return clusterId;
+    String historyId() {
+        return historyId;
     }
 
     /** Null when the sender left it out. */

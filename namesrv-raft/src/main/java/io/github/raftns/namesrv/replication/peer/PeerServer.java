@@ -1,16 +1,18 @@
 package io.github.raftns.namesrv.replication.peer;
 
+import com.alipay.remoting.config.BoltServerOption;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcServer;
-import io.github.raftns.namesrv.leadership.ControllerApi;
-import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
-import io.github.raftns.namesrv.replication.config.Peers;
-import io.github.raftns.namesrv.replication.config.ReplicationConfig;
+import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
+import io.github.raftns.namesrv.lifecycle.PeerCallHandler;
+import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Supplier;
 
 /** Listens on the Raft port, and serves JRaft's requests and raftns's own, each kind on its own threads. */
-public final class PeerServer implements AutoCloseable {
+final class PeerServer implements AutoCloseable {
     private static final int RAFT_THREADS = 64; // no queue before them, and a snapshot download holds one
     private static final int CLI_THREADS = 4;
     private static final int FORWARD_THREADS = 8;
@@ -22,23 +24,31 @@ public final class PeerServer implements AutoCloseable {
     private final RpcServer server;
     private final List<ExecutorService> pools;
 
-    public PeerServer(ReplicationConfig config, ControllerApi controller, LivenessQueryHandler queryHandler) {
+    PeerServer(
+            InetSocketAddress address,
+            int frameBytesMax,
+            Supplier<Optional<ReplicaHandlers>> replica,
+            PeerCallHandler lifecycle) {
         ExecutorService raft = ThreadPools.direct("raft-rpc", RAFT_THREADS);
         ExecutorService cli = ThreadPools.direct("raft-cli", CLI_THREADS);
         ExecutorService forwards = ThreadPools.bounded("forwarded", FORWARD_THREADS, FORWARDS_QUEUED);
         ExecutorService liveness = ThreadPools.bounded("signs", LIVENESS_THREADS, LIVENESS_QUEUED);
-        String cluster = config.cluster().toString();
         pools = List.of(raft, cli, forwards, liveness);
-        accepted = new AcceptedConnections(config.limits().frameBytesMax());
-        server = PeerRpcFactory.server(Peers.endpointOf(config.self()), accepted);
+        accepted = new AcceptedConnections(frameBytesMax);
+        // managed connections: only those are closed when the server stops
+        com.alipay.remoting.rpc.RpcServer bolt =
+                new com.alipay.remoting.rpc.RpcServer(address.getAddress().getHostAddress(), address.getPort(), true);
+        bolt.option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, accepted);
+        server = new BoltRpcServer(bolt);
         RaftRpcServerFactory.addRaftRequestProcessors(server, raft, cli);
-        server.registerProcessor(new ForwardProcessor(cluster, controller, forwards));
-        server.registerProcessor(new HeartbeatReportProcessor(cluster, controller, liveness));
-        server.registerProcessor(new LivenessQueryProcessor(cluster, queryHandler, liveness));
+        server.registerProcessor(new ForwardProcessor(replica, forwards));
+        server.registerProcessor(new HeartbeatReportProcessor(replica, liveness));
+        server.registerProcessor(new LivenessQueryProcessor(replica, liveness));
+        server.registerProcessor(new LifecycleProcessor(lifecycle, liveness));
     }
 
     /** @throws IllegalStateException when the address cannot be bound */
-    public void listen() {
+    void listen() {
         if (!server.init(null)) {
             throw new IllegalStateException("bolt did not start its server");
         }

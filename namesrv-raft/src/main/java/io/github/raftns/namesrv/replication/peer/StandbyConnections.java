@@ -6,26 +6,27 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps connections to all other members, not only to the leader. Else a candidate dials each voter in turn, holding
- * JRaft's lock, and followers dial the winner, all while changes wait. State belongs to the timer thread.
+ * Keeps connections to all other members, not only to the leader. JRaft's client never waits for a dial, so
+ * a candidate can ask for votes only over connections that exist already. State belongs to the timer thread.
  */
 public final class StandbyConnections {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyConnections.class);
 
-    /** Shorter than a node takes from joining its group to being ready, when the next one of a rolling restart goes. */
-    static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    /** Shorter than the shortest election timeout that is of use. */
+    static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    private final List<Endpoint> peers;
+    private final Supplier<List<Endpoint>> peers;
     private final ConnectionQueue.Connector connector;
     private final Executor worker;
     private CompletableFuture<Void> round = CompletableFuture.completedFuture(null);
 
     /** @param worker one thread that may be held up */
-    public StandbyConnections(List<Endpoint> peers, ConnectionQueue.Connector connector, Executor worker) {
+    public StandbyConnections(Supplier<List<Endpoint>> peers, ConnectionQueue.Connector connector, Executor worker) {
         this.peers = peers;
         this.connector = connector;
         this.worker = worker;
@@ -45,6 +46,6 @@ public final class StandbyConnections {
     }
 
     private void connect() {
-        peers.forEach(connector::connect);
+        peers.get().forEach(connector::connect);
     }
 }

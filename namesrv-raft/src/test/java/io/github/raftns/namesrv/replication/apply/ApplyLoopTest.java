@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.Status;
 import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.AppliedPoint;
 import io.github.raftns.namesrv.command.Command;
@@ -20,7 +21,7 @@ import io.github.raftns.namesrv.replication.Brokers;
 import io.github.raftns.namesrv.replication.FailingStores;
 import io.github.raftns.namesrv.replication.ManualTimers;
 import io.github.raftns.namesrv.replication.RecordingListener;
-import io.github.raftns.namesrv.replication.config.Peers;
+import io.github.raftns.namesrv.replication.config.PeerAddresses;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.LogIndex;
@@ -66,9 +67,10 @@ class ApplyLoopTest {
                 new Snapshots(state, history, Runnable::run, System::nanoTime),
                 new ApplyPublisher(
                         listener, digests, new AppliedIndexes(completions::add, timers, 10), completions::add),
-                new LeadershipEvents(new LeadershipWatch(), new Peers(List.of(self)), self),
+                new LeadershipEvents(new LeadershipWatch(), new PeerAddresses(), self),
                 faults,
                 new ReplicationLimits(1 << 20, 2 << 20, 8, 1 << 20, 8, 8, 4, 1 << 20, 1 << 20, 1_024, 1_000),
+                Membership.NEWEST_FEATURE_LEVEL,
                 new WatchedSection());
     }
 
@@ -225,6 +227,7 @@ class ApplyLoopTest {
                 null,
                 faults,
                 ReplicationLimits.DEFAULT,
+                Membership.NEWEST_FEATURE_LEVEL,
                 new WatchedSection());
         Entries entries = new Entries(1);
         Proposal proposal = proposal();

@@ -42,7 +42,7 @@ class EnvelopeSerializerTest {
         byte[] bytes = serializer().serialize(new ForwardRequest("cluster-1", content));
         ForwardRequest back = serializer().deserialize(bytes, ENVELOPE);
 
-        assertThat(back.clusterId()).isEqualTo("cluster-1");
+        assertThat(back.historyId()).isEqualTo("cluster-1");
         assertThat(back.content()).isEqualTo(content);
     }
 
@@ -55,13 +55,13 @@ class EnvelopeSerializerTest {
                         .refusal())
                 .isEqualTo("warum? дa");
         HeartbeatReportRequest signs = returned(new HeartbeatReportRequest("c", new byte[] {4}));
-        assertThat(signs.clusterId()).isEqualTo("c");
+        assertThat(signs.historyId()).isEqualTo("c");
         assertThat(signs.content()).containsExactly(4);
         HeartbeatReportReply noted = returned(new HeartbeatReportReply("", new byte[] {5}));
         assertThat(noted.refusal()).isEmpty();
         assertThat(noted.content()).containsExactly(5);
         LivenessQueryRequest ask = returned(new LivenessQueryRequest("c", new byte[] {6}));
-        assertThat(ask.clusterId()).isEqualTo("c");
+        assertThat(ask.historyId()).isEqualTo("c");
         assertThat(ask.content()).containsExactly(6);
         LivenessQueryReply told = returned(new LivenessQueryReply("", new byte[] {7}));
         assertThat(told.refusal()).isEmpty();

@@ -90,7 +90,7 @@ class HostilePeerIT {
                 Socket socket = connect(group.leader().member().raft())) {
             byte[] cluster = HostileBytes.concat(
                     new byte[] {'S', 0, 36},
-                    group.leader().config().cluster().toString().getBytes(StandardCharsets.US_ASCII));
+                    group.leader().config().historyId().toString().getBytes(StandardCharsets.US_ASCII));
             byte[] none = {'N'};
             byte[] broken = {0x23, 1, 2, 3};
             byte[] emptyText = HostileBytes.concat(new byte[] {0x24, 0x1a, 2, 0x0a, 0}); // a part with nothing in it

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.replication.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.remoting.Connection;
@@ -10,14 +11,15 @@ import com.alipay.remoting.RandomSelectStrategy;
 import com.alipay.remoting.rpc.RpcClient;
 import com.alipay.remoting.util.RunStateRecordedFutureTask;
 import com.alipay.sofa.jraft.option.RpcOptions;
-import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.namesrv.replication.config.JvmSettings;
+import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,7 +33,12 @@ class PeerClientIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final RpcClient bolt = new RpcClient();
-    private final PeerClient client = new PeerClient(new BoltRpcClient(bolt), LinkFilter.OPEN);
+    private final AddressResolver resolver = new AddressResolver(System::nanoTime);
+    private final PeerClient client = new PeerClient(
+            bolt,
+            endpoint -> Optional.of(new HostPort(endpoint.getIp(), endpoint.getPort())),
+            resolver,
+            LinkFilter.OPEN);
     private ServerSocket listening;
     private Endpoint peer;
 
@@ -51,6 +58,7 @@ class PeerClientIT {
     @AfterEach
     void close() throws IOException {
         client.shutdown();
+        resolver.close();
         listening.close();
     }
 
@@ -89,6 +97,26 @@ class PeerClientIT {
 
         assertThat(client.checkConnection(peer)).isFalse();
         assertThat(pools).containsEntry(peer.toString(), made);
+    }
+
+    @Test
+    void aCallWithoutAConnectionFailsInsteadOfDiallingAndTheDialGoesOn() {
+        assertThatThrownBy(() -> client.invokeSync(peer, "ping", null, TIMEOUT.toMillis()))
+                .hasMessageContaining("no connection to");
+
+        await().atMost(TIMEOUT).until(() -> client.checkConnection(peer));
+    }
+
+    @Test
+    void aNameIsResolvedInTheBackgroundAndOneThatDoesNotResolveIsAnUnreachablePeer() {
+        Endpoint named = new Endpoint("localhost", peer.getPort());
+        await().atMost(TIMEOUT).until(() -> client.checkConnection(named, true));
+
+        assertThat(resolver.soon(new HostPort("unknown.invalid", peer.getPort()))
+                        .join())
+                .isEmpty();
+        assertThat(client.checkConnection(new Endpoint("unknown.invalid", peer.getPort()), true))
+                .isFalse();
     }
 
     private void awaitConnection() {

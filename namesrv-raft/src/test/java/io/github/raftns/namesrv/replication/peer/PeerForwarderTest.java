@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.MarkState;
@@ -12,7 +13,6 @@ import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.namesrv.replication.ManualTimers;
 import io.github.raftns.namesrv.replication.StuckClient;
-import io.github.raftns.namesrv.replication.config.Peers;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,15 +46,16 @@ class PeerForwarderTest {
     private final ManualTimers timers = new ManualTimers();
     private final AtomicLong now = new AtomicLong();
     private final LivenessReply reply = new LivenessReply(other.id(), List.of());
-    private final StuckClient client =
-            new StuckClient(Peers.endpointOf(dead), new LivenessQueryReply("", LivenessQueryCodec.encode(reply)));
+    private final StuckClient client = new StuckClient(
+            PeerNetwork.endpointOf(dead.raft()), new LivenessQueryReply("", LivenessQueryCodec.encode(reply)));
     private final PeerForwarder forwarder = new PeerForwarder(
             client,
             new ReplicationConfig(
                     UUID.randomUUID(),
                     self,
-                    List.of(self, dead, other),
-                    false,
+                    UUID.randomUUID(),
+                    Set.of(),
+                    Membership.NEWEST_FEATURE_LEVEL,
                     Path.of("none"),
                     ReplicationTiming.DEFAULT,
                     ReplicationLimits.DEFAULT),

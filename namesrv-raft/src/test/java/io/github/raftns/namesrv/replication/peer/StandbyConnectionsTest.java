@@ -19,7 +19,7 @@ class StandbyConnectionsTest {
 
     @Test
     void noRoundsPileUpBehindOneThatHangs() {
-        new StandbyConnections(List.of(A, B), dialled::add, worker).keep(time);
+        new StandbyConnections(() -> List.of(A, B), dialled::add, worker).keep(time);
         worker.hold();
 
         time.advance(StandbyConnections.POLL_INTERVAL.multipliedBy(10));
@@ -34,7 +34,7 @@ class StandbyConnectionsTest {
             dialled.add(peer);
             throw new IllegalStateException("broken");
         };
-        new StandbyConnections(List.of(A), broken, worker).keep(time);
+        new StandbyConnections(() -> List.of(A), broken, worker).keep(time);
 
         time.advance(StandbyConnections.POLL_INTERVAL.multipliedBy(2));
 

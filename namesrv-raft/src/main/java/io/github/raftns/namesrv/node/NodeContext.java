@@ -1,0 +1,20 @@
+package io.github.raftns.namesrv.node;
+
+import io.github.raftns.namesrv.admin.AdminGateway;
+import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.replication.peer.PeerNetwork;
+import io.github.raftns.rpc.tls.ServerTls;
+
+/**
+ * Holds what a replica takes from the node that outlasts it.
+ *
+ * @param clusterChanged tells the lifecycle that the leader or the membership has changed; any thread
+ */
+record NodeContext(
+        NodeConfig config,
+        NodeOptions options,
+        ServerTls tls,
+        PeerNetwork network,
+        AdminGateway admin,
+        Runnable clusterChanged,
+        NameServerNode.FatalErrorHandler fatal) {}

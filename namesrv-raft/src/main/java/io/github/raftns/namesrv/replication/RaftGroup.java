@@ -1,0 +1,133 @@
+package io.github.raftns.namesrv.replication;
+
+import com.alipay.sofa.jraft.Closure;
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.conf.ConfigurationEntry;
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.entity.LogId;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.storage.LogManager;
+import com.codahale.metrics.Gauge;
+import io.github.raftns.namesrv.cluster.LogPosition;
+import io.github.raftns.namesrv.cluster.Peer;
+import io.github.raftns.namesrv.cluster.RaftConfiguration;
+import io.github.raftns.namesrv.replication.config.PeerIds;
+import io.github.raftns.rpc.time.Timers;
+import java.lang.reflect.Field;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/**
+ * Reads and changes the configuration and the leadership of this node's Raft group. Any thread may call it, but a call
+ * waits while JRaft holds its lock for a write to the disk.
+ */
+public final class RaftGroup {
+    private static final Duration NO_OP_INTERVAL = Duration.ofMillis(100);
+
+    private final NodeImpl node;
+    private final LiveNode live;
+    private final Timers timers;
+    private final Executor completion;
+
+    RaftGroup(NodeImpl node, LiveNode live, Timers timers, Executor completion) {
+        this.node = node;
+        this.live = live;
+        this.timers = timers;
+        this.completion = completion;
+    }
+
+    public LogPosition lastLog() {
+        LogId last = log().getLastLogId(false);
+        return new LogPosition(last.getTerm(), last.getIndex());
+    }
+
+    /** Returns the last configuration in the log, which is the one that Raft uses. */
+    public RaftConfiguration configuration() {
+        LogManager log = log();
+        ConfigurationEntry entry = log.getConfiguration(log.getLastLogIndex());
+        return entry == null
+                ? RaftConfiguration.NONE
+                : new RaftConfiguration(
+                        PeerIds.peersOf(entry.getConf().getPeers()),
+                        PeerIds.peersOf(entry.getConf().getLearners()),
+                        entry.getOldConf() == null
+                                ? Set.of()
+                                : PeerIds.peersOf(entry.getOldConf().getPeers()));
+    }
+
+    /** JRaft's node shows neither the term of its last entry nor both halves of a joint configuration. */
+    private LogManager log() {
+        try {
+            Field field = NodeImpl.class.getDeclaredField("logManager");
+            field.setAccessible(true);
+            return (LogManager) field.get(node);
+        } catch (ReflectiveOperationException changed) {
+            throw new IllegalStateException("this version of JRaft has no field NodeImpl.logManager", changed);
+        }
+    }
+
+    /**
+     * Changes the configuration by joint consensus, on the leader. Fails with {@link ConfigurationNotChanged}.
+     *
+     * @param proposeNoOp called repeatedly meanwhile: JRaft sees that a new voter has caught up only when it has
+     *     replicated an entry to it, so it could wait for ever in an idle group
+     */
+    public CompletionStage<Void> reconfigure(RaftConfiguration target, Runnable proposeNoOp) {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        Closure done = status -> completion.execute(() -> {
+            if (status.isOk()) {
+                ended.complete(null);
+            } else {
+                ended.completeExceptionally(new ConfigurationNotChanged(status.getErrorMsg()));
+            }
+        });
+        if (!live.call(open -> open.changePeers(PeerIds.of(target), done))) {
+            return CompletableFuture.failedFuture(new ConfigurationNotChanged("the node is closed"));
+        }
+        Timers.Timer noOps = timers.every(NO_OP_INTERVAL, proposeNoOp);
+        return ended.whenComplete((none, failure) -> noOps.cancel());
+    }
+
+    /** Starts a transfer to this voter, and returns JRaft's answer. */
+    public Status transferLeadership(Peer successor) {
+        return transfer(() -> Optional.of(PeerIds.of(successor)));
+    }
+
+    /**
+     * Starts a transfer to the live voter that has the most entries. JRaft's own choice ignores whether a voter is
+     * alive, so in an idle group it may pick a dead one.
+     */
+    Status transferLeadership() {
+        return transfer(() -> node.listAlivePeers().stream()
+                .filter(peer -> !peer.equals(node.getNodeId().getPeerId()))
+                .filter(peer -> node.getRpcService().isConnected(peer.getEndpoint()))
+                .max(Comparator.comparingLong(this::nextIndex)));
+    }
+
+    private Status transfer(Supplier<Optional<PeerId>> choice) {
+        AtomicReference<Status> status = new AtomicReference<>(new Status(RaftError.EPERM, "this node does not lead"));
+        live.call(open -> {
+            if (open.isLeader(false)) {
+                status.set(choice.get()
+                        .map(open::transferLeadershipTo)
+                        .orElseGet(() -> new Status(RaftError.ENOENT, "no other voter is alive")));
+            }
+        });
+        return status.get();
+    }
+
+    private long nextIndex(PeerId peer) {
+        String name = "replicator-" + node.getGroupId() + "/" + peer + ".next-index";
+        return node.getNodeMetrics().getMetricRegistry().getMetrics().get(name) instanceof Gauge<?> gauge
+                ? ((Number) gauge.getValue()).longValue()
+                : 0;
+    }
+}

@@ -1,0 +1,161 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import io.github.raftns.namesrv.cluster.History;
+import io.github.raftns.namesrv.cluster.LogPosition;
+import io.github.raftns.namesrv.cluster.NodeId;
+import io.github.raftns.namesrv.cluster.Peer;
+import io.github.raftns.namesrv.cluster.RaftConfiguration;
+import io.github.raftns.namesrv.command.MembershipCodec;
+import io.github.raftns.namesrv.command.StateDigest;
+import io.github.raftns.namesrv.lifecycle.DiskState;
+import io.github.raftns.namesrv.lifecycle.Hello;
+import io.github.raftns.namesrv.lifecycle.HelloReply;
+import io.github.raftns.namesrv.lifecycle.NodeReport;
+import io.github.raftns.namesrv.lifecycle.Promise;
+import io.github.raftns.namesrv.lifecycle.RaftStatus;
+import io.github.raftns.namesrv.wire.PeerMessages;
+import io.github.raftns.rpc.model.Printable;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * Converts {@link Hello}s and their replies to and from protobuf. Reading ignores the report fields of later releases,
+ * and throws {@link IllegalArgumentException} or {@link CommandFormatException} for values that cannot be.
+ */
+final class HelloCodec {
+    private HelloCodec() {}
+
+    static PeerMessages.Hello toWire(Hello hello) {
+        return PeerMessages.Hello.newBuilder()
+                .setReport(toWire(hello.sender()))
+                .setDigestIndex(hello.digestIndex())
+                .build();
+    }
+
+    static PeerMessages.Hello toWire(HelloReply reply) {
+        PeerMessages.Hello.Builder wire = PeerMessages.Hello.newBuilder().setReport(toWire(reply.report()));
+        reply.digest().ifPresent(digest -> wire.setDigestHigh(digest.high()).setDigestLow(digest.low()));
+        return wire.build();
+    }
+
+    static Hello helloOf(PeerMessages.Hello wire) {
+        return new Hello(fromWire(wire.getReport()), wire.getDigestIndex());
+    }
+
+    static HelloReply replyOf(PeerMessages.Hello wire) {
+        return new HelloReply(
+                fromWire(wire.getReport()),
+                wire.hasDigestHigh()
+                        ? Optional.of(new StateDigest(wire.getDigestHigh(), wire.getDigestLow()))
+                        : Optional.empty());
+    }
+
+    private static PeerMessages.NodeReport toWire(NodeReport report) {
+        PeerMessages.NodeReport.Builder wire = PeerMessages.NodeReport.newBuilder()
+                .setClusterId(text(report.clusterId()))
+                .setNode(MembershipCodec.toWire(report.node()))
+                .setVersion(report.version())
+                .setSupportedLevel(report.supportedLevel())
+                .addAllListed(texts(report.listed()))
+                .setDisk(toWire(report.disk()))
+                .setWaitingFor(report.waitingFor());
+        report.backup().ifPresent(wire::setBackup);
+        report.raft().ifPresent(raft -> wire.setRaft(toWire(raft)));
+        return wire.build();
+    }
+
+    private static NodeReport fromWire(PeerMessages.NodeReport wire) {
+        return new NodeReport(
+                uuid(wire.getClusterId()),
+                MembershipCodec.fromWire(wire.getNode()),
+                Printable.excerpt(wire.getVersion()),
+                wire.getSupportedLevel(),
+                wire.getListedList().stream().map(NodeId::new).toList(),
+                wire.hasBackup() ? Optional.of(wire.getBackup()) : Optional.empty(),
+                fromWire(wire.getDisk()),
+                wire.hasRaft() ? Optional.of(fromWire(wire.getRaft())) : Optional.empty(),
+                Printable.of(wire.getWaitingFor()));
+    }
+
+    private static PeerMessages.NodeReport.Disk toWire(DiskState disk) {
+        PeerMessages.NodeReport.Disk.Builder wire = PeerMessages.NodeReport.Disk.newBuilder()
+                .setCondition(disk.condition().name())
+                .setClusterId(text(disk.clusterId()))
+                .setIncarnation(text(disk.incarnation()))
+                .setLastLogTerm(disk.lastLog().term())
+                .setLastLogIndex(disk.lastLog().index())
+                .setMembership(MembershipCodec.toWire(disk.membership()))
+                .setFormatOneVoters(disk.formatOneVoters())
+                .setDamage(disk.damage());
+        disk.history().ifPresent(history -> wire.setHistoryId(history.id().toString())
+                .addAllAncestors(texts(history.ancestors()))
+                .addAllReplaced(texts(history.replaced())));
+        disk.promise()
+                .ifPresent(promise -> wire.setPromisedFounder(promise.founder().value())
+                        .setPromisedHistoryId(promise.historyId().toString()));
+        return wire.build();
+    }
+
+    private static DiskState fromWire(PeerMessages.NodeReport.Disk wire) {
+        return new DiskState(
+                DiskState.Condition.valueOf(wire.getCondition()),
+                uuid(wire.getClusterId()),
+                uuid(wire.getHistoryId())
+                        .map(id -> new History(id, uuids(wire.getAncestorsList()), uuids(wire.getReplacedList()))),
+                uuid(wire.getIncarnation()),
+                new LogPosition(wire.getLastLogTerm(), wire.getLastLogIndex()),
+                MembershipCodec.fromWire(wire.getMembership()),
+                wire.getFormatOneVoters(),
+                uuid(wire.getPromisedHistoryId()).map(id -> new Promise(new NodeId(wire.getPromisedFounder()), id)),
+                Printable.of(wire.getDamage()));
+    }
+
+    private static PeerMessages.NodeReport.Raft toWire(RaftStatus raft) {
+        return PeerMessages.NodeReport.Raft.newBuilder()
+                .setLeading(raft.leading())
+                .setTerm(raft.term())
+                .addAllVoters(texts(raft.configuration().voters()))
+                .addAllLearners(texts(raft.configuration().learners()))
+                .addAllFormerVoters(texts(raft.configuration().formerVoters()))
+                .setLastLogTerm(raft.lastLog().term())
+                .setLastLogIndex(raft.lastLog().index())
+                .setAppliedIndex(raft.appliedIndex())
+                .setMembership(MembershipCodec.toWire(raft.membership()))
+                .build();
+    }
+
+    private static RaftStatus fromWire(PeerMessages.NodeReport.Raft wire) {
+        return new RaftStatus(
+                wire.getLeading(),
+                wire.getTerm(),
+                new RaftConfiguration(
+                        peers(wire.getVotersList()), peers(wire.getLearnersList()), peers(wire.getFormerVotersList())),
+                new LogPosition(wire.getLastLogTerm(), wire.getLastLogIndex()),
+                wire.getAppliedIndex(),
+                MembershipCodec.fromWire(wire.getMembership()));
+    }
+
+    private static String text(Optional<UUID> id) {
+        return id.map(UUID::toString).orElse("");
+    }
+
+    private static List<String> texts(Collection<?> values) {
+        return values.stream().map(Object::toString).toList();
+    }
+
+    private static Optional<UUID> uuid(String text) {
+        return text.isEmpty() ? Optional.empty() : Optional.of(UUID.fromString(text));
+    }
+
+    private static List<UUID> uuids(List<String> texts) {
+        return texts.stream().map(UUID::fromString).toList();
+    }
+
+    private static Set<Peer> peers(List<String> texts) {
+        return texts.stream().map(Peer::parse).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,100 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import com.alipay.remoting.config.BoltClientOption;
+import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.util.Endpoint;
+import io.github.raftns.namesrv.leadership.ControllerApi;
+import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
+import io.github.raftns.namesrv.lifecycle.PeerCallHandler;
+import io.github.raftns.namesrv.lifecycle.PeerCalls;
+import io.github.raftns.namesrv.replication.config.JvmSettings;
+import io.github.raftns.namesrv.replication.config.PeerAddresses;
+import io.github.raftns.namesrv.replication.config.ReplicationLimits;
+import io.github.raftns.namesrv.replication.config.ReplicationTiming;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Owns this node's Raft port and the means to call other nodes. It lasts as long as the node, while replicas come and
+ * go, so the node answers for its data directory even when it must not vote. Thread-safe.
+ */
+public final class PeerNetwork implements AutoCloseable {
+    private final int frameBytesMax;
+    private final LinkFilter links;
+    private final AddressResolver resolver;
+    private final LifecycleClient calls;
+    private volatile Optional<ReplicaHandlers> replica = Optional.empty();
+    private PeerServer server; // guarded by this; null until it listens
+
+    /** @param dumps where JRaft writes what a SIGUSR2 asks for */
+    public PeerNetwork(
+            Path dumps, ReplicationTiming timing, ReplicationLimits limits, LinkFilter links, MonotonicClock clock) {
+        JvmSettings.apply(dumps);
+        EnvelopeSerializer.install();
+        this.frameBytesMax = limits.frameBytesMax();
+        this.links = links;
+        this.resolver = new AddressResolver(clock);
+        this.calls = new LifecycleClient(addressClient(), resolver, timing);
+    }
+
+    /** @throws IllegalStateException when the address cannot be bound */
+    public synchronized void listen(InetSocketAddress address, PeerCallHandler lifecycle) {
+        server = new PeerServer(address, frameBytesMax, () -> replica, lifecycle);
+        server.listen();
+    }
+
+    public PeerCalls calls() {
+        return calls;
+    }
+
+    /** Passes the forwarded writes and liveness messages of this history to a replica, until {@link #detach}. */
+    public void attach(UUID historyId, ControllerApi controller, LivenessQueryHandler queries) {
+        replica = Optional.of(new ReplicaHandlers(historyId.toString(), controller, queries));
+    }
+
+    public void detach() {
+        replica = Optional.empty();
+    }
+
+    /** Returns a new client whose endpoints are Raft addresses. The caller initializes it and shuts it down. */
+    public RpcClient newAddressClient() {
+        return addressClient();
+    }
+
+    private PeerClient addressClient() {
+        return new PeerClient(
+                newBoltClient(),
+                endpoint -> Optional.of(new HostPort(endpoint.getIp(), endpoint.getPort())),
+                resolver,
+                links);
+    }
+
+    /** Returns a new client for JRaft, whose endpoints are the names of peers. */
+    public RpcClient newPeerClient(PeerAddresses addresses) {
+        return new PeerClient(newBoltClient(), addresses::locate, resolver, links);
+    }
+
+    private com.alipay.remoting.rpc.RpcClient newBoltClient() {
+        com.alipay.remoting.rpc.RpcClient client = new com.alipay.remoting.rpc.RpcClient();
+        client.option(BoltClientOption.EXTENDED_NETTY_CHANNEL_HANDLER, new FrameLimits(frameBytesMax));
+        return client;
+    }
+
+    /** Returns the endpoint of a Raft address for a client from {@link #newAddressClient}. */
+    public static Endpoint endpointOf(HostPort address) {
+        return new Endpoint(address.host(), address.port());
+    }
+
+    @Override
+    public synchronized void close() {
+        if (server != null) {
+            server.close();
+        }
+        calls.close();
+        resolver.close();
+    }
+}
