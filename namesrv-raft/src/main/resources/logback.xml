@@ -8,6 +8,8 @@
   </appender>
   <logger name="io.github.raftns" level="INFO"/>
   <logger name="com.alipay.sofa.jraft" level="WARN"/>
+  <!-- it warns of every node that has joined and has no snapshot yet -->
+  <logger name="com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage" level="ERROR"/>
   <!-- bolt, under JRaft: a stack trace for each try to reach a node that is down; what matters of it JRaft says itself -->
   <logger name="com.alipay.sofa.common.log" level="OFF"/>
   <logger name="com.alipay.remoting" level="OFF"/>

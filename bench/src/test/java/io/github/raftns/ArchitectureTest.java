@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Checks the dependencies between packages and the coding rules that {@code docs/design/architecture.md} describes. */
@@ -56,12 +57,39 @@ class ArchitectureTest {
         allow("namesrv.wire");
         allow("namesrv.metrics");
         allow("namesrv.read");
-        allow("namesrv.command", "namesrv.wire", "rpc.model");
+        allow("namesrv.cluster", "rpc.model");
+        allow("namesrv.lifecycle", "namesrv.cluster", "namesrv.command", "rpc.model", "rpc.time", "rpc.wire");
+        allow("namesrv.admin", "namesrv.lifecycle", "namesrv.request", "rpc.wire");
+        allow(
+                "namesrv.backup",
+                "namesrv.cluster",
+                "namesrv.command",
+                "namesrv.machine",
+                "namesrv.read",
+                "rpc.model",
+                "rpc.time",
+                "rpc.wire",
+                "store");
+        allow(
+                "namesrv.replication.disk",
+                "namesrv.backup",
+                "namesrv.cluster",
+                "namesrv.command",
+                "namesrv.lifecycle",
+                "namesrv.machine",
+                "namesrv.replication.config",
+                "rpc.model",
+                "rpc.time",
+                "store",
+                "store.checkpoint",
+                "store.rocksdb");
+        allow("namesrv.command", "namesrv.cluster", "namesrv.wire", "rpc.model");
         allow("namesrv.admission", "namesrv.metrics", "rpc.time");
-        allow("namesrv.leadership", "namesrv.command", "namesrv.metrics", "rpc.model");
+        allow("namesrv.leadership", "namesrv.cluster", "namesrv.command", "namesrv.metrics", "rpc.model");
         allow("namesrv.probe", "rpc.client", "rpc.message", "rpc.model", "rpc.time");
         allow(
                 "namesrv.liveness",
+                "namesrv.cluster",
                 "namesrv.command",
                 "namesrv.leadership",
                 "namesrv.probe",
@@ -69,11 +97,12 @@ class ArchitectureTest {
                 "namesrv.metrics",
                 "rpc.model",
                 "rpc.time");
-        allow("namesrv.machine", "namesrv.command", "namesrv.wire", "rpc.model", "store");
-        allow("namesrv.view", "namesrv.command", "rpc.codec", "rpc.message", "rpc.model");
-        allow("namesrv.replication.config", "namesrv.leadership", "rpc.model");
+        allow("namesrv.machine", "namesrv.cluster", "namesrv.command", "namesrv.wire", "rpc.model", "store");
+        allow("namesrv.view", "namesrv.cluster", "namesrv.command", "rpc.codec", "rpc.message", "rpc.model");
+        allow("namesrv.replication.config", "namesrv.cluster", "namesrv.leadership", "rpc.model");
         allow(
                 "namesrv.replication.apply",
+                "namesrv.cluster",
                 "namesrv.command",
                 "namesrv.leadership",
                 "namesrv.machine",
@@ -86,6 +115,9 @@ class ArchitectureTest {
                 "store.checkpoint");
         allow(
                 "namesrv.replication.peer",
+                "namesrv.lifecycle",
+                "rpc.wire",
+                "namesrv.cluster",
                 "namesrv.command",
                 "namesrv.leadership",
                 "namesrv.replication.config",
@@ -94,6 +126,8 @@ class ArchitectureTest {
                 "rpc.time");
         allow(
                 "namesrv.replication",
+                "namesrv.replication.disk",
+                "namesrv.cluster",
                 "namesrv.command",
                 "namesrv.leadership",
                 "namesrv.machine",
@@ -107,6 +141,7 @@ class ArchitectureTest {
                 "store");
         allow(
                 "namesrv.request",
+                "namesrv.cluster",
                 "namesrv.command",
                 "namesrv.leadership",
                 "namesrv.session",
@@ -118,6 +153,7 @@ class ArchitectureTest {
                 "rpc.time");
         allow(
                 "namesrv.health",
+                "namesrv.cluster",
                 "namesrv.leadership",
                 "namesrv.liveness",
                 "namesrv.metrics",
@@ -126,6 +162,7 @@ class ArchitectureTest {
                 "rpc.time");
         allow(
                 "namesrv.forwarding",
+                "namesrv.cluster",
                 "namesrv.command",
                 "namesrv.leadership",
                 "namesrv.metrics",
@@ -134,6 +171,7 @@ class ArchitectureTest {
                 "rpc.time");
         allow(
                 "namesrv.controller",
+                "namesrv.cluster",
                 "namesrv.command",
                 "namesrv.forwarding",
                 "namesrv.leadership",
@@ -146,6 +184,7 @@ class ArchitectureTest {
                 "rpc.time");
         allow(
                 "namesrv.registration",
+                "namesrv.cluster",
                 "namesrv.admission",
                 "namesrv.command",
                 "namesrv.controller",
@@ -163,6 +202,7 @@ class ArchitectureTest {
                 "rpc.time");
         allow(
                 "namesrv.handler",
+                "namesrv.cluster",
                 "namesrv.admission",
                 "namesrv.command",
                 "namesrv.controller",
@@ -194,6 +234,7 @@ class ArchitectureTest {
                 "rpc.wire");
         allow(
                 "namesrv.notify",
+                "namesrv.cluster",
                 "namesrv.command",
                 "namesrv.leadership",
                 "namesrv.metrics",
@@ -204,6 +245,7 @@ class ArchitectureTest {
                 "rpc.time");
         allow(
                 "namesrv.session",
+                "namesrv.cluster",
                 "namesrv.command",
                 "namesrv.leadership",
                 "namesrv.metrics",
@@ -212,14 +254,22 @@ class ArchitectureTest {
                 "rpc.time");
         allow(
                 "namesrv.addresses",
+                "namesrv.cluster",
                 "namesrv.leadership",
                 "rpc.client",
                 "rpc.message",
                 "rpc.model",
                 "rpc.time",
                 "rpc.wire");
-        allow("namesrv.http", "namesrv.leadership", "namesrv.metrics", "namesrv.view", "rpc.time");
-        allow("namesrv.config", "namesrv.command", "namesrv.leadership", "rpc.model", "rpc.tls");
+        allow(
+                "namesrv.http",
+                "namesrv.request",
+                "namesrv.cluster",
+                "namesrv.leadership",
+                "namesrv.metrics",
+                "namesrv.view",
+                "rpc.time");
+        allow("namesrv.config", "namesrv.cluster", "namesrv.command", "namesrv.leadership", "rpc.model", "rpc.tls");
         allow("client.api", "rpc.message", "rpc.model");
         allow("client.leader", "rpc.model");
         allow(
@@ -337,13 +387,14 @@ class ArchitectureTest {
     static {
         library(
                 "com.alipay..",
+                "namesrv.replication.disk",
                 "namesrv.replication",
                 "namesrv.replication.apply",
                 "namesrv.replication.config",
                 "namesrv.replication.peer",
                 "bench.lab.node");
         library("com.caucho..", "namesrv.replication.peer");
-        library("org.rocksdb..", "store.rocksdb", "namesrv.replication"); // there: the options of JRaft's own log
+        library("org.rocksdb..", "store.rocksdb", "namesrv.replication.disk"); // there: JRaft's own log
         library("com.codahale..", "namesrv.replication"); // JRaft's metrics, read as plain numbers
         library(
                 "io.netty.buffer..",
@@ -373,6 +424,9 @@ class ArchitectureTest {
         library("com.sun.net.httpserver..", "namesrv.http");
         library(
                 "com.google.protobuf..",
+                "namesrv.admin",
+                "namesrv.backup",
+                "namesrv.replication.disk",
                 "rpc.wire",
                 "namesrv.wire",
                 "namesrv.command",
@@ -470,11 +524,12 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyReplicationAndNodeKnowTheMachine() {
+    void onlyReplicationBackupAndNodeKnowTheMachine() {
         ArchRule rule = noClasses()
                 .that()
                 .resideOutsideOfPackages(
                         ROOT + "namesrv.machine",
+                        ROOT + "namesrv.backup",
                         ROOT + "namesrv.replication..",
                         ROOT + "namesrv.node",
                         ROOT + "bench..")
@@ -516,7 +571,6 @@ class ArchitectureTest {
                                 "io.micrometer..")
                         .or(describe("threads, randomness and identity", type -> Set.of(
                                         "java.util.Random",
-                                        "java.util.UUID",
                                         "java.security.SecureRandom",
                                         "java.util.IdentityHashMap",
                                         "java.lang.Thread",
@@ -542,7 +596,9 @@ class ArchitectureTest {
                                     && (name.equals("toUnmodifiableSet") || name.equals("toUnmodifiableMap")));
                 }))
                 .orShould()
-                .callMethodWhere(clockOrEnvironment());
+                .callMethodWhere(clockOrEnvironment())
+                .orShould()
+                .callMethod(UUID.class, "randomUUID");
         rule.check(CLASSES);
     }
 

@@ -33,11 +33,10 @@ final class AdminCommands {
         if (call.request().hasRecover()) {
             return recover(call, survey);
         }
-        Optional<NodeReport> leader =
-                survey.ownLeader().or(() -> survey.leaders().stream().findFirst());
-        if (leader.isPresent() && !leader.get().equals(survey.self()) && call.mayForward()) {
-            forward(call, leader.get(), survey);
-        } else if (call.request().hasListMembers()) {
+        if (forwardToLeader(call, survey)) {
+            return Optional.empty();
+        }
+        if (call.request().hasListMembers()) {
             answer(call, AdminReplies.now(AdminResult.DONE, ""), survey);
         } else if (survey.self().leads()) {
             answer(call, new MemberCommands(replica.orElseThrow(), survey).execute(call.request()), survey);
@@ -45,6 +44,17 @@ final class AdminCommands {
             answer(call, AdminReplies.now(AdminResult.UNAVAILABLE, "the cluster has no leader now"), survey);
         }
         return Optional.empty();
+    }
+
+    /** Passes the call on if it is one for the leader and another node leads. Any thread may call this. */
+    boolean forwardToLeader(Call call, Survey survey) {
+        Optional<NodeReport> leader = survey.ownLeader()
+                .or(() -> survey.leaders().stream().findFirst())
+                .filter(found -> !found.equals(survey.self())
+                        && call.mayForward()
+                        && !call.request().hasRecover());
+        leader.ifPresent(found -> forward(call, found, survey));
+        return leader.isPresent();
     }
 
     private Optional<Founding> recover(Call call, Survey survey) {

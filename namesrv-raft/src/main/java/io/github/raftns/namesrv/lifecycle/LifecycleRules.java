@@ -138,6 +138,15 @@ final class LifecycleRules {
         if (used.isEmpty()) {
             return founding.start(survey);
         }
+        Optional<NodeReport> founder = survey.others().stream()
+                .filter(other -> other.peer().filter(other.membership()::admits).isPresent()
+                        && other.membership().revision() == 1
+                        && !other.leads())
+                .findFirst();
+        if (founder.isPresent()) {
+            return new Step.Wait(
+                    "waiting for node " + founder.get().id() + " to start the cluster that it has founded");
+        }
         if (!survey.leaders().isEmpty()) {
             return new Step.Wait("the data directory is empty, and the nodes " + used
                     + " form more than one cluster with the same raft.clusterId. Stop all but one of these clusters");

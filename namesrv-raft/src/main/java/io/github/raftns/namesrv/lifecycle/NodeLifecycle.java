@@ -116,6 +116,13 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
 
     private CompletionStage<AdminReply> enqueue(AdminRequest request, boolean mayForward) {
         AdminCommands.Call call = new AdminCommands.Call(request, mayForward, new CompletableFuture<>());
+        // The leader runs a round of its own, and beside a node that hangs each round takes a whole timeout.
+        if (!closed
+                && surveyor.last()
+                        .filter(survey -> commands.forwardToLeader(call, survey))
+                        .isPresent()) {
+            return call.reply();
+        }
         if (closed || !queuedCalls.offer(call)) {
             return AdminReplies.now(
                     AdminResult.UNAVAILABLE, "node " + settings.self().id() + " is stopping or busy");
@@ -223,7 +230,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
                     "event=joining node={} history={} reason=\"{}\"",
                     settings.self().id(),
                     history.id(),
-                    join.why());
+                    quotable(join.why()));
             ports.storage().join(join.member().clusterId().orElseThrow(), history);
         } else if (step instanceof Step.RenewIncarnation) {
             LOG.info("event=promoting node={}", settings.self().id());
@@ -287,7 +294,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         ports.storage().inspect();
         DiskState disk = ports.storage().state();
         if (disk.condition() == DiskState.Condition.DAMAGED) {
-            LOG.error("event=damaged node={} reason=\"{}\"", settings.self().id(), disk.damage());
+            LOG.error("event=damaged node={} reason=\"{}\"", settings.self().id(), quotable(disk.damage()));
         }
     }
 
@@ -311,14 +318,19 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     private void publish(LifecycleStatus next) {
         NodeId id = settings.self().id();
         if (!next.isActiveMember() && !next.waitingFor().equals(status.waitingFor())) {
-            LOG.info("event=waiting node={} reason=\"{}\"", id, next.waitingFor());
+            LOG.info("event=waiting node={} reason=\"{}\"", id, quotable(next.waitingFor()));
         }
         next.alarms().stream()
                 .filter(alarm -> !status.alarms().contains(alarm))
-                .forEach(alarm -> LOG.error("event=alarm node={} reason=\"{}\"", id, alarm));
+                .forEach(alarm -> LOG.error("event=alarm node={} reason=\"{}\"", id, quotable(alarm)));
         next.warnings().stream()
                 .filter(warning -> !status.warnings().contains(warning))
-                .forEach(warning -> LOG.warn("event=membership-warning node={} reason=\"{}\"", id, warning));
+                .forEach(warning -> LOG.warn("event=membership-warning node={} reason=\"{}\"", id, quotable(warning)));
         status = next;
+    }
+
+    /** A log event puts its reason in double quotes, so the text must not hold any. */
+    private static String quotable(String text) {
+        return text.replace('"', '\'');
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  * addresses come from {@code raft.peers}, from the newest membership heard of, and from the nodes that have greeted
  * this one or answered it lately. So a node that has moved is found as long as it can reach one other.
  *
- * <p>{@link #greeted} may be called on any thread, the rest only on the lifecycle's.
+ * <p>{@link #greeted} and {@link #last} may be called on any thread, the rest only on the lifecycle's.
  */
 final class Surveyor {
     /** More than any cluster has nodes; it bounds the memory that misdirected greetings take. */
@@ -92,6 +93,10 @@ final class Surveyor {
         }
         addresses.remove(self.node().raft());
         return addresses;
+    }
+
+    Optional<Survey> last() {
+        return Optional.ofNullable(last);
     }
 
     /** Turns the answers of a round into its survey. */

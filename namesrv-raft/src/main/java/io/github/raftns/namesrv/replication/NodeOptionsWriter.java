@@ -19,7 +19,7 @@ final class NodeOptionsWriter {
     private static final int SNAPSHOT_CHUNK_BYTES = 1 << 20;
     private static final int READ_INDEX_LAG_MAX = 5_000;
     /** How many entries a new voter may lack when it begins to count; commits may have to wait until it has them. */
-    private static final int CATCH_UP_MARGIN = 64;
+    private static final int CATCH_UP_MARGIN = 2;
 
     private NodeOptionsWriter() {}
 

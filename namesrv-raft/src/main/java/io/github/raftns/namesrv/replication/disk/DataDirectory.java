@@ -233,6 +233,9 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
 
     private long fillFromNothing(FirstState first) {
         first.putSettings(options.initialSettings());
+        if (!options.initialSettings().isEmpty()) {
+            LOG.info("event=initial-settings index=1 switches={}", options.initialSettings());
+        }
         return 1;
     }
 
