@@ -42,7 +42,7 @@ final class RestoreE2E {
 
                 assertThat(restored).isNotEqualTo(history);
                 assertThat(Lifecycle.keys(client)).containsExactly("in-backup");
-                assertThat(client.cluster().id()).isEqualTo(restored);
+                assertThat(client.cluster().historyId()).isEqualTo(restored);
                 Lifecycle.put(client, "after-restore");
 
                 // The key stays in every file, and one node is even empty again.
