@@ -391,8 +391,7 @@ class ArchitectureTest {
                 "namesrv.replication",
                 "namesrv.replication.apply",
                 "namesrv.replication.config",
-                "namesrv.replication.peer",
-                "bench.lab.node");
+                "namesrv.replication.peer");
         library("com.caucho..", "namesrv.replication.peer");
         library("org.rocksdb..", "store.rocksdb", "namesrv.replication.disk"); // there: JRaft's own log
         library("com.codahale..", "namesrv.replication"); // JRaft's metrics, read as plain numbers

@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -35,7 +36,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,10 +101,10 @@ public final class BackupExports implements AutoCloseable {
         }
         return CompletableFuture.completedFuture(ReadPolicy.LINEARIZABLE)
                 .thenCompose(policy -> barrier.await(policy, BARRIER_TIMEOUT))
-                .handle((passed, fault) -> fault == null
+                .handle((passed, fault) -> Optional.ofNullable(fault))
+                .thenCompose(fault -> fault.isEmpty()
                         ? onOwnThread(this::export)
-                        : CompletableFuture.completedFuture(notConfirmed(fault)))
-                .thenCompose(Function.identity());
+                        : CompletableFuture.completedFuture(notConfirmed(fault.get())));
     }
 
     /** Returns up to 1 MiB of an export, and an empty chunk at its end. */
