@@ -6,9 +6,6 @@ import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.client.node.NodeConnector;
 import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.cluster.Membership;
-import io.github.raftns.namesrv.config.ConfigFault;
-import io.github.raftns.namesrv.config.ConfigFile;
-import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.http.Readiness;
 import io.github.raftns.namesrv.node.NameServerNode;
 import io.github.raftns.namesrv.node.StartRefused;
@@ -28,10 +25,11 @@ import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.rpc.transport.EventLoops;
 import io.github.raftns.rpc.wire.NodeStatus;
 import io.github.raftns.rpc.wire.RecountReply;
-import io.github.raftns.testkit.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,16 +40,15 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -59,12 +56,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * Runs three complete nodes in this JVM, and offers the faults and checks that tests apply to them. Nodes are numbered
+ * Runs complete nodes in this JVM, and offers the faults and checks that tests apply to them. Nodes are numbered
  * from 1, have their own directories and ports, and talk over real sockets. Every wait is bounded by a multiple of the
  * election timeout.
  *
@@ -78,12 +76,9 @@ public final class Cluster implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(20);
 
-    private final UUID clusterId = UUID.randomUUID();
-    private final Path root;
-    private final SortedMap<Integer, Path> configurations = new TreeMap<>();
-    private final SortedMap<Integer, Map<String, String>> settings = new TreeMap<>();
-    private final SortedMap<Integer, Member> members = new TreeMap<>();
-    private final SortedMap<Integer, Integer> httpPorts = new TreeMap<>();
+    private final NodeFiles files;
+    private final List<Integer> numbers = new CopyOnWriteArrayList<>();
+    private final Map<Integer, String> refusals = new ConcurrentHashMap<>();
     private final Map<Integer, NameServerNode> running = new ConcurrentHashMap<>();
     private final ConcurrentLinkedQueue<String> faults = new ConcurrentLinkedQueue<>();
     private final Links links = new Links();
@@ -96,19 +91,22 @@ public final class Cluster implements AutoCloseable {
     private final NodeConnector nativeClient = new NodeConnector(PATIENCE.dividedBy(3));
     private final List<Broker> brokers = new ArrayList<>();
 
-    private Cluster(Path root) {
-        this.root = root;
+    private Cluster(NodeFiles files) {
+        this.files = files;
         for (HeaderForm form : HeaderForm.values()) {
             clients.put(form, new RpcClient(loops, time, ClientLimits.defaults().withForm(form)));
         }
     }
 
-    /** Three nodes, started and agreed. */
+    /** Starts three nodes and waits until they agree. */
     public static Cluster start(Path root, Map<String, String> settings) {
-        Cluster cluster = new Cluster(root);
+        return start(root, 3, settings);
+    }
+
+    static Cluster start(Path root, int count, Map<String, String> settings) {
+        Cluster cluster = prepare(root, count, settings);
         boolean started = false;
         try {
-            cluster.configure(3, settings);
             cluster.numbers().forEach(cluster::start);
             cluster.stabilise();
             started = true;
@@ -120,68 +118,69 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    private void configure(int count, Map<String, String> common) {
-        List<Integer> ports = FreePorts.take(3 * count);
-        List<String> peers = new ArrayList<>();
+    /** Configures nodes that list each other, and starts none. */
+    static Cluster prepare(Path root, int count, Map<String, String> settings) {
+        Cluster cluster = new Cluster(new NodeFiles(root, settings));
         for (int node = 1; node <= count; node++) {
-            peers.add(node + "=127.0.0.1:" + ports.get(3 * node - 3) + ":" + ports.get(3 * node - 2));
+            cluster.addNode();
         }
-        for (int node = 1; node <= count; node++) {
-            httpPorts.put(node, ports.get(3 * node - 1));
-            Map<String, String> all = new TreeMap<>(common);
-            all.put("bindAddress", "127.0.0.1");
-            all.put("listenPort", ports.get(3 * node - 3).toString());
-            all.put("raft.clusterId", clusterId.toString());
-            all.put("raft.nodeId", Integer.toString(node));
-            all.put("raft.peers", String.join(",", peers));
-            all.put("raft.httpPort", httpPorts.get(node).toString());
-            all.putIfAbsent("raft.electionTimeout", ELECTION_TIMEOUT.toMillis() + "ms");
-            all.put("raft.dataDir", dataDirectory(node).toString());
-            configurations.put(node, root.resolve("node-" + node + ".properties"));
-            write(node, all);
-            members.put(node, configuration(node).self());
-        }
+        cluster.numbers().forEach(node -> cluster.files.list(node, cluster.numbers()));
+        return cluster;
     }
 
-    private void write(int node, Map<String, String> all) {
-        settings.put(node, all);
-        List<String> lines = all.entrySet().stream()
-                .map(entry -> entry.getKey() + "=" + entry.getValue())
-                .toList();
-        try {
-            Files.write(configurations.get(node), lines);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+    /** Configures one more node, which lists all nodes, and returns its number. It is neither admitted nor started. */
+    int addNode() {
+        int node = files.add();
+        numbers.add(node);
+        files.list(node, numbers());
+        return node;
+    }
+
+    /** Leaves a node that has been removed and stopped out of all further checks. */
+    void forget(int node) {
+        numbers.remove(Integer.valueOf(node));
+    }
+
+    /** A change to a node's file takes effect at its next start. */
+    NodeFiles files() {
+        return files;
     }
 
     /** Another value from the node's next start on. */
     void configure(int node, String key, String value) {
-        Map<String, String> all = new TreeMap<>(settings.get(node));
-        all.put(key, value);
-        write(node, all);
-    }
-
-    private NodeConfig configuration(int node) {
-        try {
-            return ConfigFile.read(configurations.get(node), root, new Properties());
-        } catch (ConfigFault wrong) {
-            throw new AssertionError(wrong.getMessage(), wrong);
-        }
+        files.set(node, key, value);
     }
 
     // ---- members and roles
 
     public List<Integer> numbers() {
-        return List.copyOf(configurations.keySet());
+        return List.copyOf(numbers);
     }
 
     public Member member(int node) {
-        return members.get(node);
+        return files.member(node);
+    }
+
+    private List<Member> members(List<Integer> nodes) {
+        return nodes.stream().map(this::member).toList();
+    }
+
+    /** Returns the remoting addresses of all nodes, as clients and {@code ns} take them. */
+    String addresses() {
+        return numbers.stream().map(node -> member(node).remoting().toString()).collect(Collectors.joining(";"));
     }
 
     Path dataDirectory(int node) {
-        return root.resolve("node-" + node);
+        return files.dataDirectory(node);
+    }
+
+    DataOnDisk disk(int node) {
+        return new DataOnDisk(dataDirectory(node));
+    }
+
+    /** Returns the id of the history that the node serves. */
+    String history(int node) {
+        return status(node).getClusterId();
     }
 
     NameServerNode node(int node) {
@@ -250,15 +249,33 @@ public final class Cluster implements AutoCloseable {
 
     /** Returns at once; see {@link #awaitServing}. */
     void start(int node) {
+        start(node, Membership.NEWEST_FEATURE_LEVEL);
+    }
+
+    /** Starts the node as a release that supports this feature level. */
+    void start(int node, int featureLevel) {
         heal(node);
+        launch(node, featureLevel);
+    }
+
+    /** Starts a node that can call the others, while they cannot call it until {@link #heal()}. */
+    void startUnreachable(int node) {
+        heal(node);
+        others(node).forEach(other -> links.cutCalls(member(other), member(node)));
+        launch(node, Membership.NEWEST_FEATURE_LEVEL);
+    }
+
+    private void launch(int node, int featureLevel) {
+        NameServerNode.FatalErrorHandler record = (reason, cause) -> {
+            if (cause instanceof StartRefused) {
+                refusals.put(node, reason);
+            } else {
+                faults.add("node " + node + ": " + reason);
+            }
+        };
         try {
             Files.createDirectories(dataDirectory(node));
-            NameServerNode started = TestNodes.start(
-                    configuration(node),
-                    (reason, cause) -> faults.add("node " + node + ": " + reason),
-                    links.of(member(node)),
-                    Membership.NEWEST_FEATURE_LEVEL);
-            running.put(node, started);
+            running.put(node, TestNodes.start(files.configuration(node), record, links.of(member(node)), featureLevel));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         } catch (StartRefused refused) {
@@ -266,12 +283,37 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
+    /** Waits until the node refuses to go on, closes it as its process would, and returns the reason. */
+    String awaitRefusal(int node) {
+        await(PATIENCE).untilAsserted(() -> assertThat(refusals)
+                .as("refusals, while node %d is %s", node, readiness(node))
+                .containsKey(node));
+        running.remove(node).close();
+        return refusals.remove(node);
+    }
+
+    void awaitReady(int node) {
+        await(PATIENCE).untilAsserted(() -> assertThat(readiness(node).ready())
+                .as("node %d is ready: %s, faults %s, refusals %s", node, readiness(node), faults, refusals)
+                .isTrue());
+    }
+
+    /** Waits until {@code /readyz} gives a reason with these parts, and checks that the node has never served. */
+    void awaitWaiting(int node, String... parts) {
+        await(PATIENCE).untilAsserted(() -> assertThat(page(node, "/readyz")).contains(parts));
+        assertThat(httpStatus(node, "/readyz")).isEqualTo(503);
+        assertThat(node(node).serving().toCompletableFuture())
+                .as("node " + node + " has served")
+                .isNotDone();
+        assertThat(refuses(node)).isTrue();
+    }
+
     /** Its port answers. */
     void awaitServing(int node) {
         try {
             node(node).serving().toCompletableFuture().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException never) {
-            throw new AssertionError("node " + node + " does not serve: " + readiness(node), never);
+            throw new AssertionError("node " + node + " does not serve: " + readiness(node) + faults + refusals, never);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new AssertionError(interrupted);
@@ -283,6 +325,13 @@ public final class Cluster implements AutoCloseable {
         elections.beforeFault(member(node));
         NameServerNode stopped = running.remove(node);
         stopped.close();
+    }
+
+    /** Stops the leader while no other node stands for election by itself, so that only a handover gives a new one. */
+    void stopWithoutElection(int leader) {
+        elections.beforeFault(member(leader));
+        elections.forbidElections(members(others(leader)));
+        running.remove(leader).close();
     }
 
     /**
@@ -302,13 +351,7 @@ public final class Cluster implements AutoCloseable {
         if (running.containsKey(node)) {
             throw new IllegalStateException("node " + node + " is running");
         }
-        try (Stream<Path> files = Files.walk(dataDirectory(node))) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        disk(node).wipe();
     }
 
     /** Cuts the node off from the other nodes. Its clients still reach it. */
@@ -325,7 +368,7 @@ public final class Cluster implements AutoCloseable {
      * @return the remaining follower
      */
     int stopHeartbeats() {
-        elections.stopHeartbeats(member(leader()), List.copyOf(members.values()));
+        elections.stopHeartbeats(member(leader()), members(numbers()));
         List<Integer> followers = followers();
         isolate(followers.get(1));
         return followers.get(0);
@@ -375,8 +418,9 @@ public final class Cluster implements AutoCloseable {
      */
     void stabilise() {
         numbers().forEach(this::awaitServing);
-        elections.pin(List.copyOf(members.values()));
-        await(PATIENCE).untilAsserted(() -> {
+        // A node that heals or is promoted closes its port and gets a new Raft node.
+        await(PATIENCE).ignoreExceptionsInstanceOf(CompletionException.class).untilAsserted(() -> {
+            elections.pin(members(numbers()));
             List<NodeStatus> all = statuses();
             assertThat(all)
                     .filteredOn(status -> status.getRole().equals("LEADER"))
@@ -399,7 +443,7 @@ public final class Cluster implements AutoCloseable {
                     .as("digest")
                     .containsOnly(all.get(0).getDigest());
         });
-        assertThat(faults).as("faults").isEmpty();
+        assertNoNodeHasEnded();
     }
 
     /** All nodes hold the same: digests, rows and views, counted anew at a mark in the log. */
@@ -414,7 +458,12 @@ public final class Cluster implements AutoCloseable {
         assertThat(recounts).as("digests at index " + mark).allSatisfy(recount -> assertThat(
                         List.of(recount.getRunningDigest(), recount.getRowsDigest(), recount.getViewDigest()))
                 .containsOnly(expected));
+        assertNoNodeHasEnded();
+    }
+
+    private void assertNoNodeHasEnded() {
         assertThat(faults).as("faults").isEmpty();
+        assertThat(refusals).as("refusals").isEmpty();
     }
 
     /** The end of every scenario. */
@@ -543,11 +592,25 @@ public final class Cluster implements AutoCloseable {
                 .orElseThrow(() -> new AssertionError("no " + series + " in\n" + text));
     }
 
-    /** What the node's HTTP port answers. */
+    /** Returns the body that the node's HTTP port answers, whatever the status. */
     String page(int node, String path) {
-        URI uri = URI.create("http://127.0.0.1:" + httpPorts.get(node) + path);
-        try (InputStream answer = uri.toURL().openStream()) {
-            return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+        return get(node, path).body();
+    }
+
+    int httpStatus(int node, String path) {
+        return get(node, path).status();
+    }
+
+    private record Page(int status, String body) {}
+
+    private Page get(int node, String path) {
+        try {
+            HttpURLConnection connection = (HttpURLConnection)
+                    URI.create("http://" + files.http(node) + path).toURL().openConnection(Proxy.NO_PROXY);
+            int status = connection.getResponseCode();
+            try (InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+                return new Page(status, new String(body.readAllBytes(), StandardCharsets.UTF_8));
+            }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

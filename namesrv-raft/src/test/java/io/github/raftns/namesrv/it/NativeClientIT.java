@@ -22,7 +22,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,7 +46,7 @@ class NativeClientIT {
     @BeforeEach
     void connect() {
         // a loaded machine may take longer than the default for an election
-        client = NameServerClient.start(ClientOptions.of(addresses()).withTimeout(Duration.ofSeconds(20)));
+        client = NameServerClient.start(ClientOptions.of(cluster.addresses()).withTimeout(Duration.ofSeconds(20)));
     }
 
     @AfterEach
@@ -101,7 +100,7 @@ class NativeClientIT {
 
     @Test
     void theTourOfTheDocumentationGoesThrough() {
-        Tour.main(new String[] {addresses()});
+        Tour.main(new String[] {cluster.addresses()});
 
         assertThat(client.with(Freshness.linearizable()).lookup("TourTopic").value())
                 .isEmpty();
@@ -109,7 +108,7 @@ class NativeClientIT {
 
     @Test
     void whatOneClientWroteAnotherReadsAtThatIndexFromAnyNode() {
-        try (NameServerClient other = NameServerClient.connect(addresses())) {
+        try (NameServerClient other = NameServerClient.connect(cluster.addresses())) {
             for (int i = 0; i < 30; i++) {
                 Stamp written = client.putKv("native", "key", "v" + i);
                 assertThat(other.with(Freshness.atLeast(written.index()))
@@ -185,11 +184,5 @@ class NativeClientIT {
         assertThat(lookups.get()).isGreaterThan(100);
         assertThat(client.with(Freshness.linearizable()).kv("killed").value().keySet())
                 .containsAll(written);
-    }
-
-    private String addresses() {
-        return cluster.numbers().stream()
-                .map(node -> cluster.member(node).remoting().toString())
-                .collect(Collectors.joining(";"));
     }
 }

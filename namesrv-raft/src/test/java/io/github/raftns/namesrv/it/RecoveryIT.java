@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.raftns.rpc.client.RpcException;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.model.EncodedBody;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,36 +135,20 @@ class RecoveryIT {
     }
 
     @Test
-    void anAlteredRowIsFoundAndNamed() throws Exception {
+    void anAlteredRowIsFoundAtTheStartAndNeverServed() throws Exception {
         registerAt(cluster.leader(), "exact", "Exact");
         cluster.stabilise();
+        EncodedBody route = cluster.route("Exact");
         int altered = cluster.followers().get(0);
-        StateOnDisk disk = new StateOnDisk(cluster.dataDirectory(altered));
+        List<DataOnDisk> earlier = cluster.disk(altered).setAside();
         cluster.stop(altered);
-        disk.queues("exact", "Exact", 16);
-        cluster.start(altered);
-        cluster.stabilise();
+        new StateOnDisk(cluster.dataDirectory(altered)).queues("exact", "Exact", 16);
 
-        String addresses = String.join(
-                ",",
-                cluster.numbers().stream()
-                        .map(node -> cluster.member(node).remoting().toString())
-                        .toList());
-        CommandLine.Result found = CommandLine.ns("--address", addresses, "--timeout", "10s", "verify", "--deep");
-        assertThat(found.code()).as(found.output()).isEqualTo(1);
-        assertThat(found.output())
-                .containsPattern("node " + altered + " .* differs at index \\d+ in topic/exact/Exact, rows")
-                .containsPattern("node " + altered + " .* differs at index \\d+ in topic/exact/Exact, view");
-        for (int sound : cluster.others(altered)) {
-            assertThat(found.output()).doesNotContainPattern("node " + sound + " .* differs");
-        }
-
-        cluster.stop(altered);
-        disk.queues("exact", "Exact", RegistrationBody.QUEUES);
         cluster.start(altered);
+        assertThat(cluster.firstAnswer(altered, "Exact").body()).isEqualTo(route);
+        assertThat(cluster.disk(altered).setAsideSince(earlier).directory().toString())
+                .endsWith("-damaged");
         cluster.healAndVerify();
-        CommandLine.Result sound = CommandLine.ns("--address", addresses, "--timeout", "10s", "verify", "--deep");
-        assertThat(sound.code()).as(sound.output()).isZero();
     }
 
     private void registerAt(int node, String broker, String topic) throws IOException {

@@ -1,7 +1,9 @@
 package io.github.raftns.namesrv.it;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.namesrv.command.StateDigest;
 import io.github.raftns.namesrv.machine.StateRows;
+import io.github.raftns.namesrv.wire.RowWire;
 import io.github.raftns.namesrv.wire.ValueWire;
 import io.github.raftns.store.KeyValueStore;
 import io.github.raftns.store.WriteBatch;
@@ -9,9 +11,11 @@ import io.github.raftns.store.checkpoint.StateDirectory;
 import io.github.raftns.store.rocksdb.RocksSettings;
 import io.github.raftns.store.rocksdb.RocksStore;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 
-/** Alters the state of a stopped node in a way that no checksum on disk detects. */
+/** Alters the state of a stopped node in a way that no checksum of RocksDB detects. */
 final class StateOnDisk {
     private final Path directory;
 
@@ -24,21 +28,37 @@ final class StateOnDisk {
         String wanted = "topic/" + broker + "/" + topic;
         try (StateDirectory state = StateDirectory.open(directory, RocksStore.opener(RocksSettings.defaults()))) {
             KeyValueStore store = state.current();
-            AtomicReference<byte[]> found = new AtomicReference<>();
-            store.scan(new byte[0], (key, value) -> {
-                if (StateRows.keyText(key).equals(wanted)) {
-                    found.set(key);
-                }
-                return found.get() == null;
-            });
-            if (found.get() == null) {
-                throw new IllegalStateException("there is no row " + wanted);
-            }
-            ValueWire.TopicSettings altered = ValueWire.TopicSettings.parseFrom(store.get(found.get())).toBuilder()
+            byte[] key = find(store, candidate -> StateRows.keyText(candidate).equals(wanted));
+            ValueWire.TopicSettings altered = ValueWire.TopicSettings.parseFrom(store.get(key)).toBuilder()
                     .setReadQueues(queues)
                     .setWriteQueues(queues)
                     .build();
-            store.write(new WriteBatch().put(found.get(), altered.toByteArray()));
+            store.write(new WriteBatch().put(key, altered.toByteArray()));
         }
+    }
+
+    /** Stores the digest of the rows as they are now, so that only a comparison with other nodes shows a change. */
+    void recountDigest() throws InvalidProtocolBufferException {
+        try (StateDirectory state = StateDirectory.open(directory, RocksStore.opener(RocksSettings.defaults()))) {
+            KeyValueStore store = state.current();
+            byte[] key = find(store, StateRows::isAppliedKey);
+            StateDigest digest = StateRows.recount(store);
+            RowWire.AppliedRow applied = RowWire.AppliedRow.parseFrom(store.get(key)).toBuilder()
+                    .setDigestHigh(digest.high())
+                    .setDigestLow(digest.low())
+                    .build();
+            store.write(new WriteBatch().put(key, applied.toByteArray()));
+        }
+    }
+
+    private static byte[] find(KeyValueStore store, Predicate<byte[]> wanted) {
+        AtomicReference<byte[]> found = new AtomicReference<>();
+        store.scan(new byte[0], (key, value) -> {
+            if (wanted.test(key)) {
+                found.set(key);
+            }
+            return found.get() == null;
+        });
+        return Objects.requireNonNull(found.get(), "there is no such row");
     }
 }

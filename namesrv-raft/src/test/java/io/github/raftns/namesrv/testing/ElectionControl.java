@@ -65,6 +65,16 @@ public final class ElectionControl {
         }
     }
 
+    /** Keeps those of the members that run from standing for election, unless a leader hands over to them. */
+    public synchronized void forbidElections(List<Member> members) {
+        for (Member member : members) {
+            find(member).map(NodeImpl::getOptions).ifPresent(options -> {
+                configuredMillis.putIfAbsent(member, options.getElectionTimeoutMs());
+                options.setElectionTimeoutMs(ENDLESS_MILLIS);
+            });
+        }
+    }
+
     /**
      * Stops the leader's periodic heartbeats and the elections that would follow, for longer than any test runs. A
      * heartbeat that is already scheduled is still sent.
