@@ -85,7 +85,8 @@ final class MembershipController {
         if (admitted.isPresent()) {
             return row.at(admitted.get().node());
         }
-        return survey.others().stream()
+        // The leader itself is a candidate: its directory may have come back before its replacement became a voter.
+        return survey.all()
                 .filter(report -> !row.leaving() && mayReplace(report, row, survey.self()))
                 .findFirst()
                 .map(report -> admit(row, report, survey.self().configuration()))
