@@ -64,6 +64,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     private final Surveyor surveyor;
     private final FoundingRules founding;
     private final LifecycleRules rules;
+    private final ElectionCheck elections;
     private final AdminCommands commands;
     private final BlockingQueue<AdminCommands.Call> queuedCalls = new ArrayBlockingQueue<>(CALLS_QUEUED_MAX);
     private volatile Optional<Running> running = Optional.empty();
@@ -81,6 +82,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         this.surveyor = new Surveyor(settings, ports.calls());
         this.founding = new FoundingRules(settings, ports.backups(), ports.ids(), ports.clock());
         this.rules = new LifecycleRules(founding);
+        this.elections = new ElectionCheck(settings.electionTimeout(), ports.clock());
         this.commands = new AdminCommands(settings, ports.calls(), ports.ids());
     }
 
@@ -271,6 +273,12 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         now.replica().announce(peers);
         if (!starts) { // only a round that began with the replica running may let it serve
             now.controller().reconcile(survey);
+            if (elections.mustStand(survey)) {
+                LOG.info(
+                        "event=election-without-pre-vote node={}",
+                        settings.self().id());
+                now.replica().standForElection();
+            }
             publish(LifecycleStatus.running(
                     survey, settings.listed(), now.digests().alarms()));
             now.replica().update(status);

@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.cluster.RaftConfiguration;
 /**
  * Describes a running replica at one moment.
  *
- * @param leading whether it leads and a quorum has recently confirmed that
+ * @param leading whether it leads, has applied an entry of its own term, and a quorum has recently confirmed that
  * @param configuration the last one in its log, committed or not
  * @param membership the one that it has applied
  */

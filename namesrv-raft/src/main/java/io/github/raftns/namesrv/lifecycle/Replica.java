@@ -34,6 +34,9 @@ public interface Replica {
     /** Starts a leadership transfer, if one can start now. */
     void transferLeadership(Peer successor);
 
+    /** Starts an election without a pre-vote, unless this node leads or is no voter. */
+    void standForElection();
+
     /** Stops serving, hands the leadership over, and releases the data directory. Blocks until then. */
     void stop();
 }

@@ -8,6 +8,7 @@
  * <ul>
  *   <li>{@link LifecycleRules} and {@link FoundingRules} choose this node's next {@link Step};
  *   <li>{@link DigestCheck} compares this node's state with the others';
+ *   <li>{@link ElectionCheck} starts an election that Raft's pre-vote would prevent for ever;
  *   <li>on the leader, {@link MembershipController} admits nodes and changes Raft's configuration;
  *   <li>{@link MemberCommands} and {@link RecoveryPlanner} answer the operator's commands;
  *   <li>{@link LifecycleStatus} says whether the node may serve, and what the operator should know.

@@ -214,6 +214,11 @@ final class NodeReplica implements Replica {
     }
 
     @Override
+    public void standForElection() {
+        parts.replication.group().standForElection();
+    }
+
+    @Override
     public void stop() {
         close(RemotingPort::drainAndClose);
     }

@@ -13,6 +13,7 @@ import io.github.raftns.namesrv.cluster.LogPosition;
 import io.github.raftns.namesrv.cluster.Peer;
 import io.github.raftns.namesrv.cluster.RaftConfiguration;
 import io.github.raftns.namesrv.replication.config.PeerIds;
+import io.github.raftns.namesrv.replication.peer.TimeoutNow;
 import io.github.raftns.rpc.time.Timers;
 import java.lang.reflect.Field;
 import java.time.Duration;
@@ -122,6 +123,11 @@ public final class RaftGroup {
             }
         });
         return status.get();
+    }
+
+    /** Starts an election without a pre-vote if this node is a follower and a voter, as a leader's handover does. */
+    public void standForElection() {
+        live.call(open -> TimeoutNow.deliverTo(node));
     }
 
     private long nextIndex(PeerId peer) {

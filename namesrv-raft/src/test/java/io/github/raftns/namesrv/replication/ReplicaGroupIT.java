@@ -120,6 +120,20 @@ class ReplicaGroupIT {
     }
 
     @Test
+    void aFollowerThatStandsForElectionNeedsNoPreVote() {
+        try (ReplicaGroup group = ReplicaGroup.started(directory)) {
+            Replica leader = group.leader();
+            group.awaitEqualAt(leader.applied(Brokers.register("b")).index());
+            RaftGroup follower = group.others(leader).get(0).replication().group();
+            long term = follower.lastLog().term();
+
+            follower.standForElection(); // the others would refuse a pre-vote, because they have a leader
+
+            await().atMost(ReplicaGroup.STABLE).until(() -> follower.lastLog().term() > term);
+        }
+    }
+
+    @Test
     void followersKeepTheirConnectionsToEachOther() {
         try (ReplicaGroup group = ReplicaGroup.started(directory)) {
             List<Replica> followers = group.others(group.leader());
