@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
  * Holds the true time, the random numbers and the event queue of one run. Events run one at a time, in an order that
  * only the seed decides. Time is in nanoseconds since the start, and no node's clock shows it.
  */
-final class EventScheduler {
-    static final long MILLI = 1_000_000;
-    static final long SECOND = 1_000 * MILLI;
+public final class EventScheduler {
+    public static final long MILLI = 1_000_000;
+    public static final long SECOND = 1_000 * MILLI;
 
     private static final int REMEMBERED = 60;
 
@@ -36,28 +36,28 @@ final class EventScheduler {
     private boolean tracing;
     private Violation broken;
 
-    EventScheduler(long seed) {
+    public EventScheduler(long seed) {
         random = new SplittableRandom(seed);
     }
 
-    long now() {
+    public long now() {
         return now;
     }
 
-    SplittableRandom random() {
+    public SplittableRandom random() {
         return random;
     }
 
-    boolean chance(double probability) {
+    public boolean chance(double probability) {
         return random.nextDouble() < probability;
     }
 
     /** From inclusive to exclusive. */
-    long between(long from, long to) {
+    public long between(long from, long to) {
         return random.nextLong(from, to);
     }
 
-    void after(long nanos, Runnable body) {
+    public void after(long nanos, Runnable body) {
         events.add(new Event(now + Math.max(0, nanos), numbers, body));
         numbers++;
     }
@@ -67,7 +67,7 @@ final class EventScheduler {
      *
      * @throws Violation once a promise is broken
      */
-    void runUntil(long until) {
+    public void runUntil(long until) {
         for (Event next = events.peek(); next != null && next.at <= until; next = events.peek()) {
             events.poll();
             now = next.at;
@@ -85,24 +85,24 @@ final class EventScheduler {
     }
 
     /** A promise is broken. Nothing is thrown here: who calls may be code of ours that catches whatever fails. */
-    void broken(Violation violation) {
+    public void broken(Violation violation) {
         if (broken == null) {
             broken = violation;
         }
     }
 
     /** Prints what is told from now on. */
-    void trace() {
+    public void trace() {
         tracing = true;
     }
 
     /** For whoever looks for the reason of a failure. */
-    void tell(String what) {
+    public void tell(String what) {
         tell(() -> what);
     }
 
     /** @param what of values that do not change: most of it is never read */
-    void tell(Supplier<String> what) {
+    public void tell(Supplier<String> what) {
         Told told = new Told(now, what);
         if (tracing) {
             System.out.println(told);
@@ -114,7 +114,7 @@ final class EventScheduler {
     }
 
     /** The last things told. */
-    String story() {
+    public String story() {
         return story.stream().map(Told::toString).collect(Collectors.joining("\n"));
     }
 }

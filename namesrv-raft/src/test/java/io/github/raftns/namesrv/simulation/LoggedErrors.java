@@ -12,12 +12,12 @@ import org.slf4j.LoggerFactory;
  * Fails the run on whose thread a node logs an error. Other log lines are dropped, because they would cost more than
  * the simulation itself.
  */
-final class LoggedErrors extends AppenderBase<ILoggingEvent> {
+public final class LoggedErrors extends AppenderBase<ILoggingEvent> {
     private static final Logger OURS = (Logger) LoggerFactory.getLogger("io.github.raftns");
     private static final ThreadLocal<EventScheduler> RUNNING = new ThreadLocal<>();
 
     /** Listens to all runs of this process meanwhile. One at a time. */
-    static <T> T heardDuring(Supplier<T> runs) {
+    public static <T> T heardDuring(Supplier<T> runs) {
         LoggedErrors listening = new LoggedErrors();
         listening.begin();
         try {

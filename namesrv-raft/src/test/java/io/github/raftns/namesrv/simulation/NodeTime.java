@@ -11,7 +11,7 @@ import java.util.Deque;
  * Simulates the clock and threads of one node's process. The clock starts anywhere and drifts a little. Tasks wait
  * while the process is paused, run when it resumes, and never run after it has ended.
  */
-final class NodeTime implements MonotonicClock, WallClock, Timers {
+public final class NodeTime implements MonotonicClock, WallClock, Timers {
     private final EventScheduler world;
     private final long origin;
     private final double rate;
@@ -19,7 +19,7 @@ final class NodeTime implements MonotonicClock, WallClock, Timers {
     private boolean paused;
     private boolean ended;
 
-    NodeTime(EventScheduler world, double rate) {
+    public NodeTime(EventScheduler world, double rate) {
         this.world = world;
         this.rate = rate;
         this.origin = world.between(Long.MIN_VALUE / 2, Long.MAX_VALUE / 2);
@@ -36,7 +36,7 @@ final class NodeTime implements MonotonicClock, WallClock, Timers {
     }
 
     /** Runs the task on this process: now, or when it goes on, or never. */
-    void run(Runnable task) {
+    public void run(Runnable task) {
         if (ended) {
             return;
         }
@@ -72,7 +72,7 @@ final class NodeTime implements MonotonicClock, WallClock, Timers {
         }
     }
 
-    void end() {
+    public void end() {
         ended = true;
         deferred.clear();
     }
@@ -81,7 +81,7 @@ final class NodeTime implements MonotonicClock, WallClock, Timers {
         return paused;
     }
 
-    boolean isRunning() {
+    public boolean isRunning() {
         return !paused && !ended;
     }
 

@@ -1,11 +1,13 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.namesrv.simulation.lifecycle.LifecycleSeeds;
 import java.util.List;
 import java.util.OptionalInt;
 
 /** Implements the command line of {@code bin/sim}. */
 final class SimulationMain {
-    private static final String USAGE = "Usage: sim --seed N | --seeds A..B [--nodes 1|3|5] [--native] [--trace]";
+    private static final String USAGE =
+            "Usage: sim --seed N | --seeds A..B [--nodes 1|3|5] [--native] [--lifecycle] [--trace]";
 
     private SimulationMain() {}
 
@@ -18,6 +20,7 @@ final class SimulationMain {
         long to = -1;
         OptionalInt nodes = OptionalInt.empty();
         NodeOverrides overrides = NodeOverrides.NONE;
+        boolean lifecycle = false;
         boolean trace = false;
         try {
             for (int i = 0; i < arguments.size(); i++) {
@@ -39,6 +42,7 @@ final class SimulationMain {
                         nodes = OptionalInt.of(Integer.parseInt(arguments.get(i)));
                     }
                     case "--native" -> overrides = SeedRunner.NATIVE_BROKERS;
+                    case "--lifecycle" -> lifecycle = true;
                     case "--trace" -> trace = true;
                     default -> throw new IllegalArgumentException(argument);
                 }
@@ -53,9 +57,16 @@ final class SimulationMain {
                     "sim: give a seed or an ascending range of seeds from 0 on, and 1, 3 or 5 nodes\n" + USAGE);
             return 2;
         }
+        if (lifecycle && (nodes.isPresent() || overrides.nativeBrokers())) {
+            System.err.println("sim: --lifecycle takes neither --nodes nor --native\n" + USAGE);
+            return 2;
+        }
         try {
             System.out.println(
-                    SeedRunner.range(from, to, nodes, overrides, trace).report());
+                    lifecycle
+                            ? LifecycleSeeds.report(from, to, trace)
+                            : SeedRunner.range(from, to, nodes, overrides, trace)
+                                    .report());
             return 0;
         } catch (AssertionError broken) {
             System.out.println(broken.getMessage());

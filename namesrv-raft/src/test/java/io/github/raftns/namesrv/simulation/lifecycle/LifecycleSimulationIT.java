@@ -1,0 +1,51 @@
+package io.github.raftns.namesrv.simulation.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.simulation.LoggedErrors;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Checks the invariants of the lifecycle. {@code bin/sim --lifecycle --seed N --trace} replays a failing seed. */
+class LifecycleSimulationIT {
+    private static final int SEEDS = 400;
+    private static final int REPEATED_SEEDS = 15;
+    private static final long OCCURRENCES_MIN = 5;
+
+    @Test
+    void noInvariantIsViolatedAndEveryFaultOccurs() {
+        assertThat(LifecycleSeeds.run(1, SEEDS, false))
+                .allSatisfy((occurrence, count) ->
+                        assertThat(count).as(occurrence.name()).isGreaterThanOrEqualTo(OCCURRENCES_MIN));
+    }
+
+    @ParameterizedTest
+    @EnumSource(PlantedFault.class)
+    void aPlantedFaultViolatesItsInvariant(PlantedFault fault) {
+        OptionalLong seed = LoggedErrors.heardDuring(() -> LongStream.rangeClosed(1, SEEDS)
+                .filter(candidate -> LifecycleSimulation.run(candidate, Optional.of(fault), false)
+                        .violation()
+                        .filter(violation -> violation.startsWith(fault.violates()))
+                        .isPresent())
+                .findFirst());
+
+        assertThat(seed).isPresent();
+        System.out.println(fault + " is found by seed " + seed.getAsLong());
+    }
+
+    @Test
+    void aSeedGivesTheSameRunEveryTime() {
+        assertThat(runs()).isEqualTo(runs());
+    }
+
+    private static List<LifecycleSimulation.Result> runs() {
+        return LoggedErrors.heardDuring(() -> LongStream.rangeClosed(1, REPEATED_SEEDS)
+                .mapToObj(seed -> LifecycleSimulation.run(seed, Optional.empty(), false))
+                .toList());
+    }
+}

@@ -1,0 +1,36 @@
+package io.github.raftns.namesrv.simulation.lifecycle;
+
+/** Lists what the runs count, so that a fault or a transition that never happens fails the test. */
+enum Occurrence {
+    CRASH,
+    CRASH_AT_STORAGE_STEP,
+    PARTITION,
+    ONE_WAY_PARTITION,
+    LOST_HELLO,
+    DELAYED_HELLO,
+    WIPE,
+    DAMAGE,
+    LOSS_WHILE_A_FOLLOWER_LAGS,
+    LOSS_OF_SEVERAL_DISKS,
+    OLD_DIRECTORY_RETURNED,
+    ADDRESS_CHANGE,
+    DIVERGED_STATE,
+    VOTER_ADDED,
+    REPLICA_ADDED,
+    MEMBER_REMOVED,
+    REPLICA_PROMOTED,
+    LEADERSHIP_TRANSFERRED,
+    FIRST_START_BY_ALL,
+    FIRST_START_BY_MAJORITY,
+    RESTORE,
+    MIGRATION,
+    RECOVERY,
+    HEALED_FROM_DAMAGE,
+    DIVERGENCE_DETECTED,
+    REMOVED_NODE_EXITED,
+    OLD_MEMBER_JOINED_SUCCESSOR,
+    WRITE_IN_REPLACED_HISTORY,
+    WRITE,
+    SETTLED_WITHOUT_OPERATOR,
+    SETTLED_WITH_OPERATOR
+}
