@@ -24,8 +24,11 @@ import java.util.function.Supplier;
  * reports show it. A node holds one promise at a time, and withdraws it only after its founder has.
  */
 final class FoundingRules {
-    /** Longer than the interval at which the members of an existing cluster greet each other. */
-    private static final Duration LISTEN_BEFORE_FOUNDING_ALONE = Duration.ofSeconds(1);
+    /**
+     * Longer than the interval at which the members of an existing cluster greet each other. That is half a second, plus
+     * a second by default while any host is silent, as this node's host may have been until now.
+     */
+    private static final Duration LISTEN_BEFORE_FOUNDING_ALONE = Duration.ofSeconds(2);
 
     private static final Comparator<NodeReport> BEST_FOUNDER_FIRST = Comparator.comparing(
                     (NodeReport report) -> report.backup().isEmpty())
