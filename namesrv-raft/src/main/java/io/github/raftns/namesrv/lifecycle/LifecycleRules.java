@@ -114,7 +114,9 @@ final class LifecycleRules {
     private static Step forDamaged(Survey survey) {
         DiskState disk = survey.self().disk();
         String damage = "the data directory is damaged: " + disk.damage();
-        Optional<NodeReport> leader = (disk.history().isPresent() ? survey.ownLeader() : onlyLeader(survey))
+        Optional<NodeReport> leader = survey.ownLeader()
+                .or(() ->
+                        survey.self().holdsData() && disk.history().isPresent() ? Optional.empty() : onlyLeader(survey))
                 .filter(found -> found.configuration()
                         .isQuorum(survey.intactPeers(found.disk().history().orElseThrow())));
         if (leader.isPresent()) {

@@ -12,6 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.raftns.namesrv.cluster.Bootstrap;
+import io.github.raftns.namesrv.cluster.History;
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.testing.ManualTime;
 import java.time.Duration;
 import java.util.List;
@@ -137,6 +139,17 @@ class LifecycleRulesTest {
     void withoutAHealthyMajorityANodeSaysWhatToDo() throws CannotRun {
         assertThat(waits(empty(1), empty(2), follower(3))).contains("[n3]", "ns recover", "raft.restoreFrom");
         assertThat(waits(damaged(1), leader(2))).contains("raft/log is cut short", "ns recover");
+    }
+
+    @Test
+    void aDamagedDirectoryOfAnotherHistoryJoinsAHealthyClusterOnlyIfNothingInItIsReadable() throws CannotRun {
+        TestNode stray = damaged(1)
+                .in(History.first(new UUID(0, 7)))
+                .with(Membership.NONE)
+                .listing(1, 2, 3, 4);
+
+        assertThat(next(stray, leader(2), follower(3))).isInstanceOf(Step.Wait.class);
+        assertThat(next(stray.lastIndex(0), leader(2), follower(3))).isInstanceOf(Step.Join.class);
     }
 
     @Test

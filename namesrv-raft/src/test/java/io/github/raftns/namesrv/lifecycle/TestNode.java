@@ -108,7 +108,7 @@ final class TestNode {
     }
 
     NodeReport report() {
-        LogPosition last = new LogPosition(2, lastIndex);
+        LogPosition last = lastIndex == 0 ? LogPosition.NONE : new LogPosition(2, lastIndex);
         DiskState disk = condition == DiskState.Condition.EMPTY
                 ? DiskState.empty(promise)
                 : new DiskState(
