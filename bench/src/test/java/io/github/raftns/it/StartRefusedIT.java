@@ -136,7 +136,7 @@ final class StartRefusedIT {
         Map<String, String> properties = properties(home);
         properties.put("raft.clusterId", running.clusterId().toString());
         properties.put("raft.dataDir", data.toString());
-        refuse(home, properties, "belongs to the node whose Raft address is");
+        refuse(home, properties, "in use");
         allAreRefused();
         assertThat(DiskListing.of(data.resolve("identity.properties"))).isEqualTo(identity);
         assertThat(DiskListing.of(data.resolve("LOCK"))).isEqualTo(lock);

@@ -123,7 +123,9 @@ public final class BackupExports implements AutoCloseable {
         thread.shutdown();
         try {
             if (!thread.awaitTermination(CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                LOG.warn("event=backup-failed: an export is still being written after {} s", CLOSE_TIMEOUT.toSeconds());
+                LOG.warn(
+                        "event=backup-failed reason=\"an export is still being written after {} s\"",
+                        CLOSE_TIMEOUT.toSeconds());
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -243,7 +245,7 @@ public final class BackupExports implements AutoCloseable {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(dataDirectory, FILE_PREFIX + "*")) {
             files.forEach(BackupExports::delete);
         } catch (IOException | DirectoryIteratorException failed) {
-            LOG.warn("event=backup-not-deleted path={}: {}", dataDirectory, failed.toString());
+            LOG.warn("event=backup-not-deleted path={} reason=\"{}\"", dataDirectory, failed.toString());
         }
     }
 
@@ -251,7 +253,7 @@ public final class BackupExports implements AutoCloseable {
         try {
             Files.deleteIfExists(file);
         } catch (IOException failed) {
-            LOG.warn("event=backup-not-deleted path={}: {}", file, failed.toString());
+            LOG.warn("event=backup-not-deleted path={} reason=\"{}\"", file, failed.toString());
         }
     }
 
@@ -277,7 +279,7 @@ public final class BackupExports implements AutoCloseable {
     }
 
     private static AdminReply refusedAndLogged(String message) {
-        LOG.warn("event=backup-failed: {}", message);
+        LOG.warn("event=backup-failed reason=\"{}\"", message);
         return reply(AdminResult.REFUSED, message);
     }
 

@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the cluster settings from this node's configuration file to the log of a new cluster. The file supplies
- * initial values only; once a setting is in the replicated state, that value applies.
+ * Compares the cluster settings in this node's configuration file with the replicated ones. The file supplies initial
+ * values only. Those of a first start are in the founder's first state; this class proposes the ones added to a file
+ * later.
  *
  * <p>For each setting in the file:
  *

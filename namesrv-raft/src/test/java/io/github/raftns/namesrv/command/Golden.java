@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.command;
 
+import io.github.raftns.namesrv.testing.Memberships;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -132,6 +133,7 @@ final class Golden {
         commands.put(
                 "command-1-change-permission",
                 new ChangePermission(new BrokerName("broker-a"), false, 1_700_000_000_123L));
+        commands.put("command-2-change-membership", new ChangeMembership(Memberships.VARIED));
         commands.put("command-1-mark-state", new MarkState());
         commands.put("command-1-put-kv", new PutKv(ORDER, new KvValue("broker-a:8;broker-b:8")));
         commands.put("command-1-delete-kv", new DeleteKv(ORDER));

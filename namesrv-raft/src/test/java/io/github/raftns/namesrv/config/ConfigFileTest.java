@@ -99,6 +99,8 @@ class ConfigFileTest {
                         node: bindAddress=0.0.0.0
                         node: configBlackList=configBlackList;configStorePath;kvConfigPath
                         node: listenPort=9876
+                        node: raft.bindAddress=
+                        node: raft.bootstrap=all
                         node: raft.clusterId=
                         node: raft.dataDir=
                         node: raft.disconnectGrace=2s
@@ -114,6 +116,8 @@ class ConfigFileTest {
                         node: raft.probeAfter=3s
                         node: raft.profile=steady
                         node: raft.reportInterval=500ms
+                        node: raft.restoreBrokers=true
+                        node: raft.restoreFrom=
                         node: raft.serveStaleFor=1h
                         node: raft.snapshotInterval=30m
                         node: raft.stuckAfter=5s
@@ -201,7 +205,7 @@ class ConfigFileTest {
 
         assertThat(Settings.all().keySet())
                 .filteredOn(key -> !config.effective().containsKey(key))
-                .containsExactlyInAnyOrder("raft.clusterId", "raft.peers", "rocketmqHome");
+                .containsExactlyInAnyOrder("raft.clusterId", "raft.peers", "raft.restoreFrom", "rocketmqHome");
         assertThat(config.effective())
                 .containsEntry(
                         "kvConfigPath", directory.resolve("kvConfig.json").toString())

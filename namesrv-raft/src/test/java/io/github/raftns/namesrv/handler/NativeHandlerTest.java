@@ -62,7 +62,8 @@ class NativeHandlerTest {
         assertThat(status.getMembersList()).extracting(NodeMember::getNodeId).containsExactly("n1", "n2", "n3");
         assertThat(status.toBuilder().clearMembers().build())
                 .isEqualTo(NodeStatus.newBuilder()
-                        .setClusterId("test")
+                        .setClusterId(TestNode.HISTORY.id().toString())
+                        .setConfiguredClusterId("test")
                         .setNodeId("n1")
                         .setRemotingAddress("127.0.0.1:9877")
                         .setRaftAddress("127.0.0.1:8877")

@@ -69,7 +69,13 @@ class NativeLookupsTest {
                         .answer()
                         .code())
                 .isEqualTo(ResponseCode.OTHER_CLUSTER);
-        assertThat(node.ask(question, new Marks(Freshness.LOCAL, null, null, "test"))
+        assertThat(node.ask(
+                                question,
+                                new Marks(
+                                        Freshness.LOCAL,
+                                        null,
+                                        null,
+                                        TestNode.HISTORY.id().toString()))
                         .answer()
                         .code())
                 .isZero();

@@ -122,6 +122,33 @@ class HttpEndpointIT {
         }
     }
 
+    @Test
+    void aCommandOverLoopbackCountsAsLocalUnlessABrowserOrProxySentIt() throws Exception {
+        assertThat(command("application/x-protobuf", "Accept", 3).body()).isEqualTo("3 true");
+        for (String header : List.of("Origin", "Forwarded", "X-Forwarded-For")) {
+            assertThat(command("application/x-protobuf", header, 3).body()).isEqualTo("3 false");
+        }
+    }
+
+    @Test
+    void aCommandOfAnotherMethodTypeOrSizeIsRefused() throws Exception {
+        assertThat(send("GET", "/admin").statusCode()).isEqualTo(405);
+        assertThat(command("text/plain", "Accept", 3).statusCode()).isEqualTo(415);
+        assertThat(command("application/x-protobuf", "Accept", (64 << 10) + 1).statusCode())
+                .isEqualTo(413);
+    }
+
+    private HttpResponse<String> command(String type, String header, int bytes)
+            throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + address.getPort() + "/admin"))
+                .header("Content-Type", type)
+                .header(header, "any")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[bytes]))
+                .timeout(Duration.ofSeconds(10))
+                .build();
+        return client.send(request, HttpResponse.BodyHandlers.ofString());
+    }
+
     private HttpResponse<String> send(String method, String path) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + address.getPort() + path))
                 .method(method, HttpRequest.BodyPublishers.noBody())

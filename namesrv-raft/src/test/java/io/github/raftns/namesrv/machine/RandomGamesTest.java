@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -177,7 +178,12 @@ class RandomGamesTest {
         assertThat(refusals)
                 .isEqualTo(
                         EnumSet.complementOf(EnumSet.of(Refusal.TOO_LARGE, Refusal.BODY_REQUIRED, Refusal.TABLE_FULL)));
-        assertThat(changes).hasSameSizeAs(RouteChange.class.getPermittedSubclasses());
+        // the games change routes; the membership is one row that no other command reads
+        assertThat(changes)
+                .containsExactlyInAnyOrderElementsOf(Stream.of(RouteChange.class.getPermittedSubclasses())
+                        .filter(kind -> kind != RouteChange.MembershipPut.class)
+                        .map(Class::getSimpleName)
+                        .toList());
         assertThat(covered[0]).as("a report ignored for its tombstone").isTrue();
         assertThat(covered[1]).as("a group without members").isTrue();
         assertThat(covered[2]).as("a broker fenced").isTrue();

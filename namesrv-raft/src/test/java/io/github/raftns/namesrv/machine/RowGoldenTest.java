@@ -14,6 +14,7 @@ import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.namesrv.command.SessionRecord;
 import io.github.raftns.namesrv.command.StateDigest;
 import io.github.raftns.namesrv.command.Tombstone;
+import io.github.raftns.namesrv.testing.Memberships;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -116,6 +117,7 @@ class RowGoldenTest {
         rows.put(
                 "row-1-session",
                 new RouteChange.SessionPut(new SessionRecord(new SessionId(70), new LogIndex(300), 7, results)));
+        rows.put("row-2-membership", new RouteChange.MembershipPut(Memberships.VARIED));
         rows.put("row-1-session-opened", new RouteChange.SessionPut(SessionRecord.opened(new LogIndex(70))));
         return rows;
     }

@@ -10,7 +10,10 @@ import static io.github.raftns.namesrv.machine.SmallWorld.version;
 import static io.github.raftns.namesrv.machine.SmallWorld.whole;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.cluster.Membership;
+import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.Base;
+import io.github.raftns.namesrv.command.ChangeMembership;
 import io.github.raftns.namesrv.command.ChangePermission;
 import io.github.raftns.namesrv.command.ChangeSettings;
 import io.github.raftns.namesrv.command.ClusterSetting;
@@ -30,6 +33,7 @@ import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.namesrv.command.UnregisterBroker;
+import io.github.raftns.namesrv.testing.Memberships;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -890,6 +894,25 @@ class StateMachineTest {
 
         assertApplied(node.append(new DropTopics(key("a", 0), node.base(key("a", 0)), List.of(T2))), 0);
         assertThat(group().revision()).isEqualTo(new LogIndex(2));
+    }
+
+    // the membership
+
+    @Test
+    void theMembershipChangesOnlyToItsNextRevision() {
+        Membership first = Membership.NONE.withMembers(Memberships.VARIED.members());
+        Membership second = first.without(new NodeId("1"));
+        assertThat(node.append(new ChangeMembership(second))).isInstanceOf(Outcome.Refused.class);
+
+        assertApplied(node.append(new ChangeMembership(first)), 1);
+        assertThat(node.lastChanges()).containsExactly(new RouteChange.MembershipPut(first));
+        assertApplied(node.append(new ChangeMembership(second)), 1);
+
+        assertApplied(node.append(new ChangeMembership(second)), 0);
+        assertThat(node.append(new ChangeMembership(first.without(new NodeId("2")))))
+                .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
+                        .isEqualTo(Refusal.BASE_MOVED));
+        assertThat(node.lastChanges()).isEmpty();
     }
 
     // switches of the cluster

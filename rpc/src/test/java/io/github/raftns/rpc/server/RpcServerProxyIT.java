@@ -101,6 +101,9 @@ class RpcServerProxyIT {
             assertThat(peer.read().headerText()).contains("\"opaque\":1,");
         }
         assertThat(handler.calls.get(0).peer().remoteAddress()).startsWith("203.0.113.7:5555 via ");
+        assertThat(handler.calls.get(0).peer().isLoopback())
+                .as("a relayed caller is not local")
+                .isFalse();
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.AppliedPoint;
+import io.github.raftns.namesrv.command.ChangeMembership;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.CommandCodec;
 import io.github.raftns.namesrv.command.MarkState;
@@ -208,6 +209,18 @@ class ApplyLoopTest {
         assertThat(repeated.outcome().getNow(null)).isInstanceOf(Outcome.Unknown.class);
         assertThat(timers.pending()).isZero();
         timers.advance(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void aFeatureLevelThatThisReleaseLacksHaltsTheReplicaBeforeItIsApplied() {
+        Entries entries = new Entries(1);
+        entries.add(
+                new ChangeMembership(Membership.NONE.withFeatureLevel(Membership.NEWEST_FEATURE_LEVEL + 1)),
+                proposal());
+        loop.onApply(entries);
+
+        assertThat(faults.first().orElseThrow().reason()).contains("upgrade this node");
+        assertThat(state.applied().index()).isEqualTo(LogIndex.NONE);
     }
 
     @Test

@@ -44,7 +44,7 @@ class HistoryCheckTest {
                 .isInstanceOf(ForeignHistory.class)
                 .hasMessageContaining("term 2")
                 .hasMessageContaining("term 3")
-                .hasMessageContaining("Keep its directory");
+                .hasMessageContaining("Move its data directory away");
         assertThatThrownBy(() -> isNew(check, 10, 4)).isInstanceOf(ForeignHistory.class);
     }
 

@@ -1,0 +1,88 @@
+package io.github.raftns.namesrv.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.lifecycle.AdminReplies;
+import io.github.raftns.rpc.wire.AdminReply;
+import io.github.raftns.rpc.wire.AdminRequest;
+import io.github.raftns.rpc.wire.AdminResult;
+import io.github.raftns.rpc.wire.ListMembers;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AdminGatewayTest {
+    private final List<AdminRequest> passedOn = new ArrayList<>();
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aCallerOnLoopbackNeedsNoToken() throws IOException {
+        assertThat(send(withToken(""), true).getResult()).isEqualTo(AdminResult.DONE);
+    }
+
+    @Test
+    void aRemoteCallerNeedsTheTokenOfThisNode() throws IOException {
+        String token = storedToken();
+
+        for (String wrong : List.of("", token.substring(1), token + "0")) {
+            AdminReply reply = send(withToken(wrong), false);
+            assertThat(reply.getResult()).isEqualTo(AdminResult.NOT_AUTHORIZED);
+            assertThat(reply.getMessage()).contains("admin-token").doesNotContain(token);
+        }
+        assertThat(passedOn).isEmpty();
+        assertThat(send(withToken(token), false).getResult()).isEqualTo(AdminResult.DONE);
+    }
+
+    @Test
+    void theTokenOutlastsARestartAndOnlyItsOwnerCanReadIt() throws IOException {
+        assertThat(storedToken()).isEqualTo(storedToken());
+        assertThat(PosixFilePermissions.toString(
+                        Files.getPosixFilePermissions(directory.resolve(AdminToken.FILE_NAME))))
+                .isEqualTo("rw-------");
+    }
+
+    @Test
+    void anEmptyTokenFileDoesNotAdmitCallersWithoutAToken() throws IOException {
+        Files.writeString(directory.resolve(AdminToken.FILE_NAME), "\n");
+
+        assertThat(send(withToken(""), false).getResult()).isEqualTo(AdminResult.NOT_AUTHORIZED);
+        assertThat(storedToken()).hasSize(64);
+    }
+
+    @Test
+    void bytesThatAreNoRequestAreRefused() throws IOException {
+        assertThat(send(new byte[] {(byte) 0xff}, true).getResult()).isEqualTo(AdminResult.REFUSED);
+        assertThat(passedOn).isEmpty();
+    }
+
+    private String storedToken() throws IOException {
+        AdminToken.load(directory);
+        return Files.readString(directory.resolve(AdminToken.FILE_NAME)).strip();
+    }
+
+    private static byte[] withToken(String token) {
+        return AdminRequest.newBuilder()
+                .setToken(token)
+                .setListMembers(ListMembers.getDefaultInstance())
+                .build()
+                .toByteArray();
+    }
+
+    private AdminReply send(byte[] request, boolean fromLoopback) throws IOException {
+        AdminGateway gateway = new AdminGateway(AdminToken.load(directory), command -> {
+            passedOn.add(command);
+            return AdminReplies.now(AdminResult.DONE, "");
+        });
+        return AdminReply.parseFrom(gateway.handle(ByteBuffer.wrap(request), fromLoopback)
+                .toCompletableFuture()
+                .join());
+    }
+}

@@ -1,0 +1,86 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.raftns.namesrv.cluster.History;
+import io.github.raftns.namesrv.cluster.LogPosition;
+import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.NodeId;
+import io.github.raftns.namesrv.cluster.Peer;
+import io.github.raftns.namesrv.cluster.RaftConfiguration;
+import io.github.raftns.namesrv.command.StateDigest;
+import io.github.raftns.namesrv.lifecycle.DiskState;
+import io.github.raftns.namesrv.lifecycle.Hello;
+import io.github.raftns.namesrv.lifecycle.HelloReply;
+import io.github.raftns.namesrv.lifecycle.NodeReport;
+import io.github.raftns.namesrv.lifecycle.Promise;
+import io.github.raftns.namesrv.lifecycle.RaftStatus;
+import io.github.raftns.namesrv.testing.Memberships;
+import io.github.raftns.namesrv.wire.PeerMessages;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class HelloCodecTest {
+    private static final Member NODE = Memberships.VARIED.members().get(1).addresses();
+
+    @Test
+    void theReportOfAnEmptyNodeArrivesWhole() {
+        DiskState disk = DiskState.empty(Optional.of(new Promise(NODE.id(), UUID.randomUUID())));
+        NodeReport report = new NodeReport(
+                Optional.empty(),
+                NODE,
+                "1.0",
+                1,
+                List.of(NODE.id()),
+                Optional.of(""),
+                disk,
+                Optional.empty(),
+                "waiting");
+
+        assertThat(HelloCodec.helloOf(HelloCodec.toWire(new Hello(report, 0)))).isEqualTo(new Hello(report, 0));
+        HelloReply reply = new HelloReply(report, Optional.empty());
+        assertThat(HelloCodec.replyOf(HelloCodec.toWire(reply))).isEqualTo(reply);
+    }
+
+    @Test
+    void theReportOfARunningNodeArrivesWhole() {
+        Optional<UUID> cluster = Optional.of(UUID.randomUUID());
+        History history = History.restored(UUID.randomUUID(), UUID.randomUUID()).successor(UUID.randomUUID());
+        DiskState disk = new DiskState(
+                DiskState.Condition.INTACT,
+                cluster,
+                Optional.of(history),
+                Optional.of(UUID.randomUUID()),
+                new LogPosition(2, 30),
+                Memberships.VARIED,
+                3,
+                Optional.empty(),
+                "none");
+        RaftStatus raft = new RaftStatus(
+                true,
+                4,
+                new RaftConfiguration(Set.of(peer("a")), Set.of(peer("b")), Set.of(peer("c"))),
+                new LogPosition(4, 50),
+                49,
+                Memberships.VARIED.markedEstablished());
+        HelloReply reply = new HelloReply(
+                new NodeReport(cluster, NODE, "1.0", 2, List.of(), Optional.empty(), disk, Optional.of(raft), ""),
+                Optional.of(StateDigest.EMPTY));
+
+        assertThat(HelloCodec.replyOf(HelloCodec.toWire(reply))).isEqualTo(reply);
+    }
+
+    @Test
+    void aHelloWithoutAReportIsRefused() {
+        assertThatThrownBy(() -> HelloCodec.helloOf(PeerMessages.Hello.getDefaultInstance()))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    private static Peer peer(String id) {
+        return new Peer(new NodeId(id), UUID.randomUUID());
+    }
+}
