@@ -7,7 +7,6 @@ import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.cluster.MemberRole;
 import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.cluster.NodeId;
-import io.github.raftns.namesrv.cluster.Peer;
 import io.github.raftns.namesrv.cluster.RaftConfiguration;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminResult;
@@ -115,7 +114,7 @@ final class RecoveryPlanner {
     private boolean canElect(History history) {
         RaftConfiguration configuration = survey.newestConfiguration(history);
         if (!configuration.equals(RaftConfiguration.NONE)) {
-            return configuration.voters().stream().anyMatch(candidate -> canWin(candidate, configuration, history));
+            return configuration.isQuorum(survey.intactPeers(history));
         }
         List<NodeId> voters = voters(history);
         long undamaged = voters.stream()
@@ -123,16 +122,6 @@ final class RecoveryPlanner {
                 .filter(report -> report.isIn(history) && report.holdsData() && !report.is(DiskState.Condition.DAMAGED))
                 .count();
         return undamaged > voters.size() / 2;
-    }
-
-    /** A node refuses its vote to a candidate that its own configuration lacks, as that of a recent joiner may. */
-    private boolean canWin(Peer candidate, RaftConfiguration configuration, History history) {
-        List<Peer> supporters = survey.all()
-                .filter(report -> report.isIn(history)
-                        && (report.raft().isEmpty() || report.configuration().contains(candidate)))
-                .flatMap(report -> report.peer().stream())
-                .toList();
-        return supporters.contains(candidate) && configuration.isQuorum(supporters);
     }
 
     private List<NodeId> voters(History history) {

@@ -123,10 +123,15 @@ public final class ReplicaGroup implements AutoCloseable {
             throw new AssertionError(failure.getMessage(), failure);
         }
         running.put(index, replica);
-        Map<Peer, Member> peers =
-                IntStream.range(0, members.size()).boxed().collect(Collectors.toMap(this::peer, members::get));
-        running.values().forEach(node -> node.replication().announce(peers));
+        running.forEach((at, node) -> node.replication().announce(peersOf(at)));
         return replica;
+    }
+
+    private Map<Peer, Member> peersOf(int index) {
+        return IntStream.range(0, members.size())
+                .filter(other -> other != index)
+                .boxed()
+                .collect(Collectors.toMap(this::peer, members::get));
     }
 
     private static boolean canBind(Member member) {
