@@ -123,7 +123,9 @@ class LifecycleRulesTest {
         LifecycleRules rules = rules(alone);
 
         assertThat(rules.next(alone.hearing())).isInstanceOf(Step.Wait.class);
-        time.advance(Duration.ofSeconds(1));
+        time.advance(Duration.ofMillis(1_500)); // the gap between two greetings while a host is silent
+        assertThat(rules.next(alone.hearing())).isInstanceOf(Step.Wait.class);
+        time.advance(Duration.ofMillis(500));
         assertThat(rules.next(alone.hearing())).isInstanceOf(Step.StorePromise.class);
     }
 
