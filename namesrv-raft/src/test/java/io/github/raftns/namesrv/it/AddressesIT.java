@@ -88,7 +88,8 @@ class AddressesIT {
             cluster.start(1);
 
             cluster.awaitReady(1);
-            try (Socket raft = new Socket("127.0.0.1", cluster.member(1).raft().port())) {
+            try (Socket raft = new Socket(
+                    InetAddress.getLoopbackAddress(), cluster.member(1).raft().port())) {
                 assertThat(raft.isConnected()).isTrue();
             }
             assertThat(CommandLine.nsInThisJvm(

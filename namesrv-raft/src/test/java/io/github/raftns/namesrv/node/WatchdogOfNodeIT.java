@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.command.PutKv;
 import io.github.raftns.namesrv.config.ConfigFile;
 import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.metrics.Health;
 import io.github.raftns.namesrv.replication.FailingStores;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.testing.DatagramReceiver;
@@ -49,7 +50,7 @@ class WatchdogOfNodeIT {
 
     @Test
     void aStateWriteThatHangsShowsInLivezAndIsOverWhenItEnds() throws Exception {
-        try (NameServerNode node = start("")) {
+        try (NameServerNode node = start()) {
             assertThat(get("/livez").statusCode()).isEqualTo(200);
             livezOfAHangingDisk(node);
         }
@@ -101,7 +102,7 @@ class WatchdogOfNodeIT {
         }
         assumeTrue(Epoll.isAvailable());
         try (DatagramReceiver manager = DatagramReceiver.bind(socket);
-                NameServerNode node = start("")) {
+                NameServerNode node = start()) {
             told(manager, socket, node);
         }
     }
@@ -116,24 +117,14 @@ class WatchdogOfNodeIT {
 
             stores.hang();
             put(node);
-            await().atMost(TIMEOUT).until(() -> !node.replica()
-                    .orElseThrow()
-                    .parts()
-                    .watchdog
-                    .health()
-                    .live());
+            await().atMost(TIMEOUT).until(() -> !health(node).live());
             told.stopping(); // a mark in the stream: between it and the thaw there must be no WATCHDOG=1
             manager.await("STOPPING=1|STATUS=stopping", TIMEOUT);
-            await().atMost(TIMEOUT).until(() -> node.replica().orElseThrow().parts().watchdog.health().stuck().stream()
-                    .anyMatch(stuck -> stuck.millis() > 1_000));
+            await().atMost(TIMEOUT)
+                    .until(() -> health(node).stuck().stream().anyMatch(stuck -> stuck.millis() > 1_000));
             assertThat(manager.rest()).doesNotContain("WATCHDOG=1");
             stores.goOn();
-            await().atMost(TIMEOUT).until(() -> node.replica()
-                    .orElseThrow()
-                    .parts()
-                    .watchdog
-                    .health()
-                    .live());
+            await().atMost(TIMEOUT).until(() -> health(node).live());
             manager.await("WATCHDOG=1", TIMEOUT);
             told.close();
         } finally {
@@ -143,7 +134,7 @@ class WatchdogOfNodeIT {
 
     @Test
     void withoutAManagerNothingIsToldAndASocketThatIsNotThereHarmsNobody() throws Exception {
-        try (NameServerNode node = start("")) {
+        try (NameServerNode node = start()) {
             for (Map<String, String> environment :
                     List.<Map<String, String>>of(Map.of(), Map.of("NOTIFY_SOCKET", "/nowhere/notify"))) {
                 Supervisor told = Supervisor.of(environment, node);
@@ -154,13 +145,37 @@ class WatchdogOfNodeIT {
         }
     }
 
+    @Test
+    void aNodeThatCanOnlyWaitForOthersEndsItsStartAndSaysForWhom() throws Exception {
+        assumeTrue(Epoll.isAvailable());
+        String socket = temporary.resolve("notify").toString();
+        String absent = "2=127.0.0.1:" + FreePorts.one() + ":" + FreePorts.one();
+        NodeConfig config = config("raft.peers=1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1) + "," + absent);
+        try (DatagramReceiver manager = DatagramReceiver.bind(socket);
+                NameServerNode node = NameServerNode.start(config, (reason, cause) -> {});
+                Supervisor told = Supervisor.of(Map.of("NOTIFY_SOCKET", socket, "WATCHDOG_USEC", "100000"), node)) {
+            manager.await("READY=1", TIMEOUT);
+            manager.await("WATCHDOG=1", TIMEOUT);
+
+            await().atMost(TIMEOUT).until(() -> get("/readyz").body().contains(absent));
+            assertThat(get("/readyz").statusCode()).isEqualTo(503);
+            assertThat(get("/livez").statusCode()).isEqualTo(200);
+            assertThat(get("/metrics").body()).contains("raftns_ready 0.0");
+            told.stopping();
+        }
+    }
+
+    private static Health health(NameServerNode node) {
+        return node.replica().orElseThrow().parts().watchdog.health();
+    }
+
     private static void put(NameServerNode node) {
         var ignored = TestNodes.replication(node)
                 .proposer()
                 .propose(new PutKv(new KvKey(new KvNamespace("n"), "k"), new KvValue("v")));
     }
 
-    private NameServerNode start(String more) throws Exception {
+    private NodeConfig config(String more) throws Exception {
         Path directory = Files.createDirectories(temporary.resolve("node"));
         Path file = temporary.resolve("node.properties");
         Files.writeString(
@@ -169,7 +184,11 @@ class WatchdogOfNodeIT {
                         + "\nraft.peers=1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1) + "\nraft.httpPort="
                         + ports.get(2) + "\nraft.electionTimeout=3s\nraft.stuckAfter=500ms\nraft.dataDir=" + directory
                         + "\n" + more);
-        NodeConfig config = ConfigFile.read(file, temporary, new Properties());
+        return ConfigFile.read(file, temporary, new Properties());
+    }
+
+    private NameServerNode start() throws Exception {
+        NodeConfig config = config("");
         // a leader that hangs alone is a fault in the end: a process would exit, and this one does not
         NameServerNode node = NameServerNode.start(
                 config,
