@@ -3,6 +3,7 @@ package io.github.raftns.client.cli;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
+import io.github.raftns.rpc.wire.AdminResult;
 import io.github.raftns.rpc.wire.RecoverCluster;
 import io.github.raftns.rpc.wire.RecoveryPlan;
 import java.io.IOException;
@@ -69,7 +70,7 @@ final class RecoverCommand implements Callable<Integer> {
                 .build();
         AdminReply reply;
         try (AdminCaller caller = admin.open(http.addresses(ns.addresses()))) {
-            reply = caller.call(request).done();
+            reply = caller.call(request, new OnlyWaitOnceBegun()).done();
         }
         if (confirm != null || !reply.hasPlan()) {
             Summaries.printDone(ns, reply);
@@ -132,5 +133,17 @@ final class RecoverCommand implements Callable<Integer> {
 
     private static String shellQuoted(String word) {
         return NEEDS_NO_QUOTES.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /** The node that recovers may stop answering for a while. Another must not take it for lost and recover as well. */
+    private static final class OnlyWaitOnceBegun implements AdminCaller.Repetition {
+        @Override
+        public AdminRequest next(AdminRequest sent, AdminReply reply) {
+            return reply.getResult() == AdminResult.PENDING
+                    ? sent.toBuilder()
+                            .setRecover(sent.getRecover().toBuilder().setWaitOnly(true))
+                            .build()
+                    : sent;
+        }
     }
 }

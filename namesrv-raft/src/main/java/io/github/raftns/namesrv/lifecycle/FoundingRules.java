@@ -28,7 +28,7 @@ final class FoundingRules {
      * Longer than the interval at which the members of an existing cluster greet each other. That is half a second, plus
      * a second by default while any host is silent, as this node's host may have been until now.
      */
-    private static final Duration LISTEN_BEFORE_FOUNDING_ALONE = Duration.ofSeconds(2);
+    private static final Duration LISTEN_BEFORE_FOUNDING = Duration.ofSeconds(2);
 
     private static final Comparator<NodeReport> BEST_FOUNDER_FIRST = Comparator.comparing(
                     (NodeReport report) -> report.backup().isEmpty())
@@ -62,21 +62,27 @@ final class FoundingRules {
             return new Step.Wait("the data directory is empty, no cluster answers, and raft.bootstrap=never forbids"
                     + " founding one" + otherClusters(survey));
         }
+        if (listeningSinceNanos.isEmpty()) {
+            listeningSinceNanos = OptionalLong.of(clock.nanoTime());
+        }
         verifyBackup();
-        Optional<String> obstacle = disagreement(survey).or(this::stillListening);
+        Optional<String> obstacle = disagreement(survey);
         if (obstacle.isPresent()) {
             return new Step.Wait(obstacle.get());
         }
         boolean restores = survey.all().anyMatch(report -> report.backup().isPresent());
         boolean byMajority = settings.bootstrap() == Bootstrap.MAJORITY && !restores;
         List<Member> members = settings.listed();
-        return agree(
+        Step step = agree(
                 survey,
                 members,
                 byMajority ? members.size() / 2 + 1 : members.size(),
                 restores
                         ? "a restore needs every node in raft.peers"
                         : "a first start needs " + (byMajority ? "a majority of" : "every node in") + " raft.peers");
+        return step instanceof Step.Found && isStillListening()
+                ? new Step.Wait("listening for an existing cluster before founding a new one")
+                : step;
     }
 
     /** Chooses the step of a node on a format 1 directory. */
@@ -132,17 +138,9 @@ final class FoundingRules {
         return Optional.empty();
     }
 
-    /** A node that lists only itself may be the wiped first node of a cluster that has grown since. */
-    private Optional<String> stillListening() {
-        if (settings.listed().size() > 1) {
-            return Optional.empty();
-        }
-        if (listeningSinceNanos.isEmpty()) {
-            listeningSinceNanos = OptionalLong.of(clock.nanoTime());
-        }
-        return clock.nanoTime() - listeningSinceNanos.getAsLong() < LISTEN_BEFORE_FOUNDING_ALONE.toNanos()
-                ? Optional.of("listening for an existing cluster before founding a new one")
-                : Optional.empty();
+    /** The listed nodes may be the wiped first nodes of a cluster that has grown since, whose other members greet them. */
+    private boolean isStillListening() {
+        return clock.nanoTime() - listeningSinceNanos.orElseThrow() < LISTEN_BEFORE_FOUNDING.toNanos();
     }
 
     private Step agree(Survey survey, List<Member> members, int needed, String rule) {

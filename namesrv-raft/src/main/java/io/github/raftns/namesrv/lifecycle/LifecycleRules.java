@@ -7,6 +7,8 @@ import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.cluster.Peer;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Chooses a node's next step from the condition of its directory and what the other nodes report.
@@ -19,6 +21,9 @@ final class LifecycleRules {
             + " \"ns recover\", or restore a backup into empty directories with raft.restoreFrom";
 
     private final FoundingRules founding;
+
+    /** The nodes whose last report showed a used directory. Their silence does not make a first start of this one. */
+    private final SortedSet<NodeId> used = new TreeSet<>();
 
     LifecycleRules(FoundingRules founding) {
         this.founding = founding;
@@ -129,14 +134,14 @@ final class LifecycleRules {
     }
 
     private Step forEmpty(Survey survey) throws CannotRun {
+        survey.others().forEach(other -> used.remove(other.id()));
+        survey.others().stream()
+                .filter(other -> !other.is(DiskState.Condition.EMPTY))
+                .forEach(other -> used.add(other.id()));
         Optional<NodeReport> leader = onlyLeader(survey);
         if (leader.isPresent()) {
             return joinIfMember(survey, leader.get(), "the data directory is empty");
         }
-        List<NodeId> used = survey.others().stream()
-                .filter(other -> !other.is(DiskState.Condition.EMPTY))
-                .map(NodeReport::id)
-                .toList();
         if (used.isEmpty()) {
             return founding.start(survey);
         }

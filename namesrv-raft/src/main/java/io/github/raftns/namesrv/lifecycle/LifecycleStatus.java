@@ -17,10 +17,16 @@ import java.util.stream.Collectors;
  *
  * @param waitingFor why it is not an active member under its announced address; empty if it is one
  * @param leaderReachable whether any leader answered, this node included; if so, this node must not serve stale state
+ * @param waitsForOthers whether only other nodes or the operator can bring it further
  * @param alarms what makes {@code ns status} fail, one line each
  * @param warnings what the operator should look at although the node is well, one line each
  */
-public record LifecycleStatus(String waitingFor, boolean leaderReachable, List<String> alarms, List<String> warnings) {
+public record LifecycleStatus(
+        String waitingFor,
+        boolean leaderReachable,
+        boolean waitsForOthers,
+        List<String> alarms,
+        List<String> warnings) {
     public LifecycleStatus {
         alarms = List.copyOf(alarms);
         warnings = List.copyOf(warnings);
@@ -28,7 +34,7 @@ public record LifecycleStatus(String waitingFor, boolean leaderReachable, List<S
 
     /** Returns the status of a node that is busy with its directory and has not asked the others since. */
     public static LifecycleStatus busy(String with) {
-        return new LifecycleStatus(with, true, List.of(), List.of());
+        return new LifecycleStatus(with, true, false, List.of(), List.of());
     }
 
     public boolean isActiveMember() {
@@ -44,7 +50,11 @@ public record LifecycleStatus(String waitingFor, boolean leaderReachable, List<S
                 .forEach(leader -> alarms.add("node " + leader.id() + " leads another history of this cluster, "
                         + leader.disk().history().orElseThrow().id()
                         + "; stop the nodes of the wrong one and move their data directories away"));
-        return new LifecycleStatus(whyNotActive(survey), !survey.leaders().isEmpty(), alarms, warnings(survey, listed));
+        boolean waitsForOthers = survey.ownLeader().isEmpty()
+                || survey.others().stream()
+                        .anyMatch(other -> other.id().equals(survey.self().id()));
+        return new LifecycleStatus(
+                whyNotActive(survey), !survey.leaders().isEmpty(), waitsForOthers, alarms, warnings(survey, listed));
     }
 
     private static String whyNotActive(Survey survey) {

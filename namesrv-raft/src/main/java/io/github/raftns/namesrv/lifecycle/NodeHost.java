@@ -9,5 +9,5 @@ public interface NodeHost {
     void refuse(CannotRun reason);
 
     /** Ends the node after a failure that a restart may mend. */
-    void fail(RuntimeException cause);
+    void fail(Throwable cause);
 }

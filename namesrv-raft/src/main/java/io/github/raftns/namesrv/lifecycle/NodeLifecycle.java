@@ -169,7 +169,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         } catch (CannotRun refused) {
             closed = true;
             ports.host().refuse(refused);
-        } catch (RuntimeException failure) {
+        } catch (RuntimeException | Error failure) {
             closed = true;
             ports.host().fail(failure);
         }
@@ -221,7 +221,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         }
         stopReplica();
         if (step instanceof Step.Wait wait) {
-            publish(new LifecycleStatus(wait.why(), !survey.leaders().isEmpty(), List.of(), List.of()));
+            publish(new LifecycleStatus(wait.why(), !survey.leaders().isEmpty(), true, List.of(), List.of()));
         } else if (step instanceof Step.StorePromise store) {
             ports.storage().promise(store.promise());
         } else if (step instanceof Step.Found found) {
@@ -293,7 +293,8 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         running = Optional.empty();
         digestIndex = 0;
         status = LifecycleStatus.busy("restarting the replica");
-        report = Optional.empty(); // what the directory holds is known again only after the inspection
+        // Keep answering: a recovery that took this node for lost meanwhile could choose a second source.
+        report = report.map(last -> last.stopped(ports.storage().state(), status.waitingFor()));
         replica.stop();
         inspect();
     }

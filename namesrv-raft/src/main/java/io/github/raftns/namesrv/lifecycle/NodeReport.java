@@ -35,6 +35,21 @@ public record NodeReport(
         listed = List.copyOf(listed);
     }
 
+    /** Returns this report as it stands once the replica has stopped, with the directory in the given condition. */
+    NodeReport stopped(DiskState stored, String why) {
+        DiskState last = new DiskState(
+                stored.condition(),
+                stored.clusterId(),
+                stored.history(),
+                stored.incarnation(),
+                lastLog(),
+                membership(),
+                stored.formatOneVoters(),
+                stored.promise(),
+                stored.damage());
+        return new NodeReport(clusterId, node, version, supportedLevel, listed, backup, last, Optional.empty(), why);
+    }
+
     NodeId id() {
         return node.id();
     }

@@ -47,11 +47,8 @@ final class RecoveryPlanner {
                 return progress(history);
             }
         }
-        if (!survey.leaders().isEmpty()) {
-            return answer(
-                    AdminResult.REFUSED,
-                    "node " + survey.leaders().get(0).id()
-                            + " leads the cluster, so there is nothing to recover; empty and damaged members heal by themselves");
+        if (request.getWaitOnly()) {
+            return answer(AdminResult.PENDING, "waiting for the recovered cluster to start");
         }
         Optional<History> history = survey.self()
                 .disk()
@@ -79,6 +76,14 @@ final class RecoveryPlanner {
     }
 
     private Result plan(RecoverCluster request, History history) {
+        Optional<NodeReport> leader = survey.leaderOf(history);
+        if (leader.isPresent()) {
+            return answer(
+                    AdminResult.REFUSED,
+                    "node " + leader.get().id()
+                            + " leads the cluster, so there is nothing to recover; empty and damaged members heal by"
+                            + " themselves");
+        }
         if (canElect(history)) {
             return answer(
                     AdminResult.REFUSED,

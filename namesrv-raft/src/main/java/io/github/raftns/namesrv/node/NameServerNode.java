@@ -13,6 +13,7 @@ import io.github.raftns.namesrv.lifecycle.LifecycleSettings;
 import io.github.raftns.namesrv.lifecycle.NodeHost;
 import io.github.raftns.namesrv.lifecycle.NodeLifecycle;
 import io.github.raftns.namesrv.lifecycle.Replica;
+import io.github.raftns.namesrv.machine.StateFault;
 import io.github.raftns.namesrv.metrics.Health;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.disk.DataDirectory;
@@ -27,6 +28,7 @@ import io.github.raftns.rpc.tls.TlsSettings;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.AdminResult;
+import io.github.raftns.store.StoreFault;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -244,9 +246,9 @@ public final class NameServerNode implements AutoCloseable {
                         0));
     }
 
-    /** Returns whether the node has no cluster with a leader to join. */
+    /** Returns whether the node can do nothing until other nodes start or the operator acts. */
     boolean waitsForOthers() {
-        return raftPort.waitingFor().isPresent() || !lifecycle.status().leaderReachable();
+        return raftPort.waitingFor().isPresent() || lifecycle.status().waitsForOthers();
     }
 
     /** The listener is called after each round of health checks, and so also learns that checks still run. */
@@ -315,8 +317,12 @@ public final class NameServerNode implements AutoCloseable {
         }
 
         @Override
-        public void fail(RuntimeException cause) {
-            end(fatal, String.valueOf(cause.getMessage()), cause);
+        public void fail(Throwable cause) {
+            if (latest == null && (cause instanceof StoreFault || cause instanceof StateFault)) {
+                refuse(new CannotRun("node " + config.self().id() + " cannot start: " + cause.getMessage(), cause));
+            } else {
+                end(fatal, cause.toString(), cause);
+            }
         }
     }
 }

@@ -52,8 +52,7 @@ public final class RaftGroup {
 
     /** Returns the last configuration in the log, which is the one that Raft uses. */
     public RaftConfiguration configuration() {
-        LogManager log = log();
-        ConfigurationEntry entry = log.getConfiguration(log.getLastLogIndex());
+        ConfigurationEntry entry = log().getConfiguration(Long.MAX_VALUE);
         return entry == null
                 ? RaftConfiguration.NONE
                 : new RaftConfiguration(

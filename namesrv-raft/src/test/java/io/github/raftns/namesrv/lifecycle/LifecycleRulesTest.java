@@ -118,15 +118,26 @@ class LifecycleRulesTest {
     }
 
     @Test
-    void aSingleNodeListensBeforeItFounds() throws CannotRun {
-        TestNode alone = empty(1).listing(1);
-        LifecycleRules rules = rules(alone);
+    void aFounderListensForTheMembersOfALargerClusterFirst() throws CannotRun {
+        Promise promise = new Promise(id(1), HISTORY.id());
+        Survey agreed = empty(1).promising(promise).hearing(empty(2).promising(promise), empty(3).promising(promise));
+        LifecycleRules rules = rules(empty(1));
 
-        assertThat(rules.next(alone.hearing())).isInstanceOf(Step.Wait.class);
+        assertThat(rules.next(agreed)).isInstanceOf(Step.Wait.class);
         time.advance(Duration.ofMillis(1_500)); // the gap between two greetings while a host is silent
-        assertThat(rules.next(alone.hearing())).isInstanceOf(Step.Wait.class);
+        assertThat(rules.next(agreed)).isInstanceOf(Step.Wait.class);
         time.advance(Duration.ofMillis(500));
-        assertThat(rules.next(alone.hearing())).isInstanceOf(Step.StorePromise.class);
+        assertThat(rules.next(agreed)).isInstanceOf(Step.Found.class);
+    }
+
+    @Test
+    void aNodeThatWasHeardWithDataPreventsAFoundingUntilItReportsEmpty() throws CannotRun {
+        bootstrap = Bootstrap.MAJORITY;
+        LifecycleRules rules = rules(empty(1));
+        rules.next(empty(1).hearing(empty(2), follower(3)));
+
+        assertThat(((Step.Wait) rules.next(empty(1).hearing(empty(2)))).why()).contains("[n3]", "ns recover");
+        assertThat(rules.next(empty(1).hearing(empty(2), empty(3)))).isInstanceOf(Step.StorePromise.class);
     }
 
     @Test

@@ -50,6 +50,36 @@ class RecoveryPlannerTest {
     }
 
     @Test
+    void aRepeatThatOnlyWaitsNeverBeginsASecondRecovery() {
+        RecoveryPlanner.Result result = new RecoveryPlanner(follower(1).hearing(), LISTED)
+                .plan(RecoverCluster.newBuilder()
+                        .setConfirm(CONFIRM)
+                        .addAllLost(List.of("n2", "n3"))
+                        .setWaitOnly(true)
+                        .build());
+
+        assertThat(((RecoveryPlanner.Answer) result).reply().getResult()).isEqualTo(AdminResult.PENDING);
+    }
+
+    @Test
+    void theLeaderOfAnUnrelatedHistoryDoesNotPreventARecovery() {
+        Survey survey = follower(1).hearing(leader(2).in(History.first(new UUID(0, 9))));
+
+        assertThat(plan(survey, CONFIRM, "n3")).isInstanceOf(RecoveryPlanner.Confirmed.class);
+    }
+
+    @Test
+    void aSourceThatHasStoppedItsReplicaRemainsTheSource() {
+        NodeReport running = follower(1).report();
+        NodeReport stopped = running.stopped(running.disk(), "restarting the replica");
+        Survey survey = new Survey(empty(2).report(), List.of(stopped), List.of());
+
+        assertThat(stopped.lastLog()).isEqualTo(running.lastLog());
+        assertThat(((RecoveryPlanner.Confirmed) plan(survey, CONFIRM, "n3")).source())
+                .isEqualTo(stopped);
+    }
+
+    @Test
     void aMajorityThatCanMigrateIsNotRecovered() {
         Survey survey = empty(1).condition(DiskState.Condition.FORMAT_ONE)
                 .hearing(empty(2).condition(DiskState.Condition.FORMAT_ONE));

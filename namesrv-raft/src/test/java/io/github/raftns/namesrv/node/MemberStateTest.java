@@ -36,6 +36,6 @@ class MemberStateTest {
     }
 
     private void update(String waitingFor, boolean leaderReachable) {
-        state.update(new LifecycleStatus(waitingFor, leaderReachable, List.of(), List.of()));
+        state.update(new LifecycleStatus(waitingFor, leaderReachable, !leaderReachable, List.of(), List.of()));
     }
 }

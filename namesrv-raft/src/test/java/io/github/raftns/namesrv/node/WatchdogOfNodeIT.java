@@ -50,7 +50,7 @@ class WatchdogOfNodeIT {
 
     @Test
     void aStateWriteThatHangsShowsInLivezAndIsOverWhenItEnds() throws Exception {
-        try (NameServerNode node = start()) {
+        try (NameServerNode node = start("")) {
             assertThat(get("/livez").statusCode()).isEqualTo(200);
             livezOfAHangingDisk(node);
         }
@@ -102,7 +102,7 @@ class WatchdogOfNodeIT {
         }
         assumeTrue(Epoll.isAvailable());
         try (DatagramReceiver manager = DatagramReceiver.bind(socket);
-                NameServerNode node = start()) {
+                NameServerNode node = start("")) {
             told(manager, socket, node);
         }
     }
@@ -134,7 +134,7 @@ class WatchdogOfNodeIT {
 
     @Test
     void withoutAManagerNothingIsToldAndASocketThatIsNotThereHarmsNobody() throws Exception {
-        try (NameServerNode node = start()) {
+        try (NameServerNode node = start("")) {
             for (Map<String, String> environment :
                     List.<Map<String, String>>of(Map.of(), Map.of("NOTIFY_SOCKET", "/nowhere/notify"))) {
                 Supervisor told = Supervisor.of(environment, node);
@@ -187,8 +187,8 @@ class WatchdogOfNodeIT {
         return ConfigFile.read(file, temporary, new Properties());
     }
 
-    private NameServerNode start() throws Exception {
-        NodeConfig config = config("");
+    private NameServerNode start(String more) throws Exception {
+        NodeConfig config = config(more);
         // a leader that hangs alone is a fault in the end: a process would exit, and this one does not
         NameServerNode node = NameServerNode.start(
                 config,

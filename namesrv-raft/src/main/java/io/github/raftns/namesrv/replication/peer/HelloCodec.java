@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.replication.peer;
 
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.github.raftns.namesrv.cluster.History;
 import io.github.raftns.namesrv.cluster.LogPosition;
 import io.github.raftns.namesrv.cluster.NodeId;
@@ -42,16 +44,27 @@ final class HelloCodec {
         return wire.build();
     }
 
-    static Hello helloOf(PeerMessages.Hello wire) {
+    static Hello helloOf(PeerMessages.Hello received) {
+        PeerMessages.Hello wire = knownFields(received);
         return new Hello(fromWire(wire.getReport()), wire.getDigestIndex());
     }
 
-    static HelloReply replyOf(PeerMessages.Hello wire) {
+    static HelloReply replyOf(PeerMessages.Hello received) {
+        PeerMessages.Hello wire = knownFields(received);
         return new HelloReply(
                 fromWire(wire.getReport()),
                 wire.hasDigestHigh()
                         ? Optional.of(new StateDigest(wire.getDigestHigh(), wire.getDigestLow()))
                         : Optional.empty());
+    }
+
+    /** An older node must still read a newer membership far enough to learn that it needs an upgrade. */
+    private static PeerMessages.Hello knownFields(PeerMessages.Hello received) {
+        try {
+            return DiscardUnknownFieldsParser.wrap(PeerMessages.Hello.parser()).parseFrom(received.toByteString());
+        } catch (InvalidProtocolBufferException impossible) {
+            throw new IllegalStateException("a message that was just parsed cannot be parsed again", impossible);
+        }
     }
 
     private static PeerMessages.NodeReport toWire(NodeReport report) {
@@ -69,6 +82,10 @@ final class HelloCodec {
     }
 
     private static NodeReport fromWire(PeerMessages.NodeReport wire) {
+        DiskState disk = fromWire(wire.getDisk());
+        if (!isPossible(wire, disk)) {
+            throw new IllegalArgumentException("the report lacks ids that a " + disk.condition() + " directory has");
+        }
         return new NodeReport(
                 uuid(wire.getClusterId()),
                 MembershipCodec.fromWire(wire.getNode()),
@@ -76,9 +93,22 @@ final class HelloCodec {
                 wire.getSupportedLevel(),
                 wire.getListedList().stream().map(NodeId::new).toList(),
                 wire.hasBackup() ? Optional.of(wire.getBackup()) : Optional.empty(),
-                fromWire(wire.getDisk()),
+                disk,
                 wire.hasRaft() ? Optional.of(fromWire(wire.getRaft())) : Optional.empty(),
                 Printable.of(wire.getWaitingFor()));
+    }
+
+    private static boolean isPossible(PeerMessages.NodeReport wire, DiskState disk) {
+        boolean hasHistory = disk.history().isPresent();
+        if (hasHistory && wire.getClusterId().isEmpty()) {
+            return false;
+        }
+        return switch (disk.condition()) {
+            case INTACT -> hasHistory && disk.incarnation().isPresent();
+            case FORMAT_ONE -> hasHistory && !wire.hasRaft();
+            case EMPTY -> !hasHistory && !wire.hasRaft();
+            case DAMAGED -> !wire.hasRaft();
+        };
     }
 
     private static PeerMessages.NodeReport.Disk toWire(DiskState disk) {

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.replication.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.UnknownFieldSet;
 import io.github.raftns.namesrv.cluster.History;
 import io.github.raftns.namesrv.cluster.LogPosition;
 import io.github.raftns.namesrv.cluster.Member;
@@ -26,6 +27,18 @@ import org.junit.jupiter.api.Test;
 
 class HelloCodecTest {
     private static final Member NODE = Memberships.VARIED.members().get(1).addresses();
+    private static final Hello EMPTY = new Hello(
+            new NodeReport(
+                    Optional.empty(),
+                    NODE,
+                    "1.0",
+                    1,
+                    List.of(),
+                    Optional.empty(),
+                    DiskState.empty(Optional.empty()),
+                    Optional.empty(),
+                    ""),
+            0);
 
     @Test
     void theReportOfAnEmptyNodeArrivesWhole() {
@@ -78,6 +91,29 @@ class HelloCodecTest {
     void aHelloWithoutAReportIsRefused() {
         assertThatThrownBy(() -> HelloCodec.helloOf(PeerMessages.Hello.getDefaultInstance()))
                 .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void theMembershipFieldsOfALaterReleaseAreIgnored() {
+        PeerMessages.Hello.Builder wire = HelloCodec.toWire(EMPTY).toBuilder();
+        wire.getReportBuilder()
+                .getDiskBuilder()
+                .getMembershipBuilder()
+                .setUnknownFields(UnknownFieldSet.newBuilder()
+                        .addField(
+                                99,
+                                UnknownFieldSet.Field.newBuilder().addVarint(1).build())
+                        .build());
+
+        assertThat(HelloCodec.helloOf(wire.build())).isEqualTo(EMPTY);
+    }
+
+    @Test
+    void aReportOfAnIntactDirectoryWithoutItsIdsIsRefused() {
+        PeerMessages.Hello.Builder wire = HelloCodec.toWire(EMPTY).toBuilder();
+        wire.getReportBuilder().getDiskBuilder().setCondition("INTACT");
+
+        assertThatThrownBy(() -> HelloCodec.helloOf(wire.build())).hasMessageContaining("lacks ids");
     }
 
     private static Peer peer(String id) {

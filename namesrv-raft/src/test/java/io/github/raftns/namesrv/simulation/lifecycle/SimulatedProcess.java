@@ -113,7 +113,7 @@ final class SimulatedProcess implements NodeHost, PeerCalls {
     }
 
     @Override
-    public void fail(RuntimeException cause) {
+    public void fail(Throwable cause) {
         if (!(cause instanceof Killed)) {
             Violation violation = new Violation(
                     "the lifecycle never fails",
