@@ -424,6 +424,7 @@ class ArchitectureTest {
         library(
                 "com.google.protobuf..",
                 "namesrv.admin",
+                "namesrv.lifecycle",
                 "namesrv.backup",
                 "namesrv.replication.disk",
                 "rpc.wire",

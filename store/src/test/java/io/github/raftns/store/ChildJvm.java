@@ -85,7 +85,9 @@ public final class ChildJvm implements AutoCloseable {
         if (!process.isAlive()) {
             throw new AssertionError("ended by itself with " + process.exitValue() + "; errors: " + errorText());
         }
-        process.destroyForcibly().waitFor();
+        // Through the handle: the process's own method also closes its output, with the lines that are not read yet.
+        process.toHandle().destroyForcibly();
+        process.waitFor();
         return everything();
     }
 

@@ -122,8 +122,7 @@ final class LifecycleRules {
         Optional<NodeReport> leader = survey.ownLeader()
                 .or(() ->
                         survey.self().holdsData() && disk.history().isPresent() ? Optional.empty() : onlyLeader(survey))
-                .filter(found -> found.configuration()
-                        .isQuorum(survey.intactPeers(found.disk().history().orElseThrow())));
+                .filter(found -> hasQuorum(survey, found));
         if (leader.isPresent()) {
             return joinIfMember(survey, leader.get(), damage);
         }
@@ -140,7 +139,11 @@ final class LifecycleRules {
                 .forEach(other -> used.add(other.id()));
         Optional<NodeReport> leader = onlyLeader(survey);
         if (leader.isPresent()) {
-            return joinIfMember(survey, leader.get(), "the data directory is empty");
+            Step step = joinIfMember(survey, leader.get(), "the data directory is empty");
+            return step instanceof Step.Join && !hasQuorum(survey, leader.get())
+                    ? new Step.Wait("the data directory is empty; waiting to hear a majority of the voters of node "
+                            + leader.get().id() + "'s cluster")
+                    : step;
         }
         if (used.isEmpty()) {
             return founding.start(survey);
@@ -160,6 +163,12 @@ final class LifecycleRules {
         }
         return new Step.Wait("the data directory is empty, and the nodes " + used
                 + " belong to a cluster that has no leader now. " + RECOVER);
+    }
+
+    /** A leader goes on reporting that it leads for a moment after it has lost its majority. */
+    private static boolean hasQuorum(Survey survey, NodeReport leader) {
+        return leader.configuration()
+                .isQuorum(survey.intactPeers(leader.disk().history().orElseThrow()));
     }
 
     private static Optional<NodeReport> onlyLeader(Survey survey) {

@@ -369,6 +369,7 @@ class StrictDecodingTest {
             // a list without members is the list of none
             "put_topic.queues",
             "drop_topics.topics",
+            "change_membership.members",
             "change_settings.values");
 
     private static CommandWire.CommandEnvelope.Builder golden(String file) throws InvalidProtocolBufferException {

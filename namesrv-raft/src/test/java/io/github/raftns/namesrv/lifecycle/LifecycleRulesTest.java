@@ -114,7 +114,12 @@ class LifecycleRulesTest {
         bootstrap = Bootstrap.NEVER;
 
         assertThat(waits(empty(1), empty(2), empty(3))).contains("raft.bootstrap=never");
-        assertThat(next(empty(1), leader(2))).isInstanceOf(Step.Join.class);
+        assertThat(next(empty(1), leader(2), follower(3))).isInstanceOf(Step.Join.class);
+    }
+
+    @Test
+    void anEmptyNodeDoesNotJoinALeaderThatHasJustLostItsMajority() throws CannotRun {
+        assertThat(waits(empty(1), leader(2), empty(3))).contains("waiting to hear a majority");
     }
 
     @Test

@@ -83,7 +83,13 @@ class HostilePeerIT {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {ForwardRequest.class, HeartbeatReportRequest.class, LivenessQueryRequest.class})
+    @ValueSource(
+            classes = {
+                ForwardRequest.class,
+                HeartbeatReportRequest.class,
+                LivenessQueryRequest.class,
+                LifecycleRequest.class
+            })
     void anEnvelopeWithMissingOrBrokenPartsIsRefusedWithAReason(Class<?> type) throws IOException {
         String envelope = type.getName();
         try (ReplicaGroup group = ReplicaGroup.single(directory);
@@ -106,9 +112,7 @@ class HostilePeerIT {
                 assertThat(reply.status()).isZero();
                 refusals.add(refusal(envelope.replace("Request", "Reply"), reply));
             }
-            assertThat(refusals.get(0)).contains("this is cluster");
-            assertThat(refusals.get(1)).contains("this is cluster");
-            assertThat(refusals.get(2)).contains("missing");
+            assertThat(refusals.subList(0, 3)).containsOnly("the content is missing");
             assertThat(refusals.subList(3, 5)).doesNotContain(""); // a fault of the node would give no reason
             assertThat(group.leader().queries()).isEmpty();
             assertThat(group.leader().propose(Brokers.register("after"))).isInstanceOf(Outcome.Applied.class);
