@@ -210,6 +210,18 @@ class ClusterScriptIT {
     }
 
     @Test
+    void anAddedMemberThatIsDownDoesNotUndoTheStart() throws IOException, InterruptedException {
+        madeButNotStarted();
+        fake(1, "added=127.0.0.1:" + FreePorts.one());
+
+        ClusterScript.Result result = cluster.run("start");
+
+        assertThat(result.code()).as(result.err()).isZero();
+        assertThat(result.err()).contains("are not started here");
+        assertThat(runs(cluster.pid(1))).isTrue();
+    }
+
+    @Test
     void aMovedDirectoryIsRefusedBecauseItsFilesPointToTheOldOne() throws IOException, InterruptedException {
         madeButNotStarted();
         Path file = directory.resolve("node-1").resolve("node.properties");

@@ -58,6 +58,10 @@ final class FakeNodeMain {
                     .setRemotingAddress(parts[1] + ":" + parts[2])
                     .setRaftAddress(parts[1] + ":" + parts[3]));
         }
+        if (fake.startsWith("added=")) {
+            status.addMembers(
+                    NodeMember.newBuilder().setNodeId("4").setRemotingAddress(fake.substring("added=".length())));
+        }
         node.status = status.build();
         System.err.println("node " + id + " listens on " + properties.getProperty("listenPort"));
         up.set(true);

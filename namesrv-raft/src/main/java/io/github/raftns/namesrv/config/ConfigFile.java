@@ -157,11 +157,13 @@ public final class ConfigFile {
         String raftBindAddress =
                 optional(Settings.RAFT_BIND_ADDRESS).orElse(self.raft().host());
         effective.put(Settings.RAFT_BIND_ADDRESS.key(), raftBindAddress);
-        return new LifecycleConfig(
-                raftBindAddress,
-                value(Settings.BOOTSTRAP),
-                optional(Settings.RESTORE_FROM).map(Path::toAbsolutePath),
-                value(Settings.RESTORE_BROKERS));
+        Optional<Path> restoreFrom = optional(Settings.RESTORE_FROM).map(Path::toAbsolutePath);
+        boolean restoreBrokers = value(Settings.RESTORE_BROKERS);
+        if (!restoreBrokers && restoreFrom.isEmpty()) {
+            throw new ConfigFault(source + ": raft.restoreBrokers=false has no effect without raft.restoreFrom;"
+                    + " set both on the same node, or remove both");
+        }
+        return new LifecycleConfig(raftBindAddress, value(Settings.BOOTSTRAP), restoreFrom, restoreBrokers);
     }
 
     private Duration electionTimeout() throws ConfigFault {

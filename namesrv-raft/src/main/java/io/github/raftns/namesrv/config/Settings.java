@@ -26,7 +26,7 @@ final class Settings {
 
     // ---- stock keys that take effect here
     static final Setting<String> BIND_ADDRESS =
-            add(Setting.of("bindAddress", "0.0.0.0", "an address", Values::address));
+            add(Setting.of("bindAddress", "0.0.0.0", "an address without a port", Values::address));
     static final Setting<Integer> LISTEN_PORT = add(Setting.of("listenPort", "9876", Values.PORT, Values::port));
     static final Setting<Duration> IDLE_CLOSE = add(Setting.of(
             "serverChannelMaxIdleTimeSeconds",
@@ -60,8 +60,11 @@ final class Settings {
     static final Setting<NodeId> NODE_ID =
             add(Setting.of("raft.nodeId", "1", "1 to 64 letters, digits, dots, dashes or underscores", NodeId::new));
     static final Setting<List<Member>> PEERS = add(Setting.of("raft.peers", "", Values.MEMBERS, Values::members));
-    static final Setting<String> RAFT_BIND_ADDRESS = add(
-            Setting.of("raft.bindAddress", "", "an address; default this node's host in raft.peers", Values::address));
+    static final Setting<String> RAFT_BIND_ADDRESS = add(Setting.of(
+            "raft.bindAddress",
+            "",
+            "an address without a port; default this node's host in raft.peers",
+            Values::address));
     static final Setting<Bootstrap> BOOTSTRAP =
             add(Setting.of("raft.bootstrap", "all", "all, majority or never", Values::bootstrap));
     static final Setting<Path> RESTORE_FROM =

@@ -71,6 +71,9 @@ final class Values {
 
     /** An IPv6 address may stand in brackets, as in {@code raft.peers}. */
     static String address(String text) {
+        if (text.matches("(\\[.*]|[^:]*):[0-9]*")) {
+            throw new IllegalArgumentException(text + " has a port");
+        }
         return text.startsWith("[") && text.endsWith("]") ? text.substring(1, text.length() - 1) : text;
     }
 

@@ -65,6 +65,10 @@ public record LifecycleStatus(
                 .member(self.id())
                 .flatMap(ClusterMember::peer)
                 .filter(admitted -> !admitted.equals(peer));
+        if (membership.member(self.id()).filter(ClusterMember::leaving).isPresent()
+                && !self.configuration().contains(peer)) {
+            return "this node is being removed";
+        }
         Optional<NodeReport> rivalProcess = rival.flatMap(survey::of);
         if (rivalProcess.isPresent()) {
             return "another process runs as node " + self.id() + " at "

@@ -103,7 +103,10 @@ final class MemberCommands {
                             ? "use \"ns member promote\""
                             : "remove it before adding it as a replica"));
         }
-        return AdminReplies.now(AdminResult.DONE, "node " + row.id() + " is a member, as a " + role);
+        return AdminReplies.now(
+                AdminResult.DONE,
+                "node " + row.id()
+                        + (row.admission().isPresent() ? " is a " + role + " already" : " may join as a " + role));
     }
 
     private CompletionStage<AdminReply> remove(ClusterMember row) {
@@ -194,7 +197,13 @@ final class MemberCommands {
         }
         int newest = survey.all().mapToInt(NodeReport::supportedLevel).max().orElseThrow();
         if (newest <= current && supported > 0) {
-            return AdminReplies.now(AdminResult.DONE, "the cluster runs at feature level " + current);
+            return AdminReplies.now(
+                    AdminResult.DONE,
+                    "the cluster runs at feature level " + current + ", the newest that its nodes support");
+        }
+        if (newest <= current) {
+            return refused(
+                    "the feature level stays at " + current + ", since no node that answers supports a newer one");
         }
         List<NodeId> behind = membership.members().stream()
                 .filter(row -> row.peer()

@@ -246,7 +246,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     }
 
     private void found(Founding next) {
-        publish(LifecycleStatus.busy("founding history " + next.history().id()));
+        status = LifecycleStatus.busy("founding history " + next.history().id());
         LOG.info(
                 "event=founding node={} history={} source={}",
                 settings.self().id(),

@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.cluster.MemberRole;
 import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.cluster.RaftConfiguration;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminResult;
 import io.github.raftns.rpc.wire.RecoverCluster;
@@ -71,7 +72,9 @@ final class RecoveryPlanner {
                 .map(leader -> answer(
                         AdminResult.DONE,
                         "the cluster continues as history " + successor.id() + " under node " + leader.id()
-                                + "; the other members join when they run"))
+                                + (leader.membership().members().size() > 1
+                                        ? "; the other members join when they run"
+                                        : "")))
                 .orElseGet(() -> answer(AdminResult.PENDING, "the recovered cluster is starting"));
     }
 
@@ -102,6 +105,18 @@ final class RecoveryPlanner {
         }
         if (!request.getConfirm().equals(plan.getHistoryId())) {
             return answer(AdminResult.REFUSED, "--confirm must name the history of the plan, " + history.id(), plan);
+        }
+        List<String> members = survey.newestMembership(history).orElseExpect(listed).stream()
+                .map(row -> row.id().value())
+                .toList();
+        Optional<String> unknown = request.getLostList().stream()
+                .filter(id -> !members.contains(id))
+                .findFirst();
+        if (unknown.isPresent()) {
+            return answer(
+                    AdminResult.REFUSED,
+                    "--lost names " + Printable.excerpt(unknown.get()) + ", but the members are " + members,
+                    plan);
         }
         List<String> unnamed = plan.getSilentVotersList().stream()
                 .filter(id -> !request.getLostList().contains(id))

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.lifecycle.NodeLifecycle;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.time.Timers;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -40,8 +41,9 @@ final class RaftPort {
         String host = context.config().lifecycle().raftBindAddress();
         Optional<InetAddress> address = Ports.localAddress(host);
         if (address.isEmpty()) {
-            String why = "the name " + host + " does not resolve to an address of this host yet; correct raft.peers, or"
-                    + " set raft.bindAddress if the node is reached under another address than it listens on";
+            String why = "the name " + Printable.excerpt(host)
+                    + " does not resolve to an address of this host yet; correct " + Ports.raftPurpose(context.config())
+                    + " if that lasts (raft.bindAddress may differ from the announced host)";
             if (waitingFor.isEmpty()) {
                 LOG.warn(
                         "event=waiting node={} reason=\"{}\"",

@@ -49,7 +49,13 @@ final class StartupGate {
     /** Returns why the port is not open yet, as {@code /readyz} shows it. */
     String waitingFor() {
         LifecycleStatus status = parts.memberState.status();
-        return status.isActiveMember() ? waitingFor.get() : status.waitingFor();
+        if (!status.isActiveMember()) {
+            return status.waitingFor();
+        }
+        return status.leaderReachable() && !parts.leadership.current().hasLeader()
+                ? "a leader answers, but has not reached this node at "
+                        + parts.config.self().raft()
+                : waitingFor.get();
     }
 
     void leadershipChanged(Leadership leadership) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,27 @@ class ConfigFileTest {
         assertThat(config.httpPort()).isEqualTo(29_877);
         assertThat(config.dataDirectory()).isEqualTo(Path.of("/tmp/raftns-two"));
         assertThat(config.warnings()).isEmpty();
+    }
+
+    @Test
+    void restoringWithoutBrokersIsRefusedOnANodeThatNamesNoBackup() throws Exception {
+        Path file = file(THREE_NODES + "raft.restoreBrokers=false\n");
+
+        assertThatThrownBy(() -> ConfigFile.read(file, directory, new Properties()))
+                .hasMessageContaining("set both on the same node");
+    }
+
+    @Test
+    void aBindAddressWithAPortIsRefusedAndAnIpv6LiteralIsNot() throws Exception {
+        for (String withPort : List.of("127.0.0.1:19877", "[::1]:19877")) {
+            Path file = file(THREE_NODES + "raft.bindAddress=" + withPort + "\n");
+            assertThatThrownBy(() -> ConfigFile.read(file, directory, new Properties()))
+                    .hasMessageContaining("an address without a port");
+        }
+        assertThat(ConfigFile.read(file(THREE_NODES + "raft.bindAddress=::1\n"), directory, new Properties())
+                        .lifecycle()
+                        .raftBindAddress())
+                .isEqualTo("::1");
     }
 
     @Test

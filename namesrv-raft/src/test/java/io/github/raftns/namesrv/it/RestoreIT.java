@@ -88,8 +88,8 @@ class RestoreIT {
     void aCutOffFileIsRefusedAndTheWholeOneCanBeRestoredWithoutItsBrokers(@TempDir Path directory) throws IOException {
         byte[] bytes = Files.readAllBytes(backup);
         Path cutOff = Files.write(directory.resolve("cut-off"), Arrays.copyOf(bytes, bytes.length - 40));
-        try (Cluster staging = Cluster.prepare(directory, 1, Map.of("raft.restoreBrokers", "false"))) {
-            staging.configure(1, "raft.restoreFrom", cutOff.toString());
+        try (Cluster staging = Cluster.prepare(
+                directory, 1, Map.of("raft.restoreBrokers", "false", "raft.restoreFrom", cutOff.toString()))) {
             staging.start(1);
             assertThat(staging.awaitRefusal(1))
                     .contains("raft.restoreFrom", cutOff.toString())

@@ -80,6 +80,13 @@ class RecoveryPlannerTest {
     }
 
     @Test
+    void anUnknownIdAmongTheLostIsRefused() {
+        assertRefused(
+                reply(follower(1).hearing(), CONFIRM, "n2", "n3", "n9"),
+                "--lost names n9, but the members are [n1, n2, n3]");
+    }
+
+    @Test
     void aMajorityThatCanMigrateIsNotRecovered() {
         Survey survey = empty(1).condition(DiskState.Condition.FORMAT_ONE)
                 .hearing(empty(2).condition(DiskState.Condition.FORMAT_ONE));
