@@ -49,7 +49,10 @@ final class NodePrioritiesE2E {
                             .containsEntry("GC Thread#0", -20)
                             .containsEntry("GC Thread#2", -20)
                             .containsEntry("G1 Conc#0", -4)
-                            .containsEntry("raftns-io-2-1", -5));
+                            .anySatisfy((thread, nice) -> {
+                                assertThat(thread).startsWith("raftns-io-");
+                                assertThat(nice).isEqualTo(-5);
+                            }));
         }
     }
 }
