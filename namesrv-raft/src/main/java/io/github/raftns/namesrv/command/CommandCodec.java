@@ -89,11 +89,14 @@ public final class CommandCodec {
         StrictWire.present(wire.hasRegistration(), "RegisterBroker.registration");
         StrictWire.present(wire.hasComplete(), "RegisterBroker.complete");
         StrictWire.present(wire.hasLeaderTimeMillis(), "RegisterBroker.leader_time_millis");
+        StrictWire.flag(wire.hasEndedDeletions(), wire.getEndedDeletions() != 0, "RegisterBroker.ended_deletions");
         return new RegisterBroker(
                 RegistrationCodec.fromWire(wire.getRegistration()),
                 wire.hasBase() ? fromWire(wire.getBase()) : null,
                 wire.getComplete(),
-                wire.getLeaderTimeMillis());
+                wire.getLeaderTimeMillis(),
+                wire.hasNewProcess() ? BrokerProcess.ofNew(wire.getNewProcess()) : BrokerProcess.SAME,
+                new LogIndex(wire.getEndedDeletions()));
     }
 
     static CommandWire.Base toWire(Base base) {
@@ -217,7 +220,11 @@ public final class CommandCodec {
         StrictWire.present(wire.hasBase(), "DropTopics.base");
         List<TopicName> topics = new ArrayList<>(wire.getTopicsCount());
         wire.getTopicsList().forEach(topic -> topics.add(new TopicName(topic)));
-        return new DropTopics(ValueCodec.key(wire.getName(), wire.getId()), fromWire(wire.getBase()), topics);
+        return new DropTopics(
+                ValueCodec.key(wire.getName(), wire.getId()),
+                fromWire(wire.getBase()),
+                topics,
+                StrictWire.flag(wire.hasComplete(), wire.getComplete(), "DropTopics.complete"));
     }
 
     private static ChangeSettings fromWire(CommandWire.ChangeSettings wire) {
@@ -283,6 +290,12 @@ public final class CommandCodec {
                     .setLeaderTimeMillis(command.leaderTimeMillis());
             if (command.base() != null) {
                 wire.setBase(toWire(command.base()));
+            }
+            if (command.process().isNew()) {
+                wire.setNewProcess(command.process().number());
+            }
+            if (!command.endedDeletions().equals(LogIndex.NONE)) {
+                wire.setEndedDeletions(command.endedDeletions().value());
             }
             return envelope().setRegisterBroker(wire).build();
         }
@@ -408,6 +421,9 @@ public final class CommandCodec {
                     .setId(command.broker().id().value())
                     .setBase(toWire(command.base()));
             command.topics().forEach(topic -> wire.addTopics(StrictWire.text(topic.value())));
+            if (command.complete()) {
+                wire.setComplete(true);
+            }
             return envelope().setDropTopics(wire).build();
         }
 

@@ -23,9 +23,11 @@ public sealed interface ControllerRequest
      *     full table must be sent
      * @param hash null for a registration that nodes forward without an {@link Offer} first
      */
-    record Register(Registration registration, Base base, RegistrationHash hash) implements ControllerRequest {
+    record Register(Registration registration, Base base, RegistrationHash hash, Arrival arrival)
+            implements ControllerRequest {
         public Register {
             Objects.requireNonNull(registration, "registration");
+            Objects.requireNonNull(arrival, "arrival");
             if (base != null && hash != null) {
                 throw new IllegalArgumentException("a difference cannot carry the hash of a full registration");
             }
@@ -33,12 +35,12 @@ public sealed interface ControllerRequest
 
         /** One that differs from the state at this base. */
         public Register(Registration registration, Base base) {
-            this(registration, base, null);
+            this(registration, base, null, Arrival.USUAL);
         }
 
         /** As its broker sent it. */
         public Register(Registration registration) {
-            this(registration, null, null);
+            this(registration, null);
         }
     }
 
@@ -51,7 +53,7 @@ public sealed interface ControllerRequest
     record Offer(BrokerKey broker, RegistrationHash hash) implements ControllerRequest {
         public Offer {
             Objects.requireNonNull(broker, "broker");
-            Objects.requireNonNull(hash, "wording");
+            Objects.requireNonNull(hash, "hash");
         }
     }
 
@@ -61,10 +63,16 @@ public sealed interface ControllerRequest
      *
      * @param epoch the registration that is updated
      */
-    record Update(Registration changes, Epoch epoch) implements ControllerRequest {
+    record Update(Registration changes, Epoch epoch, Arrival arrival) implements ControllerRequest {
         public Update {
             Objects.requireNonNull(changes, "changes");
             Objects.requireNonNull(epoch, "epoch");
+            Objects.requireNonNull(arrival, "arrival");
+        }
+
+        /** One that ends no deletion. */
+        public Update(Registration changes, Epoch epoch) {
+            this(changes, epoch, Arrival.USUAL);
         }
     }
 
@@ -72,11 +80,19 @@ public sealed interface ControllerRequest
      * Asks whether a broker is still registered with this epoch, and counts as a heartbeat. It writes nothing.
      * {@code Unchanged} means that it was still registered after the request arrived, and that its lease is renewed.
      * {@code Refused} means that the registration is gone.
+     *
+     * @param newConnection whether a stock broker asks on a connection on which it has not registered, and so may be a
+     *     new process
      */
-    record Confirm(BrokerKey broker, Epoch epoch) implements ControllerRequest {
+    record Confirm(BrokerKey broker, Epoch epoch, boolean newConnection) implements ControllerRequest {
         public Confirm {
             Objects.requireNonNull(broker, "broker");
             Objects.requireNonNull(epoch, "epoch");
+        }
+
+        /** One that comes from the process that registered. */
+        public Confirm(BrokerKey broker, Epoch epoch) {
+            this(broker, epoch, false);
         }
     }
 

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.command;
 
 import io.github.raftns.namesrv.wire.ControllerRequestWire;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.LogIndex;
 import java.nio.ByteBuffer;
 
 /** Encodes the requests that a node forwards to the leader. Called by replication; stateless, any thread. */
@@ -16,6 +17,7 @@ public final class ControllerRequestCodec {
         ControllerRequestWire.ControllerRequestEnvelope.Builder envelope =
                 ControllerRequestWire.ControllerRequestEnvelope.newBuilder().setFormat(FORMAT);
         if (request instanceof ControllerRequest.Register register) {
+            setArrival(envelope, register.arrival());
             if (register.hash() != null) {
                 envelope.setHashed(ControllerRequestWire.HashedRegistration.newBuilder()
                         .setRegistration(RegistrationCodec.toWire(register.registration()))
@@ -28,6 +30,7 @@ public final class ControllerRequestCodec {
                         .setBase(CommandCodec.toWire(register.base())));
             }
         } else if (request instanceof ControllerRequest.Update update) {
+            setArrival(envelope, update.arrival());
             envelope.setUpdate(ControllerRequestWire.Update.newBuilder()
                     .setChanges(RegistrationCodec.toWire(update.changes()))
                     .setEpoch(update.epoch().index()));
@@ -41,6 +44,9 @@ public final class ControllerRequestCodec {
                     .setBrokerName(confirm.broker().name().value())
                     .setBrokerId(confirm.broker().id().value())
                     .setEpoch(confirm.epoch().index()));
+            if (confirm.newConnection()) {
+                envelope.getConfirmBuilder().setNewConnection(true);
+            }
         } else {
             envelope.setDirect(CommandCodec.toWire(((ControllerRequest.Direct) request).command()));
         }
@@ -63,19 +69,40 @@ public final class ControllerRequestCodec {
         }
     }
 
-    private static ControllerRequest update(ControllerRequestWire.Update wire) {
+    private static void setArrival(ControllerRequestWire.ControllerRequestEnvelope.Builder envelope, Arrival arrival) {
+        if (!arrival.equals(Arrival.USUAL)) {
+            envelope.setArrival(ControllerRequestWire.Arrival.newBuilder()
+                    .setNewConnection(arrival.newConnection())
+                    .setNativeBroker(arrival.nativeBroker())
+                    .setEndedDeletions(arrival.endedDeletions().value()));
+        }
+    }
+
+    private static Arrival fromWire(ControllerRequestWire.Arrival wire) {
+        StrictWire.known(wire);
+        StrictWire.present(wire.hasNewConnection(), "Arrival.new_connection");
+        StrictWire.present(wire.hasNativeBroker(), "Arrival.native_broker");
+        StrictWire.present(wire.hasEndedDeletions(), "Arrival.ended_deletions");
+        return new Arrival(wire.getNewConnection(), wire.getNativeBroker(), new LogIndex(wire.getEndedDeletions()));
+    }
+
+    private static ControllerRequest update(ControllerRequestWire.Update wire, Arrival arrival) {
         StrictWire.known(wire);
         StrictWire.present(wire.hasChanges(), "Update.changes");
         StrictWire.present(wire.hasEpoch(), "Update.epoch");
-        return new ControllerRequest.Update(RegistrationCodec.fromWire(wire.getChanges()), new Epoch(wire.getEpoch()));
+        return new ControllerRequest.Update(
+                RegistrationCodec.fromWire(wire.getChanges()), new Epoch(wire.getEpoch()), arrival);
     }
 
-    private static ControllerRequest difference(ControllerRequestWire.Difference wire) {
+    private static ControllerRequest difference(ControllerRequestWire.Difference wire, Arrival arrival) {
         StrictWire.known(wire);
         StrictWire.present(wire.hasRegistration(), "Difference.registration");
         StrictWire.present(wire.hasBase(), "Difference.base");
         return new ControllerRequest.Register(
-                RegistrationCodec.fromWire(wire.getRegistration()), CommandCodec.fromWire(wire.getBase()));
+                RegistrationCodec.fromWire(wire.getRegistration()),
+                CommandCodec.fromWire(wire.getBase()),
+                null,
+                arrival);
     }
 
     private static ControllerRequestWire.RegistrationHash toWire(RegistrationHash hash) {
@@ -92,12 +119,12 @@ public final class ControllerRequestCodec {
         return new RegistrationHash(wire.getHigh(), wire.getLow());
     }
 
-    private static ControllerRequest hashed(ControllerRequestWire.HashedRegistration wire) {
+    private static ControllerRequest hashed(ControllerRequestWire.HashedRegistration wire, Arrival arrival) {
         StrictWire.known(wire);
         StrictWire.present(wire.hasRegistration(), "HashedRegistration.registration");
         StrictWire.present(wire.hasHash(), "HashedRegistration.hash");
         return new ControllerRequest.Register(
-                RegistrationCodec.fromWire(wire.getRegistration()), null, fromWire(wire.getHash()));
+                RegistrationCodec.fromWire(wire.getRegistration()), null, fromWire(wire.getHash()), arrival);
     }
 
     private static ControllerRequest offer(ControllerRequestWire.Offer wire) {
@@ -115,17 +142,21 @@ public final class ControllerRequestCodec {
         StrictWire.present(wire.hasBrokerId(), "Confirm.broker_id");
         StrictWire.present(wire.hasEpoch(), "Confirm.epoch");
         return new ControllerRequest.Confirm(
-                ValueCodec.key(wire.getBrokerName(), wire.getBrokerId()), new Epoch(wire.getEpoch()));
+                ValueCodec.key(wire.getBrokerName(), wire.getBrokerId()),
+                new Epoch(wire.getEpoch()),
+                StrictWire.flag(wire.hasNewConnection(), wire.getNewConnection(), "Confirm.new_connection"));
     }
 
     private static ControllerRequest fromWire(ControllerRequestWire.ControllerRequestEnvelope envelope) {
         StrictWire.format(envelope.hasFormat(), envelope.getFormat(), FORMAT, "ControllerRequestEnvelope");
         StrictWire.known(envelope);
+        Arrival arrival = envelope.hasArrival() ? fromWire(envelope.getArrival()) : Arrival.USUAL;
         return switch (envelope.getRequestCase()) {
-            case REGISTER -> new ControllerRequest.Register(RegistrationCodec.fromWire(envelope.getRegister()));
-            case UPDATE -> update(envelope.getUpdate());
-            case DIFFERENCE -> difference(envelope.getDifference());
-            case HASHED -> hashed(envelope.getHashed());
+            case REGISTER -> new ControllerRequest.Register(
+                    RegistrationCodec.fromWire(envelope.getRegister()), null, null, arrival);
+            case UPDATE -> update(envelope.getUpdate(), arrival);
+            case DIFFERENCE -> difference(envelope.getDifference(), arrival);
+            case HASHED -> hashed(envelope.getHashed(), arrival);
             case OFFER -> offer(envelope.getOffer());
             case CONFIRM -> confirm(envelope.getConfirm());
             case DIRECT -> new ControllerRequest.Direct(CommandCodec.fromWire(envelope.getDirect()));

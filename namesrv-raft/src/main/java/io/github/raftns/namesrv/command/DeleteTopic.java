@@ -6,7 +6,7 @@ import java.util.Objects;
 
 /**
  * Removes a topic from every broker, or from those of one cluster. It leaves a tombstone with the brokers' current data
- * versions, so that only a registration with a newer version brings the topic back.
+ * versions, so that a report that is under way does not bring the topic back.
  *
  * @param cluster null = all clusters
  */

@@ -8,15 +8,16 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Removes topics that a broker's complete registration did not hold any more, while
- * {@link ClusterSetting#DELETE_TOPIC_WITH_BROKER_REGISTRATION} is on. Leaves no tombstone: whoever reports one of them
- * again brings it back.
+ * Removes topics that a master's whole table omits, if its broker name {@linkplain GroupRecord#hasFormerTopics has
+ * former topics} or {@link ClusterSetting#DELETE_TOPIC_WITH_BROKER_REGISTRATION} is on. It leaves no tombstone, so a
+ * later report brings a topic back.
  *
  * @param broker who registered
  * @param base the state in which the table was proven complete and they were missing
  * @param topics strictly ascending, unmodifiable
+ * @param complete whether the table omits no other topic, so that no former topic is left
  */
-public record DropTopics(BrokerKey broker, Base base, List<TopicName> topics) implements Command {
+public record DropTopics(BrokerKey broker, Base base, List<TopicName> topics, boolean complete) implements Command {
     /** @throws IllegalArgumentException when the topics are not strictly ascending */
     public DropTopics {
         Objects.requireNonNull(broker, "broker");
@@ -27,6 +28,11 @@ public record DropTopics(BrokerKey broker, Base base, List<TopicName> topics) im
                 throw new IllegalArgumentException("topics are not ascending at " + topics.get(i));
             }
         }
+    }
+
+    /** A removal that may leave former topics. */
+    public DropTopics(BrokerKey broker, Base base, List<TopicName> topics) {
+        this(broker, base, topics, false);
     }
 
     @Override

@@ -11,12 +11,26 @@ import java.util.Objects;
  * @param cluster that of the first member; it stays when members of another cluster join, as in stock
  * @param revision index of the last entry that changed any row of this name; the base of differences
  * @param mask null when write permission is as reported
+ * @param masterUnregistered whether the last master unregistered, so that the next one is a new process
+ * @param hasFormerTopics whether the master is a new process that may lack some of the name's topics, and has not shown
+ *     a whole table yet
  */
-public record GroupRecord(BrokerName name, ClusterName cluster, LogIndex revision, Mask mask) {
+public record GroupRecord(
+        BrokerName name,
+        ClusterName cluster,
+        LogIndex revision,
+        Mask mask,
+        boolean masterUnregistered,
+        boolean hasFormerTopics) {
     public GroupRecord {
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(cluster, "cluster");
         Objects.requireNonNull(revision, "revision");
+    }
+
+    /** A group that has nothing of a former master. */
+    public GroupRecord(BrokerName name, ClusterName cluster, LogIndex revision, Mask mask) {
+        this(name, cluster, revision, mask, false, false);
     }
 
     /**

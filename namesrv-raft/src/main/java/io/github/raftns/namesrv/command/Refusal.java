@@ -31,7 +31,7 @@ public enum Refusal {
      * forgotten.
      */
     SESSION_EXPIRED(9),
-    /** The leader does not have the offered registration and needs its body ({@link ControllerRequest.Offer}). */
+    /** The leader needs the whole registration, of which it was sent only the hash or a difference. */
     BODY_REQUIRED(10);
 
     private final int number;

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.command;
 
+import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import java.util.Objects;
 
@@ -15,11 +16,26 @@ import java.util.Objects;
  * @param base the state that the difference was computed from, null when the table is whole and needs no base
  * @param complete whether this is the last (or only) part
  * @param leaderTimeMillis wall clock of the leader, for display only; decides nothing
+ * @param process whether the broker starts afresh; only the first part says so
+ * @param endedDeletions the tombstones up to this index go before the topics are stored; {@link LogIndex#NONE} for none
  */
-public record RegisterBroker(Registration registration, Base base, boolean complete, long leaderTimeMillis)
+public record RegisterBroker(
+        Registration registration,
+        Base base,
+        boolean complete,
+        long leaderTimeMillis,
+        BrokerProcess process,
+        LogIndex endedDeletions)
         implements Command {
     public RegisterBroker {
         Objects.requireNonNull(registration, "registration");
+        Objects.requireNonNull(process, "process");
+        Objects.requireNonNull(endedDeletions, "endedDeletions");
+    }
+
+    /** A registration of the same process that ends no deletion. */
+    public RegisterBroker(Registration registration, Base base, boolean complete, long leaderTimeMillis) {
+        this(registration, base, complete, leaderTimeMillis, BrokerProcess.SAME, LogIndex.NONE);
     }
 
     @Override

@@ -47,6 +47,18 @@ public final class StrictWire {
         }
     }
 
+    /**
+     * Reads a flag that is written only when it is set.
+     *
+     * @throws CommandFormatException when it is written although it is not set
+     */
+    public static boolean flag(boolean has, boolean value, String field) {
+        if (has && !value) {
+            throw new CommandFormatException(field + " is written although it is not set");
+        }
+        return value;
+    }
+
     /** @throws CommandFormatException when the envelope's format is missing or another than this one */
     public static void format(boolean has, int found, int known, String what) {
         present(has, what + ".format");

@@ -11,8 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Records that a topic was deleted from a broker name. A member's report of the topic is ignored until its data version
- * is newer than the one stored here. A member without a stored version may bring the topic back at once.
+ * Records that a topic was deleted from a broker name. A member's report of the topic is ignored unless its data
+ * version is newer than the one stored here, or the member has none here. A registration that arrives after the
+ * deletion's hold has ended removes the tombstone; see {@link RegisterBroker#endedDeletions}.
  *
  * @param versions the data version of each member when the topic was deleted; sorted, unmodifiable
  */

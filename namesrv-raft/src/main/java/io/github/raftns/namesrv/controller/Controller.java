@@ -1,6 +1,8 @@
 package io.github.raftns.namesrv.controller;
 
+import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.Base;
+import io.github.raftns.namesrv.command.BrokerProcess;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.MemberRecord;
@@ -24,7 +26,6 @@ import io.github.raftns.namesrv.metrics.OverloadSource;
 import io.github.raftns.namesrv.read.ReadBarrier;
 import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.namesrv.request.BrokerSender;
-import io.github.raftns.namesrv.request.InFlightRequests;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerIdentity;
@@ -62,11 +63,13 @@ import org.slf4j.LoggerFactory;
  * it updates a registration that no longer exists     Refused STALE_EPOCH
  * it is an update that a later one has superseded     Unchanged
  * it is a difference from another state               Refused BASE_MOVED
+ * it may come from a new process (NewProcessRule)     ask liveness, and evaluate again
+ * it is a difference from a new process               Refused BODY_REQUIRED
  * the state machine would refuse it                   Refused, without a log entry
  * nothing differs, an unregister is in flight         evaluate again when that has finished
  * nothing differs, liveness confirms it               Unchanged
  * nothing differs, liveness says the broker is gone   evaluate again, three times; then Unknown
- * something differs                                   propose the difference, or its first part
+ * something differs, or it is new                     propose the difference, or its first part
  *
  * outcome of the proposal                             result
  * --------------------------------------------------  -----------------------------------------------------
@@ -176,7 +179,8 @@ public final class Controller implements ControllerApi {
     }
 
     private CompletionStage<Outcome> register(ControllerRequest.Register register, Term term) {
-        CompletionStage<Outcome> outcome = enqueue(newJob(register.registration(), register.base(), Epoch.NONE));
+        CompletionStage<Outcome> outcome =
+                enqueue(newJob(register.registration(), register.base(), Epoch.NONE, register.arrival()));
         deduplicator.record(register, term, outcome);
         return outcome;
     }
@@ -213,14 +217,15 @@ public final class Controller implements ControllerApi {
     }
 
     private CompletionStage<Outcome> enqueue(ControllerRequest.Update update) {
-        return enqueue(newJob(update.changes(), null, update.epoch()));
+        return enqueue(newJob(update.changes(), null, update.epoch(), update.arrival()));
     }
 
-    private RegistrationJob newJob(Registration registration, Base base, Epoch updatedEpoch) {
+    private RegistrationJob newJob(Registration registration, Base base, Epoch updatedEpoch, Arrival arrival) {
         return new RegistrationJob(
                 registration,
                 base,
                 updatedEpoch,
+                arrival,
                 ports.views().view().at().index(),
                 ports.clock().nanoTime());
     }
@@ -262,7 +267,19 @@ public final class Controller implements ControllerApi {
         }
         CompletableFuture<Void> unregistered = new CompletableFuture<>();
         unregisters.after(BrokerSender.of(member.identity()), () -> unregistered.complete(null));
-        return unregistered.thenCompose(now -> ports.liveness().confirm(request.broker(), request.epoch()));
+        return unregistered.thenCompose(now -> request.newConnection()
+                ? confirmSameProcess(request, member.identity())
+                : ports.liveness().confirm(request.broker(), request.epoch()));
+    }
+
+    /** A new process must register, even if it has the data version of the former one. */
+    private CompletionStage<Outcome> confirmSameProcess(ControllerRequest.Confirm request, BrokerIdentity broker) {
+        return ports.liveness()
+                .hasProcessEnded(broker, false)
+                .thenCompose(ended -> ended.orElse(false)
+                        ? CompletableFuture.completedStage(new Outcome.Refused(
+                                Refusal.STALE_EPOCH, "the process that registered as " + broker.key() + " has ended"))
+                        : ports.liveness().confirm(request.broker(), request.epoch()));
     }
 
     @Override
@@ -384,19 +401,49 @@ public final class Controller implements ControllerApi {
                     new Outcome.Refused(Refusal.BASE_MOVED, "the state has changed since the difference was computed"));
             return;
         }
+        NewProcessRule.Result sender = job.process(view);
+        switch (sender) {
+            case SAME -> write(job, view, BrokerProcess.SAME);
+            case NEW -> {
+                if (job.isDifference()) {
+                    finish(job, new Outcome.Refused(Refusal.BODY_REQUIRED, "a new process must show all its topics"));
+                } else {
+                    write(job, view, NewProcessRule.newProcess(view, job.registration()));
+                }
+            }
+            case SUSPECTED, POSSIBLE -> askWhetherProcessEnded(job, sender == NewProcessRule.Result.SUSPECTED);
+        }
+    }
+
+    private void askWhetherProcessEnded(RegistrationJob job, boolean suspected) {
+        ports.liveness().hasProcessEnded(job.registration().broker(), suspected).whenComplete((ended, fault) -> {
+            if (fault != null) {
+                finish(job, new Outcome.Unknown("fault while looking for the broker's former process: " + fault));
+            } else if (ended.isEmpty()) {
+                finish(job, notLeader(ports.leadership().current()));
+            } else {
+                job.setProcessEnded(ended.get());
+                resubmit(job);
+            }
+        });
+    }
+
+    /** Proposes what the registration changes, or confirms it if that is nothing. */
+    private void write(RegistrationJob job, RouteView view, BrokerProcess process) {
         job.setConflict(NameConflict.between(view, job.registration()));
+        LogIndex endedDeletions = job.endedDeletions(view, process);
         if (job.proposesFullTable() && job.needsBase()) {
             finish(job, overloaded("changes of one broker"));
         } else if (job.proposesFullTable()) {
-            propose(job, job.remainingTopics(view), null);
+            propose(job, job.remainingTopics(view), null, process, endedDeletions);
         } else {
             RegistrationDifference difference =
-                    RegistrationDifference.between(view, job.registration(), job.enteredAt());
+                    RegistrationDifference.between(view, job.registration(), endedDeletions, job.enteredAt());
             if (difference.refusal().isPresent()) {
                 recordConflict(job, difference.refusal().get());
                 finish(job, difference.refusal().get());
-            } else if (!difference.isEmpty()) {
-                propose(job, difference.topics(), difference.base());
+            } else if (!difference.isEmpty() || process.isNew()) {
+                propose(job, difference.topics(), difference.base(), process, endedDeletions);
             } else if (job.applied().equals(LogIndex.NONE)) {
                 confirm(job, view);
             } else {
@@ -434,14 +481,19 @@ public final class Controller implements ControllerApi {
         });
     }
 
-    private void propose(RegistrationJob job, List<ReportedTopic> topics, Base base) {
+    private void propose(
+            RegistrationJob job,
+            List<ReportedTopic> topics,
+            Base base,
+            BrokerProcess process,
+            LogIndex endedDeletions) {
         List<ReportedTopic> part = topics.subList(0, EntrySplitter.fitting(topics, limits.partBytes()));
         boolean last = part.size() == topics.size();
         TopicTable whole = job.registration().table();
         Registration reduced =
                 job.registration().withTable(new TopicTable(whole.version(), part, whole.filterServers()));
         RegisterBroker command =
-                new RegisterBroker(reduced, base, last, ports.wallClock().millis());
+                new RegisterBroker(reduced, base, last, ports.wallClock().millis(), process, endedDeletions);
         recordHeartbeat(job); // also before the write: a pending eviction would enter the log right behind it
         ports.proposer().propose(command).whenComplete((outcome, fault) -> {
             if (fault != null) {

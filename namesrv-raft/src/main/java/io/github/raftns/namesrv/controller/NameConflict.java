@@ -16,9 +16,9 @@ import java.util.Optional;
  * The state machine decides what happens (it behaves as stock does, or refuses when names are strict); this class
  * exists to warn the operator.
  *
- * <p>These are not conflicts: a renewal, a free id under a name of the same cluster, and a claimant with a later state
- * version than the holder, since it was elected master in the holder's place. A broker that claims its own name for
- * another cluster is a conflict only if that is refused; otherwise it has moved.
+ * <p>These are not conflicts: a renewal, a free id under a name of the same cluster, and a broker that was elected master
+ * in the holder's place, as a later state version or its membership in the group shows. A broker that claims its own
+ * name for another cluster is a conflict only if that is refused; otherwise it has moved.
  *
  * @param claimant the broker that registers
  * @param holder the broker that is already registered
@@ -29,8 +29,13 @@ record NameConflict(BrokerIdentity claimant, BrokerIdentity holder) {
         BrokerIdentity claimant = registration.broker();
         MemberRecord sameId = view.member(claimant.key());
         if (sameId != null && !sameId.address().equals(claimant.address())) {
-            return sameId.dataVersion().stateVersion()
-                            < registration.table().version().stateVersion()
+            int seniority = Long.compare(
+                    sameId.dataVersion().stateVersion(),
+                    registration.table().version().stateVersion());
+            MemberRecord own = view.memberByAddress(claimant.name(), claimant.address());
+            boolean promoted =
+                    claimant.id().isMaster() && own != null && own.cluster().equals(claimant.cluster());
+            return seniority < 0 || (seniority == 0 && promoted)
                     ? Optional.empty()
                     : Optional.of(new NameConflict(claimant, sameId.identity()));
         }

@@ -41,13 +41,14 @@ import java.util.Optional;
  * topic absent, different, or under a          the topic, from a member that     the topic
  * tombstone that does not cover this report    publishes topics
  * topic under a tombstone that covers it       the topic                         none
+ * tombstones of deletions that have ended      anything, from such a member      they go, and cover nothing
  * a topic                                      not listed                        none: a table may be partial
  * a topic with a static-topic mapping          the topic without a mapping       none for that: the mapping
  *                                                                                may be in another chunk
  * the id held by another address with a later  anything                          refused, without a log entry
  * state version
  * strict names: members of another cluster,    anything but a renewal            refused, without a log entry
- * or the id held by another address with an
+ * or the id held by another address with an     or a member's claim of id 0
  * equal state version
  * </pre>
  *
@@ -55,7 +56,7 @@ import java.util.Optional;
  * names are turned on.
  *
  * @param base the state that the difference was computed from
- * @param record whether the member's record changes, or a member with the same address is removed
+ * @param record whether the member's record changes, or a member with the same address or a tombstone is removed
  * @param versionAlone whether only the record's data version changes
  * @param topics the added and changed topics, sorted by name, unmodifiable
  * @param refusal present when the state machine would refuse the registration in this state
@@ -75,7 +76,12 @@ public record RegistrationDifference(
 
     /** Diffs a registration that has just arrived, in time proportional to its own topics. Thread-safe. */
     public static RegistrationDifference between(RouteView view, Registration registration) {
-        return between(view, registration, NOW);
+        return between(view, registration, LogIndex.NONE);
+    }
+
+    /** The same for a registration that ends the deletions up to an index. */
+    public static RegistrationDifference between(RouteView view, Registration registration, LogIndex endedDeletions) {
+        return between(view, registration, endedDeletions, NOW);
     }
 
     /**
@@ -85,7 +91,8 @@ public record RegistrationDifference(
      *     whatever its data version, because while a table is written in parts the state has no version to compare it
      *     with
      */
-    static RegistrationDifference between(RouteView view, Registration registration, LogIndex arrivedAt) {
+    static RegistrationDifference between(
+            RouteView view, Registration registration, LogIndex endedDeletions, LogIndex arrivedAt) {
         BrokerIdentity broker = registration.broker();
         GroupView group = view.group(broker.name());
         MemberRecord holder = view.member(broker.key());
@@ -96,14 +103,18 @@ public record RegistrationDifference(
         }
         MemberRecord former = former(group, broker);
         MemberRecord renewed = holder == null ? null : renewed(holder, registration);
-        boolean record = renewed == null || !renewed.equals(holder) || former != null;
-        List<ReportedTopic> topics = publishes(group, registration, former)
-                ? topics(view, registration, group != null && group.tombstoneCount() > 0, arrivedAt)
-                : List.of();
+        boolean publishes = group == null
+                ? broker.id().isMaster() || registration.actingMaster() != ActingMaster.UNSAID
+                : group.takesTopicsFrom(broker, registration.actingMaster());
+        boolean endsDeletions = publishes && group != null && group.hasTombstoneUpTo(endedDeletions);
+        boolean record = renewed == null || !renewed.equals(holder) || former != null || endsDeletions;
+        List<ReportedTopic> topics =
+                publishes ? topics(view, group, registration, endedDeletions, arrivedAt) : List.of();
         boolean versionAlone = record
                 && renewed != null
                 && !holder.isFenced()
                 && former == null
+                && !endsDeletions
                 && topics.isEmpty()
                 && sameButForVersion(holder, renewed);
         return new RegistrationDifference(base, record, versionAlone, topics, Optional.empty());
@@ -164,7 +175,8 @@ public record RegistrationDifference(
                     broker.name() + " belongs to cluster " + group.row().cluster() + ", " + broker.address()
                             + " claims it for cluster " + broker.cluster()));
         }
-        return elsewhere && seniority == 0
+        boolean promoted = broker.id().isMaster() && group.memberByAddress(broker.address()) != null;
+        return elsewhere && seniority == 0 && !promoted
                 ? Optional.of(new Outcome.Refused(
                         Refusal.NAME_TAKEN,
                         broker.key() + " is held by " + holder.address() + ", " + broker.address() + " claims it"))
@@ -221,26 +233,9 @@ public record RegistrationDifference(
         return atAddress == null || atAddress.key().equals(broker.key()) ? null : atAddress;
     }
 
-    /**
-     * Whether this member's topics count for its broker name. The master's do. So do those of the slave that would have
-     * the smallest live id, unless its release predates acting masters.
-     */
-    private static boolean publishes(GroupView group, Registration registration, MemberRecord former) {
-        BrokerId id = registration.broker().id();
-        if (id.isMaster()) {
-            return true;
-        }
-        if (registration.actingMaster() == ActingMaster.UNSAID) {
-            return false;
-        }
-        return group == null
-                || group.members().values().stream()
-                        .filter(member -> !member.isFenced() && !member.equals(former))
-                        .noneMatch(member -> member.key().id().compareTo(id) < 0);
-    }
-
     private static List<ReportedTopic> topics(
-            RouteView view, Registration registration, boolean tombstones, LogIndex arrivedAt) {
+            RouteView view, GroupView group, Registration registration, LogIndex endedDeletions, LogIndex arrivedAt) {
+        boolean tombstones = group != null && group.tombstoneCount() > 0;
         BrokerName name = registration.broker().name();
         BrokerId id = registration.broker().id();
         TopicTable table = registration.table();
@@ -250,7 +245,8 @@ public record RegistrationDifference(
             ReportedTopic known = view.topic(name, topic.name());
             boolean differs = tombstone == null
                     ? !topic.over(known).equals(known)
-                    : tombstone.existedAt(arrivedAt) && !tombstone.covers(id, table.version());
+                    : tombstone.existedAt(endedDeletions)
+                            || (tombstone.existedAt(arrivedAt) && !tombstone.covers(id, table.version()));
             if (differs) {
                 different.add(topic);
             }

@@ -1,9 +1,12 @@
 package io.github.raftns.namesrv.controller;
 
+import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.Base;
+import io.github.raftns.namesrv.command.BrokerProcess;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Tombstone;
+import io.github.raftns.namesrv.view.GroupView;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.DataVersion;
@@ -29,6 +32,7 @@ final class RegistrationJob {
     private final Registration registration;
     private final Base base;
     private final Epoch updatedEpoch;
+    private final Arrival arrival;
     private final long enteredNanos;
     private final CompletableFuture<Outcome> result = new CompletableFuture<>();
 
@@ -36,6 +40,7 @@ final class RegistrationJob {
 
     private volatile LogIndex enteredAt;
     private Optional<NameConflict> conflict = Optional.empty();
+    private Boolean processEnded; // null until liveness has been asked
     private int baseMoves;
     private int refusedRenewals;
     private TopicName lastSentTopic; // null before the first part
@@ -47,7 +52,14 @@ final class RegistrationJob {
      * @param enteredAt the leader's applied index when the registration arrived
      * @param enteredNanos the arrival time on this node's monotonic clock
      */
-    RegistrationJob(Registration registration, Base base, Epoch updatedEpoch, LogIndex enteredAt, long enteredNanos) {
+    RegistrationJob(
+            Registration registration,
+            Base base,
+            Epoch updatedEpoch,
+            Arrival arrival,
+            LogIndex enteredAt,
+            long enteredNanos) {
+        this.arrival = arrival;
         this.enteredAt = enteredAt;
         this.enteredNanos = enteredNanos;
         this.registration = registration;
@@ -81,7 +93,8 @@ final class RegistrationJob {
     boolean isIdenticalTo(RegistrationJob other) {
         return registration.equals(other.registration)
                 && Objects.equals(base, other.base)
-                && updatedEpoch.equals(other.updatedEpoch);
+                && updatedEpoch.equals(other.updatedEpoch)
+                && arrival.equals(other.arrival);
     }
 
     /** Whether the registration omits topics, so that only its sender knows the full table. */
@@ -123,6 +136,30 @@ final class RegistrationJob {
     /** Whether the job is an incremental update, which must be proposed with a base however often that moves. */
     boolean needsBase() {
         return !updatedEpoch.equals(Epoch.NONE);
+    }
+
+    /** Returns whether the sender is a new process, or what liveness must be asked first. Later parts never are. */
+    NewProcessRule.Result process(RouteView view) {
+        if (!updatedEpoch.equals(Epoch.NONE) || !applied.equals(LogIndex.NONE)) {
+            return NewProcessRule.Result.SAME;
+        }
+        NewProcessRule.Result result = NewProcessRule.of(view, registration, arrival);
+        if (processEnded == null || result == NewProcessRule.Result.SAME || result == NewProcessRule.Result.NEW) {
+            return result;
+        }
+        return processEnded ? NewProcessRule.Result.NEW : NewProcessRule.Result.SAME;
+    }
+
+    /** Records liveness's answer to whether the broker's former process has ended. */
+    void setProcessEnded(boolean ended) {
+        processEnded = ended;
+    }
+
+    /** Returns the index up to which deletions do not hold against this registration. None holds against a new master. */
+    LogIndex endedDeletions(RouteView view, BrokerProcess process) {
+        GroupView group = view.group(registration.broker().name());
+        boolean newMaster = process.isNew() && registration.broker().id().isMaster();
+        return newMaster && group.hasTombstoneUpTo(enteredAt) ? enteredAt : arrival.endedDeletions();
     }
 
     CompletableFuture<Outcome> result() {

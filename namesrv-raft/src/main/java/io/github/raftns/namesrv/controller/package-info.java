@@ -9,7 +9,8 @@
  *       {@link RegistrationDeduplicator} remembers its hash, so that other nodes need not send the same large table.
  *   <li>{@link RegistrationQueues} runs one job at a time for each broker name, and {@link ConcurrencyLimiter} lets
  *       only a few large jobs run at once.
- *   <li>{@link RegistrationDifference} compares it with the current route view. {@link NameConflict} and
+ *   <li>{@link RegistrationDifference} compares it with the current route view, and {@link NewProcessRule} decides
+ *       whether its broker starts afresh. {@link NameConflict} and
  *       {@link ConflictLog} report two brokers that claim one name.
  *   <li>{@link EntrySplitter} cuts a large difference into log entries.
  *   <li>{@link StorageQuota} refuses an entry that would grow the state beyond its limit, as estimated by

@@ -6,7 +6,6 @@ import io.github.raftns.namesrv.health.IsolationMonitor;
 import io.github.raftns.namesrv.health.PauseDetector;
 import io.github.raftns.namesrv.liveness.BrokerActivity;
 import io.github.raftns.namesrv.request.BrokerConnection;
-import io.github.raftns.namesrv.request.InFlightRequests;
 import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.namesrv.watch.WatchManager;
 import io.github.raftns.rpc.server.Ending;
@@ -30,7 +29,6 @@ final class ConnectionTracker {
     private final EventLoopLagMonitor eventLoopLag;
     private final WatchManager watches;
     private final MonotonicClock clock;
-    private final InFlightRequests abandonedRegistrations;
 
     ConnectionTracker(
             RouteViewHolder views,
@@ -39,8 +37,7 @@ final class ConnectionTracker {
             PauseDetector pauseDetector,
             EventLoopLagMonitor eventLoopLag,
             WatchManager watches,
-            MonotonicClock clock,
-            InFlightRequests abandonedRegistrations) {
+            MonotonicClock clock) {
         this.views = views;
         this.liveness = liveness;
         this.isolation = isolation;
@@ -48,7 +45,6 @@ final class ConnectionTracker {
         this.eventLoopLag = eventLoopLag;
         this.watches = watches;
         this.clock = clock;
-        this.abandonedRegistrations = abandonedRegistrations;
     }
 
     void opened(Peer peer) {
@@ -80,7 +76,7 @@ final class ConnectionTracker {
         BrokerConnection connection = BrokerConnection.find(peer);
         if (connection != null) {
             boolean suggestsFailure = suggestsFailure(connection, ending);
-            connection.markClosed(abandonedRegistrations, suggestsFailure);
+            connection.markClosed(suggestsFailure);
             liveness.closed(peer.connectionId(), suggestsFailure);
         }
     }

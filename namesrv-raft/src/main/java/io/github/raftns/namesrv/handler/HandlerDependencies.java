@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.liveness.BrokerActivity;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.read.ReadBarrier;
 import io.github.raftns.namesrv.read.StateAudit;
+import io.github.raftns.namesrv.registration.DeletionHolds;
 import io.github.raftns.namesrv.request.ClusterAdministration;
 import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.view.RouteViewHolder;
@@ -43,6 +44,7 @@ public record HandlerDependencies(
         EventLoopLagMonitor eventLoopLag,
         StateAudit audit,
         WatchManager watches,
+        DeletionHolds deletions,
         RegistrationBodyDecoder decoder,
         AdmissionController admission,
         MonotonicClock clock,

@@ -1,14 +1,16 @@
 package io.github.raftns.namesrv.handler;
 
-import io.github.raftns.namesrv.registration.BrokerWriteQueue;
+import io.github.raftns.namesrv.registration.BrokerRequestQueues;
 import io.github.raftns.namesrv.registration.FingerprintCache;
 import io.github.raftns.namesrv.registration.HeartbeatHandler;
 import io.github.raftns.namesrv.registration.LeaseRenewals;
+import io.github.raftns.namesrv.registration.OmittedTopics;
 import io.github.raftns.namesrv.registration.QueryDataVersionHandler;
 import io.github.raftns.namesrv.registration.RegisterBrokerHandler;
 import io.github.raftns.namesrv.registration.RegistrationOffers;
 import io.github.raftns.namesrv.registration.RegistrationProcessor;
 import io.github.raftns.namesrv.registration.RegistrationReplies;
+import io.github.raftns.namesrv.registration.RegistrationSubmitter;
 import io.github.raftns.namesrv.registration.StaleRequestGuard;
 import io.github.raftns.namesrv.registration.TopicTableReader;
 import io.github.raftns.namesrv.registration.UnregisterBrokerHandler;
@@ -25,7 +27,9 @@ public final class HandlerWiring {
 
     // Shared between handlers.
     private final RequestContextFactory contexts;
+    private final BrokerRequestQueues brokerQueues = new BrokerRequestQueues();
     private final LeaseRenewals renewals;
+    private final OmittedTopics omittedTopics;
     private final StaleRequestGuard staleRequests;
     private final WorkerReplies workerReplies;
     private final AdminWrites adminWrites;
@@ -36,12 +40,14 @@ public final class HandlerWiring {
         this.contexts = new RequestContextFactory(
                 node.nodeInfo().self().id().value(), node.views(), node.leadership(), node.leaderAge(), node.clock());
         this.renewals = new LeaseRenewals(
+                brokerQueues,
                 node.leaderAge(),
                 node.submitter(),
                 node.liveness(),
                 node.clock(),
                 node.metrics(),
                 limits.renewalFreshness());
+        this.omittedTopics = new OmittedTopics(node.views(), node.submitter());
         this.staleRequests = new StaleRequestGuard(node.pauseDetector(), node.clock());
         this.workerReplies = new WorkerReplies(node.workers());
         this.adminWrites = new AdminWrites(node.leadership(), node.submitter(), node.admission());
@@ -64,8 +70,9 @@ public final class HandlerWiring {
     private RequestRouter.Handlers handlers() {
         return new RequestRouter.Handlers(
                 registerBrokerHandler(),
-                new UnregisterBrokerHandler(node.submitter(), node.admission(), node.clock(), renewals, staleRequests),
-                new QueryDataVersionHandler(node.liveness(), renewals),
+                new UnregisterBrokerHandler(
+                        node.submitter(), node.admission(), node.clock(), brokerQueues, staleRequests),
+                new QueryDataVersionHandler(node.liveness(), renewals, node.deletions(), omittedTopics),
                 new HeartbeatHandler(node.liveness(), renewals),
                 new LookupRouteHandler(node.leaderAge(), node.admission(), node.timers(), node.metrics(), limits),
                 new NativeLookups(
@@ -96,14 +103,18 @@ public final class HandlerWiring {
                 fingerprints,
                 new TopicTableReader(node.decoder()),
                 offers,
-                new BrokerWriteQueue(node.views(), node.submitter(), node.clock(), node.timers(), node.workers()),
+                new RegistrationSubmitter(node.views(), node.submitter(), node.clock(), node.workers()),
+                omittedTopics,
                 replies);
         return new RegisterBrokerHandler(
                 contexts,
                 node.admission(),
                 node.liveness(),
                 renewals,
+                brokerQueues,
                 staleRequests,
+                node.deletions(),
+                omittedTopics,
                 fingerprints,
                 offers,
                 processor,
@@ -132,7 +143,6 @@ public final class HandlerWiring {
                 node.pauseDetector(),
                 node.eventLoopLag(),
                 node.watches(),
-                node.clock(),
-                renewals.abandoned());
+                node.clock());
     }
 }

@@ -1,6 +1,8 @@
 package io.github.raftns.namesrv.leadership;
 
 import io.github.raftns.namesrv.cluster.NodeId;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.Term;
@@ -8,8 +10,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Asks a member what it knows of some brokers, before the leader removes or fences them. For a while afterwards the
- * member has the leader confirm their renewals.
+ * Asks a member what it knows of some brokers. The leader does so before it removes or fences them, after which the
+ * member has their renewals confirmed for a while, and before it takes one for a new process.
  *
  * @param from the leader
  * @param term the leader's term
@@ -22,11 +24,25 @@ public record LivenessQuery(NodeId from, Term term, List<Suspect> suspects) {
         suspects = List.copyOf(suspects);
     }
 
-    /** @param dial whether the member must also probe the broker, at its address and on its channels */
-    public record Suspect(BrokerKey broker, Epoch epoch, boolean dial) {
+    /**
+     * @param dial whether the member must also probe the broker, at its address and on its channels
+     * @param formerProcessAt null before an eviction. Otherwise the leader only wants to know whether a connection on
+     *     which the broker has registered with this address, in any epoch, answers a probe
+     */
+    public record Suspect(BrokerKey broker, Epoch epoch, boolean dial, BrokerAddress formerProcessAt) {
         public Suspect {
             Objects.requireNonNull(broker, "broker");
             Objects.requireNonNull(epoch, "epoch");
+        }
+
+        /** A broker that is about to be evicted. */
+        public Suspect(BrokerKey broker, Epoch epoch, boolean dial) {
+            this(broker, epoch, dial, null);
+        }
+
+        /** A broker that may have restarted. */
+        public static Suspect formerProcessOf(BrokerIdentity broker) {
+            return new Suspect(broker.key(), Epoch.NONE, false, broker.address());
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.liveness;
 
+import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 
@@ -24,6 +25,16 @@ public interface BrokerActivity {
      * @param probe probes the broker over this connection
      */
     void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe probe);
+
+    /**
+     * Records that a {@code REGISTER_BROKER} of this broker has succeeded on an open connection.
+     *
+     * @param probe probes the broker over this connection
+     */
+    void registeredOn(BrokerIdentity broker, long connection, ChannelProbe probe);
+
+    /** Whether {@link #registeredOn} was called for this broker, with its present id, and this connection. */
+    boolean hasRegisteredOn(BrokerIdentity broker, long connection);
 
     /**
      * Records that a connection has closed. Called again if a registration on it is acknowledged after that.

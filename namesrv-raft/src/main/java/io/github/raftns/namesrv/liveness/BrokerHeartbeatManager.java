@@ -2,9 +2,11 @@ package io.github.raftns.namesrv.liveness;
 
 import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.namesrv.probe.ProbeResult;
+import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
@@ -20,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Tracks, on the leader and for one term, which brokers are alive, and starts the eviction of those that are not. Every
@@ -48,6 +51,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     private final EvictionCoordinator evictions;
     private final Unfencer unfencer;
     private final RenewalConfirmer renewals;
+    private final Executor owner;
 
     /** Disconnects of registrations that this node has not applied yet, and so has no state for. */
     private final List<Disconnect> earlyDisconnects = new ArrayList<>();
@@ -74,6 +78,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         this.buffer = buffer;
         this.reachability = reachability;
         this.suspects = suspects;
+        this.owner = owner;
         this.brokers = new BrokerStateTable(ports.clock(), nowNanos);
         this.leases = new LeaseTable(nowNanos, limits.timeout());
         this.transitions = new TransitionLog(term, ports.metrics());
@@ -148,6 +153,26 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     /** Completes the result once it is known whether the broker is still registered. */
     void confirm(BrokerKey broker, Epoch epoch, CompletableFuture<Outcome> result) {
         renewals.confirm(broker, epoch, result);
+    }
+
+    /** Passes on what {@link LeaderLiveness#hasProcessEnded} describes. */
+    void hasProcessEnded(BrokerIdentity broker, boolean suspected, Consumer<Boolean> next) {
+        Optional<BrokerHeartbeatState> stopped = ports.directory()
+                .find(broker.key())
+                .map(current -> brokers.get(current.broker(), current.epoch()))
+                .filter(state -> state.stoppedAnswering(brokers.now()));
+        if (!suspected && stopped.isEmpty()) {
+            next.accept(false);
+            return;
+        }
+        LivenessQuery query =
+                new LivenessQuery(ports.self(), term, List.of(LivenessQuery.Suspect.formerProcessOf(broker)));
+        FormerProcessQuery.start(ports.members().get(), member -> evictions.ask(member, query), owner, connected -> {
+            if (connected) {
+                stopped.ifPresent(BrokerHeartbeatState::onStillConnected);
+            }
+            next.accept(!connected);
+        });
     }
 
     void close() {
@@ -250,6 +275,11 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             }
             unfencer.unfenceIfAlive(state);
         } else {
+            // Without contact in this term, its connections may have closed before the term began.
+            boolean closed = state.disconnected() || (!state.contacted() && result == ProbeResult.REFUSED);
+            if (closed && path == ProbePath.ADDRESS && reachability.isProven(state.registered())) {
+                state.onStoppedAnswering(brokers.now());
+            }
             // Leave no gap between probes: a broker that resumes answers the pending one at once.
             probes.probeIfDue(state, brokers.now());
         }

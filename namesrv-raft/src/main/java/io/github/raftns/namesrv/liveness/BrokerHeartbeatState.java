@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.liveness;
 
 import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.rpc.model.BrokerKey;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Optional;
  * unanswered probes   a probe that gets no answer          a later heartbeat, an answer, a pause of this node
  * refusing            a refused connection                 a later heartbeat, any other probe result
  * disconnected        the last channel to a node closing   a later heartbeat, answer or reported channel
+ * stopped answering   a failed probe after a disconnect    an older connection that answers, or a minute
  * removal may commit  a removal with an unknown outcome    an unfence that is applied behind it
  * removed             a removal that is applied            -
  * </pre>
@@ -22,6 +24,8 @@ import java.util.Optional;
 final class BrokerHeartbeatState {
     /** One probe may be lost, so silence means something only from the second on. */
     private static final int UNANSWERED_MIN = 2;
+    /** A new process registers within this time after its address has begun to answer. */
+    private static final Duration RESTART_MAX = Duration.ofSeconds(60);
 
     private BrokerDirectory.Registered registered;
 
@@ -43,6 +47,7 @@ final class BrokerHeartbeatState {
     private boolean disconnectedRecently;
     private long disconnectKnownNanos; // when this leader learned of the first one
     private int unansweredSinceDisconnect;
+    private long restartUntilNanos = Long.MIN_VALUE;
 
     // These times only order events, so a pause does not postpone them.
     private long probeSentNanos;
@@ -230,6 +235,20 @@ final class BrokerHeartbeatState {
      */
     void onChannelReported(long sentNanos) {
         aliveAfter(sentNanos);
+    }
+
+    /** The broker closed a connection, and then its address did not answer. Whatever answers later may be new. */
+    void onStoppedAnswering(long nowNanos) {
+        restartUntilNanos = nowNanos + RESTART_MAX.toNanos();
+    }
+
+    /** A connection on which the broker has registered answered a probe, so its process has not ended. */
+    void onStillConnected() {
+        restartUntilNanos = Long.MIN_VALUE;
+    }
+
+    boolean stoppedAnswering(long nowNanos) {
+        return nowNanos < restartUntilNanos;
     }
 
     /** This node paused for so long, and that time must not count against the broker. */

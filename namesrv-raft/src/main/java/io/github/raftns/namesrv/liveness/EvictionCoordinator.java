@@ -132,7 +132,7 @@ final class EvictionCoordinator {
     }
 
     /** The leader queries itself too: it may have channels that it has not probed yet. */
-    private CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query) {
+    CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query) {
         return member.id().equals(ports.self())
                 ? queryHandler.handleQuery(query).thenApply(Optional::of)
                 : ports.forwarder().ask(member, query, queryTimeout);

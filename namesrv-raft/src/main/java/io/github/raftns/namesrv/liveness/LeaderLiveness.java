@@ -3,8 +3,10 @@ package io.github.raftns.namesrv.liveness;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
+import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Receives, on the leader, the liveness information and requests that members send. Any thread; never blocks. */
@@ -27,4 +29,14 @@ public interface LeaderLiveness {
      *     {@code NotLeader}; or {@code Unknown}. Never completes exceptionally
      */
     CompletionStage<Outcome> confirm(BrokerKey broker, Epoch epoch);
+
+    /**
+     * Finds out whether the process that last registered as this broker has ended, so that a request on a new
+     * connection comes from another one. It has if there is a sign of a restart and none of the connections on which it
+     * registered, at any member, answers a probe. Never completes exceptionally.
+     *
+     * @param suspected whether the caller has such a sign; the other one is an address that has stopped answering
+     * @return empty if this node does not lead
+     */
+    CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, boolean suspected);
 }

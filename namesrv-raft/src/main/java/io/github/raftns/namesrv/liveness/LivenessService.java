@@ -13,10 +13,9 @@ import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.namesrv.probe.Prober;
 import io.github.raftns.namesrv.read.ReadBarrier;
-import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
@@ -26,7 +25,6 @@ import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.rpc.time.WallClock;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +36,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,7 +95,8 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     private final Queue<ReportedDisconnect> reportedDisconnects = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean flushScheduled = new AtomicBoolean();
     private final AtomicBoolean reporting = new AtomicBoolean();
-    private final AtomicInteger queryProbes = new AtomicInteger();
+    private final RegisteredConnections registeredConnections = new RegisteredConnections();
+    private final LivenessQueryResponder responder;
 
     // Liveness thread only.
     private final ReachabilityTracker reachability;
@@ -117,6 +115,8 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         this.limits = limits;
         this.owner = task -> ports.timers().after(Duration.ZERO, () -> run(task));
         this.prober = new LagAwareProber(ports.prober(), ports.lag(), ports.clock());
+        this.responder = new LivenessQueryResponder(
+                ports, limits.memberProbeTimeout(), prober, channels, registeredConnections, buffer, suspects);
         this.reachability = new ReachabilityTracker(
                 prober,
                 channels,
@@ -161,7 +161,18 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     }
 
     @Override
+    public void registeredOn(BrokerIdentity broker, long connection, ChannelProbe probe) {
+        registeredConnections.add(broker, connection, probe);
+    }
+
+    @Override
+    public boolean hasRegisteredOn(BrokerIdentity broker, long connection) {
+        return registeredConnections.contains(broker, connection);
+    }
+
+    @Override
     public void closed(long connection, boolean counts) {
+        registeredConnections.closed(connection);
         Map<BrokerKey, Epoch> orphans = channels.closed(connection);
         if (!counts || orphans.isEmpty()) {
             return;
@@ -218,69 +229,23 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     }
 
     @Override
-    public CompletionStage<LivenessReply> handleQuery(LivenessQuery query) {
-        long now = ports.clock().nanoTime();
-        Map<LivenessQuery.Suspect, CompletableFuture<ProbeResult>> answers = new LinkedHashMap<>();
-        for (LivenessQuery.Suspect suspect : query.suspects()) {
-            suspects.add(suspect.broker(), suspect.epoch(), now + SuspectSet.PERIOD.toNanos());
-            Optional<BrokerDirectory.Registered> known = ports.directory()
-                    .find(suspect.broker())
-                    .filter(found -> found.epoch().equals(suspect.epoch()));
-            if (suspect.dial() && known.isEmpty()) {
-                continue; // not applied here yet, or already removed: this node cannot tell
+    public CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, boolean suspected) {
+        CompletableFuture<Optional<Boolean>> result = new CompletableFuture<>();
+        owner.execute(() -> {
+            Leadership leadership = ports.leadership().current();
+            if (leadership.isLeader()) {
+                startLeading(leadership.term());
+                heartbeatManager.hasProcessEnded(broker, suspected, ended -> result.complete(Optional.of(ended)));
+            } else {
+                result.complete(Optional.empty());
             }
-            CompletionStage<ProbeResult> answer = suspect.dial()
-                    ? probeOnAllPaths(known.get())
-                    : CompletableFuture.completedStage(ProbeResult.SILENT);
-            answers.put(suspect, answer.toCompletableFuture());
-        }
-        // Build all observations when the last probe has ended, or the ages in the earlier ones would be out of date.
-        return CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new))
-                .thenApply(all -> new LivenessReply(
-                        ports.self(),
-                        answers.entrySet().stream()
-                                .flatMap(each -> observation(
-                                        each.getKey(), each.getValue().join())
-                                        .stream())
-                                .toList()));
+        });
+        return result;
     }
 
-    /** Probes the broker's address and its channels. An answer on a channel overrides the result at the address. */
-    private CompletionStage<ProbeResult> probeOnAllPaths(BrokerDirectory.Registered broker) {
-        Duration within = limits.memberProbeTimeout();
-        return dial(broker.address(), within)
-                .thenCombine(
-                        channels.ask(broker.broker(), broker.epoch(), within),
-                        (dialled, asked) -> asked == ChannelProbe.Result.ANSWERED ? ProbeResult.ANSWERED : dialled);
-    }
-
-    /** Probes for a query. No probe connection is closed meanwhile, or a live broker would be reported as silent. */
-    private CompletionStage<ProbeResult> dial(BrokerAddress address, Duration within) {
-        queryProbes.incrementAndGet();
-        return CompletableFuture.completedStage(address)
-                .thenCompose(dialled -> prober.ask(dialled, within))
-                .whenComplete((result, fault) -> queryProbes.decrementAndGet());
-    }
-
-    /**
-     * What this node knows at the time of its reply. Empty if that would be "no channel and no answer" while this node
-     * lagged and may have missed the answer.
-     */
-    private Optional<LivenessReply.Observation> observation(LivenessQuery.Suspect suspect, ProbeResult asked) {
-        int open = channels.open(suspect.broker(), suspect.epoch());
-        if (asked == ProbeResult.INCONCLUSIVE && open == 0) {
-            return Optional.empty();
-        }
-        long now = ports.clock().nanoTime();
-        Optional<LastContact> heard = buffer.latest(suspect.broker())
-                .filter(contact -> contact.epoch().equals(suspect.epoch()));
-        return Optional.of(new LivenessReply.Observation(
-                suspect.broker(),
-                suspect.epoch(),
-                heard.map(contact -> contact.ageMillis(now)).orElse(-1L),
-                heard.map(contact -> contact.maxAgeMillis(now)).orElse(-1L),
-                open,
-                asked == ProbeResult.ANSWERED));
+    @Override
+    public CompletionStage<LivenessReply> handleQuery(LivenessQuery query) {
+        return responder.handleQuery(query);
     }
 
     @Override
@@ -416,7 +381,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             // Members report these again to the next leader.
             reportedDisconnects.removeIf(each -> each.term().compareTo(leadership.term()) <= 0);
         }
-        if (!reachability.isDialling() && queryProbes.get() == 0) {
+        if (!reachability.isDialling() && !responder.isDialling()) {
             prober.keepOnly(Set.of());
         }
         // Without a leader the heartbeats stay buffered for the next one, which grants full leases anyway. A node that

@@ -8,6 +8,8 @@
  * LivenessService              every node: receives heartbeats and disconnects, reports them to the leader
  *   ContactBuffer              the latest heartbeat of each broker
  *   ReachabilityTracker        which brokers answer this node's probes
+ *   RegisteredConnections      the connections on which each broker has registered
+ *   LivenessQueryResponder     answers the leader's queries
  *   BrokerHeartbeatManager     the leader, for one term
  *     LeaseTable               how long each broker may stay silent
  *     BrokerHeartbeatState     everything else that is known of one broker
@@ -17,6 +19,7 @@
  *     EvictionCoordinator      queries all members, confirms leadership, proposes
  *     Unfencer                 unfences brokers that are alive again
  *     RenewalConfirmer         tells nodes whether a suspect renewal is valid
+ *     FormerProcessQuery       asks all members whether a broker's former process is still connected
  *     TransitionLog            log events and metrics
  * </pre>
  *

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.machine;
 
 import io.github.raftns.namesrv.command.Base;
+import io.github.raftns.namesrv.command.BrokerProcess;
 import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.namesrv.command.ExpireBroker;
 import io.github.raftns.namesrv.command.MemberRecord;
@@ -56,7 +57,14 @@ final class BrokerRegistry {
                 .filter(former -> !former.key().equals(broker.key()))
                 .ifPresent(former -> group.removeMember(former.key().id()));
         group.put(record(entry, command, holder));
-        TopicReports.store(group, registration);
+        if (broker.id().isMaster()) {
+            group.setMasterUnregistered(false);
+            if (command.process().isNew()) {
+                group.clearMask();
+                group.setHasFormerTopics(command.process() == BrokerProcess.NEW_LACKING_TOPICS);
+            }
+        }
+        TopicReports.store(group, registration, command.endedDeletions());
         entry.close(group);
         return entry.applied(0);
     }
@@ -77,6 +85,8 @@ final class BrokerRegistry {
         if (group.members().isEmpty()) {
             group.removeAllTombstones();
             group.clearMask();
+        } else if (leaving.get().key().id().isMaster()) {
+            group.setMasterUnregistered(true);
         }
         entry.close(group);
         return entry.applied(0);
@@ -106,7 +116,8 @@ final class BrokerRegistry {
      * Refuses a registration that claims a broker name or id in use, if strict broker names are on. The holder keeps
      * both until it unregisters or its lease ends. A renewal claims nothing new, so turning the setting on removes no
      * registered broker. A later state version wins, since it means that a RocketMQ controller elected the claimant in
-     * the holder's place.
+     * the holder's place. So does a
+     * member of the group that claims id 0, since DLedger elects without a state version.
      */
     private static Optional<Outcome> taken(
             Entry entry, GroupEdit group, Optional<MemberRecord> holder, Registration registration) {
@@ -121,6 +132,9 @@ final class BrokerRegistry {
                     Refusal.NAME_TAKEN,
                     broker.name() + " belongs to cluster " + group.cluster() + ", " + broker.address()
                             + " claims it for cluster " + broker.cluster()));
+        }
+        if (broker.id().isMaster() && group.memberAt(broker.address()).isPresent()) {
+            return Optional.empty();
         }
         return holder.filter(member -> !member.address().equals(broker.address())
                         && member.dataVersion().stateVersion()
@@ -142,6 +156,7 @@ final class BrokerRegistry {
         group.removeMember(member.key().id());
         if (group.members().isEmpty()) {
             group.removeAllTopics();
+            group.setHasFormerTopics(false);
         }
     }
 
@@ -150,8 +165,10 @@ final class BrokerRegistry {
         Registration registration = command.registration();
         BrokerIdentity broker = registration.broker();
         TopicTable table = registration.table();
-        Optional<MemberRecord> renewed = holder.filter(member ->
-                member.address().equals(broker.address()) && member.cluster().equals(broker.cluster()));
+        Optional<MemberRecord> renewed =
+                holder.filter(member -> !command.process().isNew()
+                        && member.address().equals(broker.address())
+                        && member.cluster().equals(broker.cluster()));
         DataVersion storedVersion = renewed.map(MemberRecord::dataVersion).orElse(DataVersion.INITIAL);
         FilterServers storedServers = renewed.map(MemberRecord::filterServers).orElse(FilterServers.UNSAID);
         return new MemberRecord(

@@ -42,6 +42,8 @@ final class GroupEdit {
     private final TopicValues topicValues = new TopicValues();
     private ClusterName cluster;
     private GroupRecord.Mask mask;
+    private boolean masterUnregistered;
+    private boolean hasFormerTopics;
 
     GroupEdit(RowOverlay rows, BrokerName name) {
         this.rows = rows;
@@ -51,6 +53,8 @@ final class GroupEdit {
         this.topicRows = RowKeys.rowsOf(Table.TOPIC, name);
         this.cluster = before == null ? null : before.cluster();
         this.mask = before == null ? null : before.mask();
+        this.masterUnregistered = before != null && before.masterUnregistered();
+        this.hasFormerTopics = before != null && before.hasFormerTopics();
     }
 
     boolean exists() {
@@ -185,6 +189,26 @@ final class GroupEdit {
         }
     }
 
+    void removeTombstonesUpTo(LogIndex index) {
+        for (TopicName topic : names(Table.TOMBSTONE)) {
+            if (tombstone(topic).orElseThrow().existedAt(index)) {
+                removeTombstone(topic);
+            }
+        }
+    }
+
+    boolean hasFormerTopics() {
+        return hasFormerTopics;
+    }
+
+    void setHasFormerTopics(boolean has) {
+        hasFormerTopics = has;
+    }
+
+    void setMasterUnregistered(boolean unregistered) {
+        masterUnregistered = unregistered;
+    }
+
     void setCluster(ClusterName newCluster) {
         cluster = newCluster;
     }
@@ -201,7 +225,7 @@ final class GroupEdit {
     void close(LogIndex index, List<RouteChange> target) {
         if (!members.isEmpty() || mask != null || hasTombstones()) {
             if (!changes.isEmpty() || !isAsBefore()) {
-                RouteChange put = new RouteChange.GroupPut(new GroupRecord(name, cluster, index, mask));
+                RouteChange put = new RouteChange.GroupPut(row(index));
                 apply(put);
                 target.add(put);
             }
@@ -216,7 +240,11 @@ final class GroupEdit {
     }
 
     private boolean isAsBefore() {
-        return before != null && before.equals(new GroupRecord(name, cluster, before.revision(), mask));
+        return before != null && before.equals(row(before.revision()));
+    }
+
+    private GroupRecord row(LogIndex revision) {
+        return new GroupRecord(name, cluster, revision, mask, masterUnregistered, hasFormerTopics);
     }
 
     private void write(RouteChange change) {

@@ -76,6 +76,12 @@ final class RowValues {
                     .setSince(group.mask().since().value())
                     .setSinceMillis(group.mask().sinceMillis()));
         }
+        if (group.masterUnregistered()) {
+            wire.setMasterUnregistered(true);
+        }
+        if (group.hasFormerTopics()) {
+            wire.setFormerTopics(true);
+        }
         return wire.build().toByteArray();
     }
 
@@ -87,7 +93,10 @@ final class RowValues {
                     RowKeys.groupName(key),
                     new ClusterName(wire.getCluster()),
                     new LogIndex(wire.getRevision()),
-                    wire.hasMask() ? mask(wire.getMask()) : null);
+                    wire.hasMask() ? mask(wire.getMask()) : null,
+                    StrictWire.flag(
+                            wire.hasMasterUnregistered(), wire.getMasterUnregistered(), "GroupRow.master_unregistered"),
+                    StrictWire.flag(wire.hasFormerTopics(), wire.getFormerTopics(), "GroupRow.former_topics"));
         });
     }
 

@@ -23,6 +23,10 @@ import java.util.Objects;
  *                    id free; or held by another address, or by   new registration: epoch = index, nothing of the old record
  *                    the same one for another cluster             stays
  *                    id held by this address and cluster          renewal: epoch and registration time stay
+ *                    new process                                  new registration, whoever holds the id
+ *                    new process with id 0                        the mask goes; the name has former topics, or not, as
+ *                                                                 the command says
+ *                    id 0                                         the master no longer counts as unregistered
  *                    id held, and fenced                          the fence goes, whatever else happens
  *                    address held under another id of the name    that member goes, whatever else happens
  *                    name without live members                    the name takes the registration's cluster; its mask and
@@ -31,6 +35,7 @@ import java.util.Objects;
  *                    filter servers unsaid                        those known stay (none in a new registration)
  *                    member does not publish (neither id 0 nor    no topic is stored
  *                    a 5.x slave with the smallest live id)
+ *                    tombstones up to the ended deletions         they go, if the member publishes
  *                    topic with a tombstone that covers the id    ignored
  *                    at the reported version
  *                    any other reported topic                     row = report, tombstone goes
@@ -39,6 +44,7 @@ import java.util.Objects;
  * UnregisterBroker   no member of the name at the address         refused UNKNOWN_BROKER
  *                    that member has another epoch                refused STALE_EPOCH
  *                    others remain                                member goes, topics stay
+ *                    others remain, and it was the master         the master counts as unregistered
  *                    last member                                  member, topics, tombstones, mask and group go
  * ExpireBroker       entry of another term                        refused WRONG_TERM
  *                    no such member                               refused UNKNOWN_BROKER
@@ -62,14 +68,15 @@ import java.util.Objects;
  * RegisterBroker,    id held by this address and cluster          as without: turning the switch on removes nobody
  * strict names       name has members and another cluster; or id  refused NAME_TAKEN
  *                    held by another address with an equal state
- *                    version
+ *                    version, unless a member claims id 0
  * PutTopic           a name without live members                  refused UNKNOWN_BROKER
  *                    all names have live members                  row of each = given queues, its mapping stays; tombstone goes
- * DropTopics         its switch is off                            nothing
+ * DropTopics         no former topics, and its switch is off      nothing
  *                    base not (epoch of the id's holder, revision  refused BASE_MOVED
  *                    of the name)
  *                    id free                                      refused UNKNOWN_BROKER
  *                    name has the topic                           topic goes, no tombstone
+ *                    complete                                     the name has no former topics any more
  * PutKv              all items would take more than 4 MiB         refused TABLE_FULL
  *                    otherwise                                    namespace is known, item = value
  * DeleteKv           item                                         item goes, namespace stays known

@@ -46,12 +46,13 @@ final class TopicPlacement {
         return entry.applied(command.queues().size());
     }
 
-    /** Drops the topics and counts them. It drops none if the setting was turned off after the leader proposed this. */
+    /** Drops the topics and counts them. It drops none if the reason has gone since a node asked for this. */
     static Outcome drop(Entry entry, DropTopics command) {
-        if (!SettingTable.isOn(entry.rows(), ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION)) {
+        GroupEdit group = entry.edit(command.broker().name());
+        if (!group.hasFormerTopics()
+                && !SettingTable.isOn(entry.rows(), ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION)) {
             return entry.applied(0);
         }
-        GroupEdit group = entry.edit(command.broker().name());
         Optional<MemberRecord> member = group.member(command.broker().id());
         Base found = new Base(member.map(MemberRecord::epoch).orElse(Epoch.NONE), group.revision());
         if (!command.base().equals(found)) {
@@ -66,6 +67,9 @@ final class TopicPlacement {
                 group.removeTopic(topic);
                 dropped++;
             }
+        }
+        if (command.complete()) {
+            group.setHasFormerTopics(false);
         }
         entry.close(group);
         return entry.applied(dropped);

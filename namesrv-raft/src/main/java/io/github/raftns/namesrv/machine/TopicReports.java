@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.machine;
 import io.github.raftns.namesrv.command.Tombstone;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
 import java.util.Optional;
@@ -16,10 +17,13 @@ final class TopicReports {
     private TopicReports() {}
 
     /** Stores the topics of a member that has just been put into its group. */
-    static void store(GroupEdit group, Registration registration) {
+    static void store(GroupEdit group, Registration registration, LogIndex endedDeletions) {
         BrokerId member = registration.broker().id();
         if (!publishes(group, member, registration.actingMaster())) {
             return;
+        }
+        if (!endedDeletions.equals(LogIndex.NONE)) {
+            group.removeTombstonesUpTo(endedDeletions);
         }
         boolean tombstones = group.hasTombstones(); // spares a read a topic in the usual case
         boolean topics = group.exists(); // the same when a name comes for the first time: no row is without its group

@@ -32,6 +32,7 @@ import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.notify.BrokerNotifier;
 import io.github.raftns.namesrv.notify.NoticeLimits;
 import io.github.raftns.namesrv.probe.BrokerProbe;
+import io.github.raftns.namesrv.registration.DeletionHolds;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.NodeInfo;
@@ -124,6 +125,7 @@ final class NodeAssembly {
     private final WriteSubmitter submitter;
     final IdleSessions idleSessions;
     final WatchManager watches;
+    final DeletionHolds deletions;
 
     final EventLoopLagMonitor loopLag;
     final Watchdog watchdog;
@@ -198,6 +200,7 @@ final class NodeAssembly {
         memberState = new MemberState(isolation::isIsolated);
         pauses = new PauseDetector(time);
         watches = newWatchManager();
+        deletions = new DeletionHolds(time);
     }
 
     private LivenessService newLivenessService() {
@@ -314,6 +317,7 @@ final class NodeAssembly {
                         loopLag,
                         marked,
                         watches,
+                        deletions,
                         new RegistrationBodyDecoder(ConfiguredLimits.bodies(config)),
                         new AdmissionController(
                                 AdmissionLimits.forHeap(Runtime.getRuntime().maxMemory()), requestMetrics),

@@ -97,7 +97,8 @@ final class NodeReplica implements Replica {
         toClose.push(parts.marked::close); // closed after replication, whose apply thread adds handles until it stops
         try {
             parts.replication.start(
-                    new ViewPublisher(parts.views, parts.marked, parts.notifier, parts.watches, parts.context),
+                    new ViewPublisher(
+                            parts.views, parts.marked, parts.notifier, parts.watches, parts.deletions, parts.context),
                     parts.controller,
                     parts.liveness);
         } catch (ReplicationNotStarted refused) {

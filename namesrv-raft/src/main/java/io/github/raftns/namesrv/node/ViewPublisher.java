@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.command.AppliedPoint;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.namesrv.machine.StateRows;
 import io.github.raftns.namesrv.notify.BrokerNotifier;
+import io.github.raftns.namesrv.registration.DeletionHolds;
 import io.github.raftns.namesrv.replication.apply.StateListener;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.namesrv.view.RouteViewHolder;
@@ -28,6 +29,7 @@ final class ViewPublisher implements StateListener {
     private final MarkedStates marked;
     private final BrokerNotifier notifier;
     private final WatchManager watches;
+    private final DeletionHolds deletions;
     private final NodeContext node;
 
     ViewPublisher(
@@ -35,17 +37,20 @@ final class ViewPublisher implements StateListener {
             MarkedStates marked,
             BrokerNotifier notifier,
             WatchManager watches,
+            DeletionHolds deletions,
             NodeContext node) {
         this.views = views;
         this.marked = marked;
         this.notifier = notifier;
         this.watches = watches;
+        this.deletions = deletions;
         this.node = node;
     }
 
     @Override
     public void applied(AppliedPoint point, List<RouteChange> changes) {
         RouteView before = views.view();
+        deletions.applied(changes);
         views.publish(point, changes);
         notifier.applied(before, changes);
         watches.applied(before, changes, views.view());

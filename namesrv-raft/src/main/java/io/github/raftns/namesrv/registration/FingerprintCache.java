@@ -6,6 +6,7 @@ import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,13 +40,6 @@ public final class FingerprintCache {
         this.totalMax = totalMax;
     }
 
-    /** Returns whether a cached registration lacks topics that the state has. See {@link FullTableDetector}. */
-    boolean lacksTopics(BrokerKey key, LogIndex revision, RegistrationFingerprint fingerprint) {
-        Broker broker = brokers.get(key);
-        Known known = broker == null || !broker.revision.equals(revision) ? null : broker.fingerprints.get(fingerprint);
-        return known != null && known.lacksTopics();
-    }
-
     boolean isUnchanged(BrokerKey key, LogIndex revision, RegistrationFingerprint fingerprint) {
         Broker broker = brokers.get(key);
         if (broker == null) {
@@ -57,16 +51,11 @@ public final class FingerprintCache {
             }
             return false;
         }
-        Known found = broker.fingerprints.get(fingerprint);
-        if (found == null) {
-            return false;
-        }
-        broker.touch(fingerprint, found, uses.incrementAndGet());
-        return true;
+        return broker.touch(fingerprint, uses.incrementAndGet());
     }
 
     /** @param revision the revision that was diffed against; ignored if a newer one is already cached */
-    void remember(BrokerKey key, LogIndex revision, RegistrationFingerprint fingerprint, boolean lacksTopics) {
+    void remember(BrokerKey key, LogIndex revision, RegistrationFingerprint fingerprint) {
         brokers.compute(key, (same, known) -> {
             if (known != null && known.revision.compareTo(revision) > 0) {
                 return known;
@@ -76,7 +65,7 @@ public final class FingerprintCache {
                 total.addAndGet(known == null ? 0 : -known.fingerprints.size());
                 broker = new Broker(revision);
             }
-            total.addAndGet(broker.add(fingerprint, new Known(uses.incrementAndGet(), lacksTopics)));
+            total.addAndGet(broker.add(fingerprint, uses.incrementAndGet()));
             return broker;
         });
         while (total.get() > totalMax && dropLeastRecentlyUsedBut(key)) {
@@ -110,15 +99,14 @@ public final class FingerprintCache {
         });
     }
 
-    private record Known(long use, boolean lacksTopics) {}
-
     /**
      * Holds one broker's fingerprints. They are added and dropped only inside the outer map's atomic operation for that
      * broker, and are read and touched outside it.
      */
     private static final class Broker {
         private final LogIndex revision;
-        private final ConcurrentMap<RegistrationFingerprint, Known> fingerprints = new ConcurrentHashMap<>();
+        private final ConcurrentMap<RegistrationFingerprint, Long> fingerprints =
+                new ConcurrentHashMap<>(); // to last use
         private volatile long lastUse;
 
         Broker(LogIndex revision) {
@@ -126,22 +114,24 @@ public final class FingerprintCache {
         }
 
         /** Adds a fingerprint, and returns by how many the count has grown. */
-        int add(RegistrationFingerprint fingerprint, Known known) {
+        int add(RegistrationFingerprint fingerprint, long use) {
             int before = fingerprints.size();
-            fingerprints.put(fingerprint, known);
-            lastUse = known.use();
+            fingerprints.put(fingerprint, use);
+            lastUse = use;
             while (fingerprints.size() > PER_BROKER_MAX) {
-                fingerprints.remove(
-                        Collections.min(fingerprints.entrySet(), Comparator.comparingLong(entry -> entry.getValue()
-                                        .use()))
-                                .getKey());
+                fingerprints.remove(Collections.min(fingerprints.entrySet(), Map.Entry.comparingByValue())
+                        .getKey());
             }
             return fingerprints.size() - before;
         }
 
-        void touch(RegistrationFingerprint fingerprint, Known found, long use) {
-            fingerprints.replace(fingerprint, new Known(use, found.lacksTopics()));
+        /** Records a use of the fingerprint, or returns false if it is not cached. */
+        boolean touch(RegistrationFingerprint fingerprint, long use) {
+            if (fingerprints.replace(fingerprint, use) == null) {
+                return false;
+            }
             lastUse = use;
+            return true;
         }
     }
 }

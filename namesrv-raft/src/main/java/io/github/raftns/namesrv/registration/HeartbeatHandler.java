@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.registration;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.liveness.BrokerActivity;
+import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.message.HeartbeatRequest;
 import io.github.raftns.rpc.message.Response;
@@ -32,13 +33,27 @@ public final class HeartbeatHandler {
 
     /** Call it on the connection's event loop. */
     public void handle(RequestContext context, HeartbeatRequest request) {
+        renewals.inOrder(
+                context,
+                new BrokerSender(request.name(), request.address()),
+                registered(context, request),
+                waited -> renew(context, registered(context, request), waited));
+    }
+
+    private static MemberRecord registered(RequestContext context, HeartbeatRequest request) {
         MemberRecord member = context.view().memberByAddress(request.name(), request.address());
-        if (member == null || !member.cluster().equals(request.cluster()) || !context.matchesEpochOf(member)) {
+        return member != null && member.cluster().equals(request.cluster()) && context.matchesEpochOf(member)
+                ? member
+                : null;
+    }
+
+    private void renew(RequestContext context, MemberRecord member, boolean waited) {
+        if (member == null) {
             context.reply(
                     context.namedEpoch() == null ? Response.ok() : NativeHeartbeats.unknownEpoch(context.namedEpoch()));
             return;
         }
-        boolean needsConfirmation = renewals.needsConfirmation(context.connection(), member);
+        boolean needsConfirmation = waited || renewals.needsConfirmation(context.connection(), member);
         liveness.recordHeartbeat(member.key(), member.epoch());
         if (!needsConfirmation) {
             context.reply(success(context, member));

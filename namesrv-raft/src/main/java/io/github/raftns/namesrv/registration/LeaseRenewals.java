@@ -11,9 +11,10 @@ import io.github.raftns.namesrv.metrics.ConfirmationResult;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.BrokerSender;
-import io.github.raftns.namesrv.request.InFlightRequests;
+import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.server.Peer;
@@ -21,6 +22,7 @@ import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * Decides whether a renewal is acknowledged locally or must be confirmed by the leader, and requests that confirmation.
@@ -40,22 +42,23 @@ import java.util.concurrent.CompletionStage;
  * <p>A broker that sends regular heartbeats on one connection meets none of these, and costs the leader nothing.
  */
 public final class LeaseRenewals {
+    private final BrokerRequestQueues queues;
     private final LeaderAge leaderAge;
     private final WriteSubmitter submitter;
     private final BrokerActivity liveness;
     private final MonotonicClock clock;
     private final NodeMetrics metrics;
     private final long freshnessMillis;
-    private final InFlightRequests unregisters = new InFlightRequests();
-    private final InFlightRequests abandoned = new InFlightRequests();
 
     public LeaseRenewals(
+            BrokerRequestQueues queues,
             LeaderAge leaderAge,
             WriteSubmitter submitter,
             BrokerActivity liveness,
             MonotonicClock clock,
             NodeMetrics metrics,
             Duration freshness) {
+        this.queues = queues;
         this.leaderAge = leaderAge;
         this.submitter = submitter;
         this.liveness = liveness;
@@ -64,17 +67,32 @@ public final class LeaseRenewals {
         this.freshnessMillis = freshness.toMillis();
     }
 
-    /** Returns the unregisters that this node has received and that are still in flight. */
-    InFlightRequests unregisters() {
-        return unregisters;
-    }
-
     /**
-     * Returns the registrations in flight whose connections have closed. An unregister on a new connection waits for
-     * them, so that they cannot undo it. Those on open connections are left out: they may come from a restarted broker.
+     * Handles a heartbeat or a version query behind the broker's earlier requests. Call it on the event loop.
+     *
+     * @param member the registration that it renews, or null
+     * @param handle is told whether the renewal needs confirmation in any case, because it has waited
      */
-    public InFlightRequests abandoned() {
-        return abandoned;
+    void inOrder(RequestContext context, BrokerSender broker, MemberRecord member, Consumer<Boolean> handle) {
+        if (queues.isEmpty(broker)) {
+            handle.accept(false);
+            return;
+        }
+        if (member != null) {
+            liveness.recordHeartbeat(member.key(), member.epoch());
+        }
+        context.connection(); // so that a late reply is noted
+        if (context.header().oneway()) {
+            context.reply(Response.ok()); // nobody waits for it, and the requests ahead decide
+        } else if (queues.isFull(broker)) {
+            context.reply(OutcomeReply.overloaded());
+        } else {
+            context.releaseView();
+            queues.afterEarlierRequests(broker, context.peer(), () -> {
+                context.refreshView();
+                handle.accept(true);
+            });
+        }
     }
 
     /** Returns whether this node is too far out of date to acknowledge any renewal itself. Any thread may call it. */
@@ -88,7 +106,7 @@ public final class LeaseRenewals {
         return allNeedConfirmation()
                 || member.isFenced()
                 || !acknowledged(connection, member)
-                || unregisters.any(BrokerSender.of(member.identity()))
+                || queues.hasUnregister(BrokerSender.of(member.identity()))
                 || liveness.isSuspect(member.key(), member.epoch(), member.heartbeatTimeoutMillis());
     }
 
@@ -100,7 +118,7 @@ public final class LeaseRenewals {
     }
 
     /** Records on the connection, and tells liveness, that this epoch was acknowledged. Call it on the event loop. */
-    void acknowledge(Peer peer, BrokerIdentity broker, Epoch epoch) {
+    private void acknowledge(Peer peer, BrokerIdentity broker, Epoch epoch) {
         BrokerConnection connection = BrokerConnection.of(peer);
         if (connection.acknowledge(broker, epoch, clock.nanoTime())) {
             liveness.opened(broker.key(), epoch, peer.connectionId(), timeout -> probe(peer, timeout));
@@ -108,6 +126,14 @@ public final class LeaseRenewals {
                 liveness.closed(peer.connectionId(), connection.closeSuggestsFailure());
             }
         }
+    }
+
+    /** Records that a {@code REGISTER_BROKER} has succeeded with this epoch. Call it on the event loop. */
+    void acknowledgeRegistration(Peer peer, BrokerIdentity broker, Epoch epoch) {
+        if (!BrokerConnection.of(peer).isClosed()) {
+            liveness.registeredOn(broker, peer.connectionId(), timeout -> probe(peer, timeout));
+        }
+        acknowledge(peer, broker, epoch);
     }
 
     private static CompletionStage<ChannelProbe.Result> probe(Peer peer, Duration timeout) {
@@ -133,8 +159,9 @@ public final class LeaseRenewals {
         }
         CompletableFuture<Outcome> confirmation = new CompletableFuture<>();
         connection.confirmationStarted(broker, confirmation);
-        // An earlier unregister goes first.
-        unregisters.after(broker, () -> askLeader(member)
+        boolean newConnection =
+                !connection.isNative() && !liveness.hasRegisteredOn(member.identity(), peer.connectionId());
+        askLeader(member, newConnection)
                 .whenComplete((outcome, fault) -> peer.execute(() -> {
                     connection.confirmationFinished(broker);
                     if (outcome.isSuccess()) {
@@ -142,7 +169,7 @@ public final class LeaseRenewals {
                     }
                     metrics.confirmation(result(outcome));
                     confirmation.complete(outcome);
-                })));
+                }));
         return confirmation;
     }
 
@@ -153,9 +180,10 @@ public final class LeaseRenewals {
                 : confirm(context.peer(), member, context.header().oneway());
     }
 
-    private CompletionStage<Outcome> askLeader(MemberRecord member) {
+    private CompletionStage<Outcome> askLeader(MemberRecord member, boolean newConnection) {
         // Inside a stage, so that an exception becomes an outcome too and the next renewal asks again.
-        return CompletableFuture.completedStage(new ControllerRequest.Confirm(member.key(), member.epoch()))
+        return CompletableFuture.completedStage(
+                        new ControllerRequest.Confirm(member.key(), member.epoch(), newConnection))
                 .thenCompose(
                         request -> submitter.submit(request, submitter.limits().adminTimeout()))
                 .exceptionally(fault -> new Outcome.Unknown("fault: " + fault));

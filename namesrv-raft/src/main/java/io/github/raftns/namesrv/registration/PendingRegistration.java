@@ -1,14 +1,13 @@
 package io.github.raftns.namesrv.registration;
 
 import io.github.raftns.namesrv.admission.GrowingPermit;
-import io.github.raftns.namesrv.command.Base;
+import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.codec.RegistrationFingerprint;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.model.BrokerKey;
 import java.nio.ByteBuffer;
-import java.util.Optional;
 
 /**
  * Holds a registration that could not be answered from the {@link FingerprintCache}, until it is answered.
@@ -16,10 +15,10 @@ import java.util.Optional;
  * @param request the decoded header; its body buffer is no longer valid
  * @param body a heap copy of the body; null if there was no memory for one, so that it can only be offered
  * @param needsConfirmation whether the leader must confirm it even if it changes nothing
- * @param fullTableBase the state from which topics missing in this table may be deleted; empty unless the table is
- *     known to be full
+ * @param arrival what the leader must know of its arrival
  * @param permit accounts for its memory
  * @param hash identifies it in an offer to the leader; null if it is too small to be offered
+ * @param entry its place in the broker's queue, at the head
  */
 record PendingRegistration(
         RequestContext context,
@@ -27,9 +26,10 @@ record PendingRegistration(
         ByteBuffer body,
         RegistrationFingerprint fingerprint,
         boolean needsConfirmation,
-        Optional<Base> fullTableBase,
+        Arrival arrival,
         GrowingPermit permit,
-        RegistrationHash hash) {
+        RegistrationHash hash,
+        BrokerRequestQueues.Entry entry) {
     BrokerKey broker() {
         return request.broker().key();
     }
@@ -41,7 +41,7 @@ record PendingRegistration(
 
     /** Returns false once the broker has unregistered, or has disconnected and may unregister on another connection. */
     boolean isWanted() {
-        return context.connection().wantsRegistration(request.broker());
+        return !context.connection().isClosed() && !entry.hasUnregisterBehind();
     }
 
     /** Returns whether the body is large enough to be {@linkplain RegistrationOffers offered}. */

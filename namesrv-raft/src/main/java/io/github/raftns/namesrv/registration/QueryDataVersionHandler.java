@@ -3,11 +3,13 @@ package io.github.raftns.namesrv.registration;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.liveness.BrokerActivity;
+import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.codec.DataVersionBody;
 import io.github.raftns.rpc.message.QueryDataVersionRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.LogIndex;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -15,7 +17,8 @@ import java.util.TreeMap;
  * Handles {@code QUERY_DATA_VERSION} (code 322), with which a broker asks whether it must register again. The request
  * counts as a heartbeat of an existing registration, and never creates one. A fenced broker is told to register, as
  * stock RocketMQ tells a removed one, and that lifts the fence. A partly applied registration still has its old
- * version, so its broker is told to send it again.
+ * version, so its broker is told to send it again. So is a
+ * broker whose table is needed, after the hold of a deletion ({@link DeletionHolds}) or by {@link OmittedTopics}.
  *
  * <p>Where {@link LeaseRenewals} requires it, "unchanged" is first confirmed by the leader. If the leader refuses or
  * does not reply in time, the reply is "changed" and not an error: a stock broker takes any error code for "unchanged"
@@ -27,25 +30,38 @@ import java.util.TreeMap;
 public final class QueryDataVersionHandler {
     private final BrokerActivity liveness;
     private final LeaseRenewals renewals;
+    private final DeletionHolds deletions;
+    private final OmittedTopics omittedTopics;
 
-    public QueryDataVersionHandler(BrokerActivity liveness, LeaseRenewals renewals) {
+    public QueryDataVersionHandler(
+            BrokerActivity liveness, LeaseRenewals renewals, DeletionHolds deletions, OmittedTopics omittedTopics) {
         this.liveness = liveness;
         this.renewals = renewals;
+        this.deletions = deletions;
+        this.omittedTopics = omittedTopics;
     }
 
     /** Call it on the connection's event loop. */
     public void handle(RequestContext context, QueryDataVersionRequest request) {
+        renewals.inOrder(
+                context,
+                BrokerSender.of(request.broker()),
+                registered(context, request).orElse(null),
+                waited -> query(context, request, waited));
+    }
+
+    private void query(RequestContext context, QueryDataVersionRequest request, boolean waited) {
         Optional<MemberRecord> member = registered(context, request);
         if (member.isEmpty() && context.namedEpoch() != null) {
             context.reply(NativeHeartbeats.unknownEpoch(context.namedEpoch()));
             return;
         }
         boolean needsConfirmation =
-                member.isPresent() && renewals.needsConfirmation(context.connection(), member.get());
+                member.isPresent() && (waited || renewals.needsConfirmation(context.connection(), member.get()));
         member.ifPresent(found -> liveness.recordHeartbeat(found.key(), found.epoch()));
         Optional<MemberRecord> live = member.filter(found -> !found.isFenced());
-        if (!needsConfirmation || isChanged(live, request)) {
-            context.reply(answer(context, live, isChanged(live, request)));
+        if (!needsConfirmation || isChanged(context, live, request)) {
+            context.reply(answer(context, live, isChanged(context, live, request)));
             return;
         }
         context.releaseView();
@@ -55,7 +71,7 @@ public final class QueryDataVersionHandler {
                 context.closeInstead();
             } else if (outcome.isSuccess()) {
                 Optional<MemberRecord> now = registered(context, request).filter(found -> !found.isFenced());
-                context.reply(answer(context, now, isChanged(now, request)));
+                context.reply(answer(context, now, isChanged(context, now, request)));
             } else if (context.namedEpoch() == null) {
                 context.reply(answer(context, Optional.empty(), true));
             } else {
@@ -75,8 +91,18 @@ public final class QueryDataVersionHandler {
                 .filter(context::matchesEpochOf);
     }
 
-    private static boolean isChanged(Optional<MemberRecord> live, QueryDataVersionRequest request) {
-        return !live.map(found -> found.dataVersion().equals(request.version())).orElse(false);
+    private boolean isChanged(RequestContext context, Optional<MemberRecord> live, QueryDataVersionRequest request) {
+        return live.filter(found -> found.dataVersion().equals(request.version()))
+                .map(found -> !context.header().oneway() && needsTable(context, found))
+                .orElse(true);
+    }
+
+    /** Returns whether only the broker's table can show that a deleted or former topic is there or gone. */
+    private boolean needsTable(RequestContext context, MemberRecord member) {
+        return !deletions
+                        .ended(context.view(), member.identity(), member.actingMaster())
+                        .equals(LogIndex.NONE)
+                || (!context.header().marked() && omittedTopics.awaitsTable(context.view(), member));
     }
 
     private static Response answer(RequestContext context, Optional<MemberRecord> live, boolean changed) {

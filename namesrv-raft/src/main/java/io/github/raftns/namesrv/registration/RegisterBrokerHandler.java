@@ -2,8 +2,7 @@ package io.github.raftns.namesrv.registration;
 
 import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.admission.GrowingPermit;
-import io.github.raftns.namesrv.command.Base;
-import io.github.raftns.namesrv.command.ClusterSetting;
+import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.RegistrationHash;
@@ -17,8 +16,10 @@ import io.github.raftns.namesrv.request.RequestContextFactory;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.codec.RegistrationFingerprint;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
+import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.server.Call;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -43,21 +44,21 @@ import org.slf4j.LoggerFactory;
  *      malformed body --------------> SYSTEM_ERROR                                      REFUSED
  *      no difference ---------------> success, and the fingerprint is cached            RENEWAL_PARSED
  *      only the data version grew --> success, if that keeps happening                  RENEWAL_PARSED
- *      full table lacks topics -----> success, after they are deleted                   RENEWAL_PARSED
- * 3. BrokerWriteQueue, then WriteSubmitter, then the leader
+ *      whole table omits topics ----> success, after they are deleted                   RENEWAL_PARSED
+ * 3. RegistrationSubmitter, then WriteSubmitter, then the leader
  *      applied on this node --------> success                                           CHANGED
  *      refused, or timed out -------> see OutcomeReply                                  REFUSED, FAILED
  * </pre>
  *
  * <p>A renewal that {@link LeaseRenewals} does not let this node acknowledge goes to the leader like a change, with its
- * body, so that a broker which has been removed is registered again at once. A registration that arrives while an
- * unregister of the same broker is in flight on this node waits for it.
+ * body, so that a broker which has been removed is registered again at once. Nothing overtakes an earlier request
+ * of the same broker, not even a renewal: see {@link BrokerRequestQueues}.
  *
  * <p>A native broker (one that uses the raftns client) may name the epoch of its registration. The request is then a
  * partial update of that registration, and never creates a new one.
  *
  * <p>Success is only reported once this node has applied the registration. See {@link RegistrationProcessor}, {@link
- * BrokerWriteQueue} and {@link RegistrationReplies} for the later steps, and docs/design/write-path.md.
+ * RegistrationSubmitter} and {@link RegistrationReplies} for the later steps, and docs/design/write-path.md.
  */
 public final class RegisterBrokerHandler {
     private static final Logger LOG = LoggerFactory.getLogger(RegisterBrokerHandler.class);
@@ -66,7 +67,10 @@ public final class RegisterBrokerHandler {
     private final AdmissionController admission;
     private final BrokerActivity liveness;
     private final LeaseRenewals renewals;
+    private final BrokerRequestQueues queues;
     private final StaleRequestGuard staleRequests;
+    private final DeletionHolds deletions;
+    private final OmittedTopics omittedTopics;
     private final FingerprintCache fingerprints;
     private final RegistrationOffers offers;
     private final RegistrationProcessor processor;
@@ -77,7 +81,10 @@ public final class RegisterBrokerHandler {
             AdmissionController admission,
             BrokerActivity liveness,
             LeaseRenewals renewals,
+            BrokerRequestQueues queues,
             StaleRequestGuard staleRequests,
+            DeletionHolds deletions,
+            OmittedTopics omittedTopics,
             FingerprintCache fingerprints,
             RegistrationOffers offers,
             RegistrationProcessor processor,
@@ -86,7 +93,10 @@ public final class RegisterBrokerHandler {
         this.admission = admission;
         this.liveness = liveness;
         this.renewals = renewals;
+        this.queues = queues;
         this.staleRequests = staleRequests;
+        this.deletions = deletions;
+        this.omittedTopics = omittedTopics;
         this.fingerprints = fingerprints;
         this.offers = offers;
         this.processor = processor;
@@ -97,17 +107,19 @@ public final class RegisterBrokerHandler {
     public void handle(RequestContext context, RegisterBrokerRequest request) {
         RegistrationFingerprint fingerprint =
                 RegistrationFingerprint.of(request, context.header().version());
-        boolean repeated = context.namedEpoch() == null // a partial update says nothing about missing topics
-                && dropsTopics(context.view())
-                && context.view().member(request.broker().key()) != null // unknown names must cost no memory
-                && context.connection().recordAndCheckRepeat(request.broker(), fingerprint);
-        boolean needsConfirmation = recordHeartbeatAndCheckConfirmation(context, request.broker());
+        BrokerIdentity broker = request.broker();
+        BrokerSender sender = BrokerSender.of(broker);
+        boolean needsConfirmation = recordHeartbeatAndCheckConfirmation(context, broker);
+        LogIndex endedDeletions = deletions.ended(context.view(), broker, request.actingMaster());
         boolean unchanged = !needsConfirmation
-                && isUnchanged(context.view(), request.broker().key(), fingerprint);
-        Optional<Base> fullTableBase =
-                unchanged && repeated ? fullTableBase(context.view(), request, fingerprint) : Optional.empty();
-        if (unchanged && fullTableBase.isEmpty()) {
+                && queues.isEmpty(sender)
+                && isUnchanged(context.view(), broker.key(), fingerprint, endedDeletions);
+        if (unchanged && !omittedTopics.needsParsing(context.view(), broker, fingerprint)) {
             replies.recognised(context, request);
+            return;
+        }
+        if (queues.isFull(sender)) {
+            refuse(context, broker);
             return;
         }
         RegistrationHash hash = offers.hash(request.body(), fingerprint);
@@ -117,7 +129,8 @@ public final class RegisterBrokerHandler {
                 ? admission.waitingRegistration(bytes)
                 : admission.registration(bytes, isRegistered(context.view(), request.broker()));
         if (permit.isEmpty() && unchanged) {
-            replies.recognised(context, request); // a later repeat can delete the missing topics
+            omittedTopics.forget(broker); // a later round can find them
+            replies.recognised(context, request);
             return;
         }
         boolean bodyFits = permit.isPresent();
@@ -125,7 +138,7 @@ public final class RegisterBrokerHandler {
             permit = admission.registration(0, false); // no body: the leader may have its own copy
         }
         if (permit.isEmpty()) {
-            replies.fail(context, OutcomeReply.overloaded());
+            refuse(context, broker);
             return;
         }
         context.releaseView();
@@ -133,33 +146,63 @@ public final class RegisterBrokerHandler {
         ByteBuffer body = bodyFits
                 ? ByteBuffer.allocate(bytes).put(request.body().duplicate()).flip()
                 : null;
-        PendingRegistration pending = new PendingRegistration(
-                context, request, body, fingerprint, needsConfirmation, fullTableBase, permit.get(), hash);
-        context.connection().registrationStarted(request.broker());
-        staleRequests.check(context, () -> startAfterUnregisters(pending), () -> {
-            pending.permit().close();
-            context.connection().registrationFinished(request.broker());
-            replies.fail(context, StaleRequestGuard.staleReply(context));
+        GrowingPermit granted = permit.get();
+        context.connection(); // from here on other threads use the context
+        queues.add(sender, context.peer(), entry -> {
+            boolean newConnection =
+                    !liveness.hasRegisteredOn(broker, context.peer().connectionId());
+            Arrival arrival = new Arrival(newConnection, context.header().marked(), endedDeletions);
+            boolean confirm = needsConfirmation || (entry.waited() && needsConfirmationNow(context, broker));
+            atHeadOfQueue(new PendingRegistration(
+                    context, request, body, fingerprint, confirm, arrival, granted, hash, entry));
         });
     }
 
-    /** Waits for a pending unregister of the same broker, which the registration must not overtake. */
-    private void startAfterUnregisters(PendingRegistration pending) {
-        boolean deferred = renewals.unregisters()
-                .deferIfAny(
-                        BrokerSender.of(pending.request().broker()),
-                        () -> pending.context().peer().execute(() -> start(pending)));
-        if (!deferred) {
-            start(pending);
+    /** Answers {@code SYSTEM_BUSY} to a registration that is not queued, and leaves a note of the gap in its place. */
+    private void refuse(RequestContext context, BrokerIdentity broker) {
+        if (OmittedTopics.applies(context.view(), broker)) {
+            queues.afterLast(BrokerSender.of(broker), () -> omittedTopics.forget(broker));
         }
+        replies.fail(context, OutcomeReply.overloaded());
+    }
+
+    /** Runs on the connection's event loop. The requests ahead may have changed what this one means. */
+    private void atHeadOfQueue(PendingRegistration pending) {
+        RequestContext context = pending.context();
+        BrokerIdentity broker = pending.request().broker();
+        RouteView view = contexts.currentView();
+        if (!pending.needsConfirmation()
+                && isUnchanged(
+                        view,
+                        broker.key(),
+                        pending.fingerprint(),
+                        pending.arrival().endedDeletions())
+                && !omittedTopics.needsParsing(view, broker, pending.fingerprint())) {
+            context.refreshView();
+            replies.recognised(context, pending.request());
+            finish(pending, null);
+        } else if (pending.entry().waited() && offers.isOverdue(pending)) {
+            giveUp(pending, OutcomeReply.overloaded());
+        } else {
+            staleRequests.check(
+                    context, () -> start(pending), () -> giveUp(pending, StaleRequestGuard.staleReply(context)));
+        }
+    }
+
+    private void giveUp(PendingRegistration pending, Response response) {
+        omittedTopics.forget(pending.request().broker());
+        replies.fail(pending.context(), response);
+        finish(pending, null);
     }
 
     /** Offers the registration to the leader, or has it parsed. Runs on the connection's event loop. */
     private void start(PendingRegistration pending) {
-        CompletionStage<Void> decided = offers.shouldOffer(pending)
-                ? offers.offer(pending).thenCompose(outcome -> afterOffer(pending, outcome))
-                : processor.process(pending);
-        decided.whenComplete((done, fault) -> finish(pending, fault));
+        // Inside a stage, so that an exception also lets the next request start.
+        CompletableFuture.completedStage(pending)
+                .thenCompose(first -> offers.shouldOffer(pending)
+                        ? offers.offer(pending).thenCompose(outcome -> afterOffer(pending, outcome))
+                        : processor.process(pending))
+                .whenComplete((done, fault) -> finish(pending, fault));
     }
 
     private CompletionStage<Void> afterOffer(PendingRegistration pending, Outcome outcome) {
@@ -167,6 +210,7 @@ public final class RegisterBrokerHandler {
             Runnable endExpectation = offers.expectBody(pending);
             return processor.process(pending).whenComplete((done, fault) -> endExpectation.run());
         }
+        omittedTopics.forget(pending.request().broker());
         replies.answer(pending.context(), pending.request().broker(), outcome);
         return CompletableFuture.completedStage(null);
     }
@@ -175,8 +219,9 @@ public final class RegisterBrokerHandler {
         RequestContext context = pending.context();
         BrokerIdentity broker = pending.request().broker();
         pending.permit().close();
-        context.peer().execute(() -> context.connection().registrationFinished(broker));
+        context.peer().execute(pending.entry()::leave); // behind the task that records the acknowledgement
         if (fault != null) {
+            omittedTopics.forget(broker);
             LOG.error("event=registration-failed broker={}", broker, fault);
             replies.fail(context, context.failure(new Outcome.Unknown("fault: " + fault)));
         }
@@ -195,19 +240,17 @@ public final class RegisterBrokerHandler {
         BrokerConnection connection = BrokerConnection.find(call.peer());
         if (connection == null
                 || !isRegistered(view, broker)
+                || !queues.isEmpty(BrokerSender.of(broker))
                 || renewals.needsConfirmation(connection, view.member(broker.key()))) {
             return false;
         }
         Optional<RegistrationFingerprint> repeat = RegistrationFingerprint.ofBeginning(
                         request, call.header().version(), missingBytes)
-                .filter(fingerprint -> isUnchanged(view, broker.key(), fingerprint))
-                .filter(fingerprint -> !dropsTopics(view)
-                        || fullTableBase(view, request, fingerprint).isEmpty());
+                .filter(fingerprint -> isUnchanged(
+                        view, broker.key(), fingerprint, deletions.ended(view, broker, request.actingMaster())))
+                .filter(fingerprint -> !omittedTopics.needsParsing(view, broker, fingerprint));
         if (repeat.isEmpty()) {
             return false;
-        }
-        if (dropsTopics(view)) {
-            connection.recordAndCheckRepeat(broker, repeat.get()); // keeps the history free of gaps
         }
         replies.recognised(contexts.create(call, view), request);
         return true;
@@ -230,30 +273,24 @@ public final class RegisterBrokerHandler {
         return needsConfirmation;
     }
 
+    private boolean needsConfirmationNow(RequestContext context, BrokerIdentity broker) {
+        RouteView view = contexts.currentView();
+        if (!isRegistered(view, broker)) {
+            return true;
+        }
+        MemberRecord member = view.member(broker.key());
+        return !context.matchesEpochOf(member) || renewals.needsConfirmation(context.connection(), member);
+    }
+
     private static boolean isRegistered(RouteView view, BrokerIdentity broker) {
         MemberRecord member = view.member(broker.key());
         return member != null && member.identity().equals(broker);
     }
 
-    private boolean isUnchanged(RouteView view, BrokerKey key, RegistrationFingerprint fingerprint) {
-        return view.member(key) != null
+    private boolean isUnchanged(
+            RouteView view, BrokerKey key, RegistrationFingerprint fingerprint, LogIndex endedDeletions) {
+        return endedDeletions.equals(LogIndex.NONE)
+                && view.member(key) != null
                 && fingerprints.isUnchanged(key, RegistrationDifference.revision(view, key.name()), fingerprint);
-    }
-
-    private static boolean dropsTopics(RouteView view) {
-        return view.configuration().settings().isOn(ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION);
-    }
-
-    /**
-     * Returns the state from which missing topics may be deleted ({@code deleteTopicWithBrokerRegistration}), or empty.
-     * That requires the previous copy of this registration to have been diffed against this very revision and found to
-     * lack topics. Had one of them been reported in between, the revision would have changed.
-     */
-    private Optional<Base> fullTableBase(
-            RouteView view, RegisterBrokerRequest request, RegistrationFingerprint fingerprint) {
-        BrokerKey key = request.broker().key();
-        return fingerprints.lacksTopics(key, RegistrationDifference.revision(view, key.name()), fingerprint)
-                ? Optional.of(RegistrationDifference.base(view, key))
-                : Optional.empty();
     }
 }

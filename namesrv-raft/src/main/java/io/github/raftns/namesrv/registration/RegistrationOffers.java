@@ -111,6 +111,10 @@ public final class RegistrationOffers {
                 + (waitsLonger ? limits.queueTimeout() : limits.registrationTimeout()).toNanos();
     }
 
+    boolean isOverdue(PendingRegistration pending) {
+        return clock.nanoTime() - deadlineNanos(pending) >= 0;
+    }
+
     /** Offers the registration until it has a final outcome or {@link #mustBeSent}. Completes by its deadline. */
     CompletionStage<Outcome> offer(PendingRegistration pending) {
         return new OfferLoop(pending).send();

@@ -1,12 +1,10 @@
 package io.github.raftns.namesrv.registration;
 
-import io.github.raftns.namesrv.command.Base;
+import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.ControllerRequest;
-import io.github.raftns.namesrv.command.DropTopics;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.RegistrationHash;
-import io.github.raftns.namesrv.controller.EntrySplitter;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.request.OutcomeReply;
@@ -15,10 +13,11 @@ import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
-import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.time.BulkWork;
 import java.util.List;
 import java.util.Optional;
@@ -27,24 +26,16 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Parses a registration on a worker thread, diffs it against the route view, and either acknowledges it as unchanged or
- * submits it to the leader through the {@link BrokerWriteQueue}. This is step 2 in the diagram of {@link
+ * submits it to the leader through the {@link RegistrationSubmitter}. This is step 2 in the diagram of {@link
  * RegisterBrokerHandler}.
  *
  * <p>If a large table differs from the applied state in only a few topics, only those are parsed ({@link
  * TopicTableReader}). Thread-safe; each registration is used by one thread at a time.
  */
 public final class RegistrationProcessor {
-    /** Named after the handler, so that all log events of a registration have one logger. */
-    private static final Logger LOG = LoggerFactory.getLogger(RegisterBrokerHandler.class);
-
-    /** The most bytes of topic names that one {@link DropTopics} log entry carries. */
-    private static final int DROP_BYTES = 256 << 10;
-
     private final DataVersionTracker dataVersions = new DataVersionTracker(DataVersionTracker.CONTENTS_MAX);
     private final RouteViewHolder views;
     private final WriteSubmitter submitter;
@@ -53,7 +44,8 @@ public final class RegistrationProcessor {
     private final FingerprintCache fingerprints;
     private final TopicTableReader tables;
     private final RegistrationOffers offers;
-    private final BrokerWriteQueue writeQueue;
+    private final RegistrationSubmitter registrations;
+    private final OmittedTopics omittedTopics;
     private final RegistrationReplies replies;
 
     public RegistrationProcessor(
@@ -64,7 +56,8 @@ public final class RegistrationProcessor {
             FingerprintCache fingerprints,
             TopicTableReader tables,
             RegistrationOffers offers,
-            BrokerWriteQueue writeQueue,
+            RegistrationSubmitter registrations,
+            OmittedTopics omittedTopics,
             RegistrationReplies replies) {
         this.views = views;
         this.submitter = submitter;
@@ -73,15 +66,15 @@ public final class RegistrationProcessor {
         this.fingerprints = fingerprints;
         this.tables = tables;
         this.offers = offers;
-        this.writeQueue = writeQueue;
+        this.registrations = registrations;
+        this.omittedTopics = omittedTopics;
         this.replies = replies;
     }
 
     /** Hands the registration to a worker. Unless the stage fails, the request has been answered when it completes. */
     CompletionStage<Void> process(PendingRegistration pending) {
         if (!pending.hasBody()) {
-            replies.fail(pending.context(), OutcomeReply.overloaded());
-            return CompletableFuture.completedStage(null);
+            return overloaded(pending);
         }
         try {
             return CompletableFuture.supplyAsync(
@@ -91,9 +84,14 @@ public final class RegistrationProcessor {
                             workers)
                     .thenCompose(answered -> answered);
         } catch (RejectedExecutionException full) {
-            replies.fail(pending.context(), OutcomeReply.overloaded());
-            return CompletableFuture.completedStage(null);
+            return overloaded(pending);
         }
+    }
+
+    private CompletionStage<Void> overloaded(PendingRegistration pending) {
+        omittedTopics.forget(pending.request().broker());
+        replies.fail(pending.context(), OutcomeReply.overloaded());
+        return CompletableFuture.completedStage(null);
     }
 
     /** Parses the changed topics if that is enough, and otherwise the whole table. Runs on a worker. */
@@ -102,12 +100,11 @@ public final class RegistrationProcessor {
             RouteView view = pending.context().refreshView();
             // A partial update has no earlier table to compare with, and deleting missing topics needs the whole table.
             boolean mayReadChangesOnly = pending.context().namedEpoch() == null
-                    && pending.fullTableBase().isEmpty();
+                    && !OmittedTopics.applies(view, pending.request().broker());
             Optional<TopicTableReader.Report> changes =
                     mayReadChangesOnly ? tables.readChanges(pending, view) : Optional.empty();
             if (changes.isPresent()) {
-                RegistrationDifference difference =
-                        RegistrationDifference.between(view, changes.get().registration());
+                RegistrationDifference difference = diff(view, pending, changes.get());
                 boolean hasTopicChanges =
                         difference.isSmall() && !difference.topics().isEmpty();
                 if (hasTopicChanges || (difference.isEmpty() && changes.get().hasAllTopics(view))) {
@@ -116,11 +113,33 @@ public final class RegistrationProcessor {
             }
             TopicTableReader.Report whole = tables.readWhole(pending);
             RouteView latest = pending.context().refreshView();
-            return decide(pending, latest, whole, RegistrationDifference.between(latest, whole.registration()));
+            return decide(pending, latest, whole, diff(latest, pending, whole));
         } catch (BodyException unreadable) {
+            omittedTopics.forget(pending.request().broker());
             replies.rejectBody(pending, unreadable);
             return CompletableFuture.completedStage(null);
         }
+    }
+
+    private static RegistrationDifference diff(
+            RouteView view, PendingRegistration pending, TopicTableReader.Report report) {
+        return RegistrationDifference.between(
+                view, report.registration(), arrival(view, pending, report).endedDeletions());
+    }
+
+    /**
+     * A stock broker's update of one topic says nothing about the other, deleted ones. It leaves their tombstones, so
+     * that the broker is still asked for its table.
+     */
+    private static Arrival arrival(RouteView view, PendingRegistration pending, TopicTableReader.Report report) {
+        Arrival arrival = pending.arrival();
+        List<ReportedTopic> topics = report.registration().table().topics();
+        BrokerName name = pending.broker().name();
+        boolean oneOfSeveral = !arrival.nativeBroker()
+                && topics.size() == 1
+                && view.tombstone(name, topics.get(0).name()) == null
+                && !view.hasOnly(name, report.registration().table());
+        return oneOfSeveral ? new Arrival(arrival.newConnection(), false, LogIndex.NONE) : arrival;
     }
 
     private CompletionStage<Void> decide(
@@ -135,17 +154,12 @@ public final class RegistrationProcessor {
                 && dataVersions.recordAndCheckVersionOnly(registration);
         if (difference.isEmpty()) {
             LogIndex revision = difference.base().revision();
-            boolean lacksTopics = report.isWhole() && FullTableDetector.lacksTopics(view, registration);
-            fingerprints.remember(pending.broker(), revision, pending.fingerprint(), lacksTopics);
+            fingerprints.remember(pending.broker(), revision, pending.fingerprint());
             tables.markApplied(revision, report);
         }
         boolean renewal = difference.isEmpty() || (versionOnly && difference.versionAlone());
         if (renewal && canAnswerLocally(pending, view)) {
-            boolean provenFull =
-                    pending.fullTableBase().filter(difference.base()::equals).isPresent();
-            return provenFull
-                    ? dropMissingTopics(pending.context(), registration, difference.base())
-                    : acknowledge(pending, registration);
+            return answer(pending, report, new Outcome.Unchanged(view.at().index()));
         }
         return submit(pending, report, difference);
     }
@@ -161,61 +175,43 @@ public final class RegistrationProcessor {
     private CompletionStage<Void> submit(
             PendingRegistration pending, TopicTableReader.Report report, RegistrationDifference difference) {
         RequestContext context = pending.context();
-        BrokerIdentity broker = pending.request().broker();
         if (context.shouldTryAnotherNode()) {
-            replies.answer(context, broker, new Outcome.NotLeader(""));
-            return CompletableFuture.completedStage(null);
+            return answer(pending, report, new Outcome.NotLeader(""));
         }
         context.releaseView();
         RegistrationWrite write = new RegistrationWrite(pending, report);
         Epoch updated = context.namedEpoch();
         CompletionStage<Outcome> outcome = updated == null
-                ? writeQueue.submit(write, difference)
+                ? registrations.submit(write, difference)
                 : submitter.submit(
-                        new ControllerRequest.Update(report.registration(), updated),
+                        new ControllerRequest.Update(report.registration(), updated, write.arrival()),
                         submitter.limits().registrationTimeout(),
                         write::isWanted);
-        return outcome.thenAccept(result -> replies.answer(context, broker, result));
+        return outcome.thenCompose(result -> answer(pending, write.report, result));
     }
 
-    private CompletionStage<Void> acknowledge(PendingRegistration pending, Registration registration) {
-
-        replies.unchanged(
-                pending.context(),
-                registration.broker(),
-                pending.context().view().at().index());
-        return CompletableFuture.completedStage(null);
+    /** Replies, after any topics that a successful registration shows to be omitted have been removed. */
+    private CompletionStage<Void> answer(PendingRegistration pending, TopicTableReader.Report report, Outcome outcome) {
+        BrokerIdentity broker = pending.request().broker();
+        if (!outcome.isSuccess() || !report.isWhole() || !OmittedTopics.applies(views.view(), broker)) {
+            omittedTopics.forget(broker);
+            replies.answer(pending.context(), broker, outcome);
+            return CompletableFuture.completedStage(null);
+        }
+        pending.context().releaseView();
+        return CompletableFuture.completedStage(report.registration())
+                .thenComposeAsync(registration -> omittedTopics.examine(pending, registration), workers)
+                .exceptionally(fault -> {
+                    omittedTopics.forget(broker);
+                    if (fault.getCause() instanceof RejectedExecutionException) {
+                        return null; // the registration has succeeded, and the next round finds the omitted topics
+                    }
+                    throw new CompletionException(fault);
+                })
+                .thenRun(() -> replies.answer(pending.context(), broker, outcome));
     }
 
-    /**
-     * Deletes the topics that a full table no longer contains. The registration succeeds whatever the outcome. Topics
-     * that do not fit one log entry, or whose deletion loses a race with another change, are deleted after a later
-     * repeat.
-     */
-    private CompletionStage<Void> dropMissingTopics(RequestContext context, Registration registration, Base base) {
-        LogIndex index = context.view().at().index();
-        List<TopicName> missing = FullTableDetector.missingTopics(context.view(), registration);
-        List<TopicName> first = missing.subList(0, EntrySplitter.namesFitting(missing, DROP_BYTES));
-        context.releaseView();
-        return submitter
-                .submit(
-                        new ControllerRequest.Direct(
-                                new DropTopics(registration.broker().key(), base, first)),
-                        submitter.limits().registrationTimeout())
-                .thenAccept(outcome -> {
-                    LOG.info(
-                            "event=topics-dropped broker={} topics={} of={} outcome={}",
-                            registration.broker(),
-                            first.size(),
-                            missing.size(),
-                            outcome);
-
-                    context.refreshView();
-                    replies.unchanged(context, registration.broker(), index);
-                });
-    }
-
-    private final class RegistrationWrite implements BrokerWriteQueue.Write {
+    private final class RegistrationWrite implements RegistrationSubmitter.Write {
         private final PendingRegistration pending;
         private TopicTableReader.Report report;
 
@@ -240,7 +236,7 @@ public final class RegistrationProcessor {
                     Optional<TopicTableReader.Report> changes = tables.readChanges(pending, view);
                     report = changes.isPresent() ? changes.get() : tables.readWhole(pending);
                 }
-                return RegistrationDifference.between(view, report.registration());
+                return RegistrationProcessor.diff(view, pending, report);
             } catch (BodyException unreadable) {
                 throw new CompletionException(unreadable);
             }
@@ -264,6 +260,11 @@ public final class RegistrationProcessor {
         @Override
         public RegistrationHash hash() {
             return pending.hash();
+        }
+
+        @Override
+        public Arrival arrival() {
+            return RegistrationProcessor.arrival(views.view(), pending, report);
         }
 
         @Override

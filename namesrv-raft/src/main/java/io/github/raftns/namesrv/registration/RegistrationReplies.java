@@ -49,19 +49,18 @@ public final class RegistrationReplies {
     }
 
     /** Acknowledges a registration that was parsed and found to be applied already, as of the given index. */
-    void unchanged(RequestContext context, BrokerIdentity broker, LogIndex index) {
+    private void unchanged(RequestContext context, BrokerIdentity broker, LogIndex index) {
         metrics.registration(RegistrationResult.RENEWAL_PARSED);
         succeed(context, broker, index);
     }
 
-    /** Replies with the outcome of a write or an offer. */
+    /** Replies with the outcome of a comparison, a write or an offer. */
     void answer(RequestContext context, BrokerIdentity broker, Outcome outcome) {
         context.refreshView();
         if (outcome instanceof Outcome.Applied applied) {
             metrics.registration(RegistrationResult.CHANGED);
             succeed(context, broker, applied.index());
         } else if (outcome instanceof Outcome.Unchanged unchanged) {
-            // Another node submitted the same change first.
             unchanged(context, broker, unchanged.index());
         } else if (outcome instanceof Outcome.Refused refused) {
             metrics.registration(RegistrationResult.REFUSED);
@@ -127,7 +126,7 @@ public final class RegistrationReplies {
         }
         Response response = Response.ok(fields, orderConfiguration(context.view()));
         context.peer().execute(() -> {
-            epoch.ifPresent(found -> renewals.acknowledge(context.peer(), broker, found));
+            epoch.ifPresent(found -> renewals.acknowledgeRegistration(context.peer(), broker, found));
             context.reply(response);
         });
     }

@@ -20,6 +20,7 @@ import io.github.raftns.rpc.time.MonotonicClock;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * Handles {@code UNREGISTER_BROKER} (code 104), which removes a broker from the routes. The request targets exactly one
@@ -27,9 +28,8 @@ import java.util.concurrent.CompletionStage;
  * native broker names, or else the last one acknowledged on the connection, or else the one that this node has at the
  * broker's address.
  *
- * <p>If an earlier registration of the broker is still in flight on this node, the unregister waits for it and targets
- * its result. That includes registrations on closed connections: a broker unregisters from every node, on a new
- * connection if it gave up the old one. Renewals that reach this node in the meantime wait for the unregister.
+ * <p>The unregister takes its place in the broker's queue ({@link BrokerRequestQueues}), so it targets the result of
+ * earlier registrations, and later ones wait for it. Those ahead of it on its connection are no longer retried.
  *
  * <p>The reply is sent once this node has applied the removal. As in stock RocketMQ, it is a success even if there was
  * nothing to remove; a broker that is shutting down could not act on an error.
@@ -38,20 +38,19 @@ public final class UnregisterBrokerHandler {
     private final WriteSubmitter submitter;
     private final AdmissionController admission;
     private final MonotonicClock clock;
-    private final LeaseRenewals renewals;
+    private final BrokerRequestQueues queues;
     private final StaleRequestGuard staleRequests;
 
-    /** @param renewals tracks each unregister while it is in flight, so that renewals wait for it */
     public UnregisterBrokerHandler(
             WriteSubmitter submitter,
             AdmissionController admission,
             MonotonicClock clock,
-            LeaseRenewals renewals,
+            BrokerRequestQueues queues,
             StaleRequestGuard staleRequests) {
         this.submitter = submitter;
         this.admission = admission;
         this.clock = clock;
-        this.renewals = renewals;
+        this.queues = queues;
         this.staleRequests = staleRequests;
     }
 
@@ -64,38 +63,34 @@ public final class UnregisterBrokerHandler {
         Runnable releasePermit = () -> oneway.ifPresent(Permit::close);
         BrokerConnection connection = context.connection();
         context.releaseView();
-        BrokerSender broker = BrokerSender.of(request.broker());
-        connection.unregisterReceived(request.broker());
         // Probe now: if the request was delivered late, the close of its connection is right behind it.
         CompletionStage<Boolean> wasConnected = context.namedEpoch() != null
                         || connection.acknowledged(request.broker()).isPresent()
                 ? CompletableFuture.completedStage(true)
                 : staleRequests.isConnected(context);
-        Runnable unregister = () -> {
-            Optional<Epoch> acknowledged =
-                    Optional.ofNullable(context.namedEpoch()).or(() -> connection.acknowledged(request.broker()));
-            // Not earlier, or it could deadlock: registrations wait for an unregister, and it waits for earlier ones.
-            renewals.unregisters().begins(broker);
-            // Inside a stage, so that an exception also finishes the unregister.
-            CompletableFuture.completedStage(request)
-                    .thenCompose(asked -> acknowledged.isPresent()
-                            ? submit(context, asked, acknowledged)
-                            : afterCatchingUp(context, asked, wasConnected))
-                    .exceptionally(fault -> context.failure(new Outcome.Unknown("fault: " + fault)))
-                    .thenAccept(response -> {
-                        releasePermit.run();
-                        renewals.unregisters().ends(broker);
-                        context.reply(response);
-                    });
-        };
-        staleRequests.check(
-                context,
-                () -> connection.afterRegistrations(request.broker(), () -> renewals.abandoned()
-                        .after(broker, () -> context.peer().execute(unregister))),
-                () -> {
-                    releasePermit.run();
-                    context.reply(StaleRequestGuard.staleReply(context));
-                });
+        queues.addUnregister(BrokerSender.of(request.broker()), context.peer(), entry -> {
+            Consumer<Response> finish = response -> {
+                releasePermit.run();
+                entry.leave();
+                context.reply(response);
+            };
+            staleRequests.check(
+                    context,
+                    () -> unregister(context, request, wasConnected).thenAccept(finish),
+                    () -> finish.accept(StaleRequestGuard.staleReply(context)));
+        });
+    }
+
+    /** Runs on the connection's event loop. The stage never fails. */
+    private CompletionStage<Response> unregister(
+            RequestContext context, UnregisterBrokerRequest request, CompletionStage<Boolean> wasConnected) {
+        Optional<Epoch> acknowledged = Optional.ofNullable(context.namedEpoch())
+                .or(() -> context.connection().acknowledged(request.broker()));
+        return CompletableFuture.completedStage(request)
+                .thenCompose(asked -> acknowledged.isPresent()
+                        ? submit(context, asked, acknowledged)
+                        : afterCatchingUp(context, asked, wasConnected))
+                .exceptionally(fault -> context.failure(new Outcome.Unknown("fault: " + fault)));
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.github.raftns.namesrv.request;
 
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.rpc.codec.RegistrationFingerprint;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -10,10 +9,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Holds the state of a connection on which a broker has sent requests. It remembers:
@@ -21,8 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * <ul>
  *   <li>which registrations were acknowledged on it, so that an unregister removes the right epoch, and the first
  *       renewal on a connection can be confirmed with the leader;
- *   <li>which registrations are in flight, so that none of them takes effect after a later unregister;
- *   <li>the order of registrations, to tell a full topic table from the chunks of a split one;
  *   <li>how recent requests were answered, to decide whether a disconnect suggests that the broker died.
  * </ul>
  *
@@ -31,9 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class BrokerConnection {
     /** The most brokers that are remembered per connection. A broker container has a few dozen. */
     private static final int BROKERS_MAX = 1_024;
-
-    /** The most brokers per connection for which a {@link RegistrationHistory} is kept. */
-    private static final int HISTORIES_MAX = 64;
 
     /** Identifies one registration of a broker. */
     public record Registered(BrokerKey broker, Epoch epoch) {}
@@ -47,17 +39,7 @@ public final class BrokerConnection {
         }
     };
 
-    private final Map<BrokerSender, RegistrationHistory> histories = new LinkedHashMap<>(4, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<BrokerSender, RegistrationHistory> eldest) {
-            return size() > HISTORIES_MAX;
-        }
-    };
     private final Map<BrokerSender, CompletableFuture<Outcome>> confirmations = new HashMap<>();
-    private final InFlightRequests registrations = new InFlightRequests();
-    private final Set<BrokerSender> unregistering = ConcurrentHashMap.newKeySet(1); // read by any thread
     private final ReplyHistory replies = new ReplyHistory();
     private Registered sole; // the only acknowledged broker; null if there are none or several
     private long lastHeartbeatNanos;
@@ -97,16 +79,11 @@ public final class BrokerConnection {
     /**
      * Records that the connection has closed.
      *
-     * @param abandoned takes over the registrations in flight, until they finish
      * @param suggestsFailure whether the close suggests that its brokers have died
      */
-    public void markClosed(InFlightRequests abandoned, boolean suggestsFailure) {
+    public void markClosed(boolean suggestsFailure) {
         closed = true;
         closeSuggestsFailure = suggestsFailure;
-        for (BrokerSender broker : registrations.senders()) {
-            abandoned.begins(broker);
-            registrations.after(broker, () -> abandoned.ends(broker));
-        }
     }
 
     /** Forgets the broker's acknowledged epoch, because it may no longer be the current one. */
@@ -150,51 +127,8 @@ public final class BrokerConnection {
         return sole;
     }
 
-    /** Records a registration. See {@link RegistrationHistory#recordAndCheckRepeat}. */
-    public boolean recordAndCheckRepeat(BrokerIdentity broker, RegistrationFingerprint arrived) {
-        return histories
-                .computeIfAbsent(BrokerSender.of(broker), who -> new RegistrationHistory())
-                .recordAndCheckRepeat(arrived);
-    }
-
     public Optional<Epoch> acknowledged(BrokerIdentity broker) {
         return Optional.ofNullable(acknowledged.get(BrokerSender.of(broker))).map(Registered::epoch);
-    }
-
-    /**
-     * Records a registration that is answered asynchronously. {@link #registrationFinished} must follow in all cases.
-     */
-    public void registrationStarted(BrokerIdentity broker) {
-        registrations.begins(BrokerSender.of(broker));
-    }
-
-    /** Cancels the broker's registrations in flight, as far as they have not left this node yet. */
-    public void unregisterReceived(BrokerIdentity broker) {
-        if (registrations.any(BrokerSender.of(broker))) {
-            unregistering.add(BrokerSender.of(broker));
-        }
-    }
-
-    /**
-     * Returns false once the broker has disconnected, or has unregistered while a registration was in flight. May be
-     * called from any thread.
-     */
-    public boolean wantsRegistration(BrokerIdentity broker) {
-        return !closed && !unregistering.contains(BrokerSender.of(broker));
-    }
-
-    /** Records that a registration has finished. If it succeeded, it has been acknowledged by now. */
-    public void registrationFinished(BrokerIdentity broker) {
-        BrokerSender sender = BrokerSender.of(broker);
-        registrations.ends(sender);
-        if (!registrations.any(sender)) {
-            unregistering.remove(sender);
-        }
-    }
-
-    /** Runs the action once the broker has no registration in flight on this connection, which may be at once. */
-    public void afterRegistrations(BrokerIdentity broker, Runnable action) {
-        registrations.after(BrokerSender.of(broker), action);
     }
 
     /** Returns the confirmation that was requested from the leader for this broker and is still pending, or null. */

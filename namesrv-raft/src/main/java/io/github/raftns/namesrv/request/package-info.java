@@ -3,11 +3,10 @@
  *
  * <p>{@code RequestContextFactory} creates a {@code RequestContext} for each request. A handler reads the route view
  * and replies through that context. If the sender is a broker, the context leads to its {@code BrokerConnection}, which
- * remembers the acknowledged registrations, the {@code InFlightRequests}, the {@code RegistrationHistory} and the
+ * remembers the acknowledged registrations and the
  * {@code ReplyHistory}. {@code OutcomeReply} turns a failed write into an error response.
  *
- * <p>A {@code RequestContext} is used by one thread at a time. A {@code BrokerConnection} and its {@code
- * RegistrationHistory} belong to the connection's event loop. {@code ReplyHistory} and {@code InFlightRequests} are
+ * <p>A {@code RequestContext} is used by one thread at a time. A {@code BrokerConnection} belongs to the connection's event loop. {@code ReplyHistory} is
  * thread-safe.
  */
 package io.github.raftns.namesrv.request;

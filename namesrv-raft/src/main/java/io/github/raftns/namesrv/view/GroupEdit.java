@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.view;
 
 import io.github.raftns.namesrv.command.GroupRecord;
 import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.command.Tombstone;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.LogIndex;
@@ -24,6 +25,8 @@ final class GroupEdit {
     private GroupRecord row;
     private int topicCount;
     private int tombstoneCount;
+    private LogIndex oldestTombstone; // null when there is none
+    private boolean oldestTombstoneRemoved;
 
     /** @param before null when the view has no such group */
     GroupEdit(BrokerName name, GroupView before) {
@@ -34,6 +37,7 @@ final class GroupEdit {
             members.putAll(before.members());
             topicCount = before.topicCount();
             tombstoneCount = before.tombstoneCount();
+            oldestTombstone = before.oldestTombstone();
         }
     }
 
@@ -69,8 +73,31 @@ final class GroupEdit {
         topicCount += more;
     }
 
-    void countTombstones(int more) {
-        tombstoneCount += more;
+    void addTombstone(Tombstone added) {
+        tombstoneCount++;
+        noteAge(added);
+    }
+
+    void removeTombstone(Tombstone removed) {
+        tombstoneCount--;
+        oldestTombstoneRemoved |= removed.since().equals(oldestTombstone);
+    }
+
+    private void noteAge(Tombstone tombstone) {
+        if (oldestTombstone == null || tombstone.since().compareTo(oldestTombstone) < 0) {
+            oldestTombstone = tombstone.since();
+        }
+    }
+
+    private void findOldestTombstone(ShardedMap<RowKey, Tombstone> all) {
+        oldestTombstone = null;
+        if (tombstoneCount > 0) {
+            all.forEach((key, tombstone) -> {
+                if (tombstone.broker().equals(name)) {
+                    noteAge(tombstone);
+                }
+            });
+        }
     }
 
     GroupView before() {
@@ -80,10 +107,11 @@ final class GroupEdit {
     /**
      * The group after the batch, null when it is gone.
      *
+     * @param tombstones those of all names after the batch
      * @throws IllegalStateException when rows of the name are left without the row of the group: the changes are not
      *     those of a whole number of entries
      */
-    GroupView freeze() {
+    GroupView freeze(ShardedMap<RowKey, Tombstone> tombstones) {
         if (row == null) {
             if (!members.isEmpty() || topicCount != 0 || tombstoneCount != 0) {
                 throw new IllegalStateException("broker name " + name + " has no group row but " + members.size()
@@ -91,8 +119,11 @@ final class GroupEdit {
             }
             return null;
         }
+        if (oldestTombstoneRemoved) {
+            findOldestTombstone(tombstones);
+        }
         SortedMap<BrokerId, MemberRecord> frozen = Collections.unmodifiableSortedMap(members);
-        return new GroupView(row, frozen, topicCount, tombstoneCount, summary(), recent());
+        return new GroupView(row, frozen, topicCount, tombstoneCount, oldestTombstone, summary(), recent());
     }
 
     private RecentTopics recent() {

@@ -2,8 +2,10 @@ package io.github.raftns.namesrv.view;
 
 import io.github.raftns.namesrv.command.GroupRecord;
 import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.LogIndex;
@@ -18,6 +20,7 @@ public final class GroupView {
     private final SortedMap<BrokerId, MemberRecord> members;
     private final int topicCount;
     private final int tombstoneCount;
+    private final LogIndex oldestTombstone; // null when there is none
     private final BrokerGroupSummary summary;
     private final RecentTopics recent;
 
@@ -26,12 +29,14 @@ public final class GroupView {
             SortedMap<BrokerId, MemberRecord> members,
             int topicCount,
             int tombstoneCount,
+            LogIndex oldestTombstone,
             BrokerGroupSummary summary,
             RecentTopics recent) {
         this.row = row;
         this.members = members;
         this.topicCount = topicCount;
         this.tombstoneCount = tombstoneCount;
+        this.oldestTombstone = oldestTombstone;
         this.summary = summary;
         this.recent = recent;
     }
@@ -68,6 +73,26 @@ public final class GroupView {
 
     public int tombstoneCount() {
         return tombstoneCount;
+    }
+
+    /** Whether a topic that was deleted at or before this index still has its tombstone. */
+    public boolean hasTombstoneUpTo(LogIndex index) {
+        return oldestTombstone != null && oldestTombstone.compareTo(index) <= 0;
+    }
+
+    /**
+     * Whether this broker's topics would count for the name once it has registered. The master's do. So do those of the
+     * slave with the smallest live id, unless its release predates acting masters.
+     */
+    public boolean takesTopicsFrom(BrokerIdentity broker, ActingMaster actingMaster) {
+        if (broker.id().isMaster()) {
+            return true;
+        }
+        return actingMaster != ActingMaster.UNSAID
+                && members.values().stream()
+                        .filter(member ->
+                                !member.isFenced() && !member.address().equals(broker.address()))
+                        .noneMatch(member -> member.key().id().compareTo(broker.id()) < 0);
     }
 
     /**
@@ -116,6 +141,10 @@ public final class GroupView {
     /** Null when there is no live member. */
     BrokerGroupSummary summary() {
         return summary;
+    }
+
+    LogIndex oldestTombstone() {
+        return oldestTombstone;
     }
 
     RecentTopics recent() {

@@ -17,6 +17,7 @@ import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -219,6 +220,16 @@ public final class RouteView {
         List<TopicName> names = topics.names(rows -> rows.has(broker));
         Collections.sort(names);
         return names;
+    }
+
+    /** Whether the broker name has no topic that this table lacks. Takes time in proportion to the table. */
+    public boolean hasOnly(BrokerName broker, TopicTable table) {
+        GroupView group = groups.get(broker);
+        return group == null
+                || group.topicCount()
+                        == table.topics().stream()
+                                .filter(topic -> topic(broker, topic.name()) != null)
+                                .count();
     }
 
     /** Null when the topic was not deleted from the broker name, or has come back. */

@@ -79,9 +79,9 @@ final class ViewEdit implements RouteChange.Visitor {
         group.touch(tombstone.topic());
         Tombstone replaced = tombstones.put(new RowKey(group.name(), tombstone.topic()), tombstone);
         tombstoneWeightChange += RowWeight.of(tombstone);
-        if (replaced == null) {
-            group.countTombstones(1);
-        } else {
+        group.addTombstone(tombstone);
+        if (replaced != null) {
+            group.removeTombstone(replaced);
             tombstoneWeightChange -= RowWeight.of(replaced);
         }
     }
@@ -93,7 +93,7 @@ final class ViewEdit implements RouteChange.Visitor {
             tombstoneWeightChange -= RowWeight.of(removed);
             GroupEdit group = group(change.broker());
             group.touch(change.topic());
-            group.countTombstones(-1);
+            group.removeTombstone(removed);
         }
     }
 
@@ -141,11 +141,12 @@ final class ViewEdit implements RouteChange.Visitor {
                 + tombstoneWeightChange
                 + nextConfiguration.weightBytes()
                 - before.configuration().weightBytes();
+        ShardedMap<RowKey, Tombstone> nextTombstones = tombstones.freeze();
         boolean summariesChanged = false;
         boolean presenceChanged = false;
         for (GroupEdit edit : groups.values()) {
             GroupView old = edit.before();
-            GroupView fresh = edit.freeze();
+            GroupView fresh = edit.freeze(nextTombstones);
             if (fresh != null) {
                 nextGroups.put(edit.name(), fresh);
             } else if (old != null) {
@@ -174,7 +175,7 @@ final class ViewEdit implements RouteChange.Visitor {
                 at,
                 nextGroups.freeze(),
                 nextTopics.freeze(),
-                tombstones.freeze(),
+                nextTombstones,
                 sessions.freeze(),
                 brokerCount,
                 weight,

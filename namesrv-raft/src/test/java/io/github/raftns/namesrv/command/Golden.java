@@ -171,7 +171,8 @@ final class Golden {
         requests.put("intent-1-direct-put-kv", new ControllerRequest.Direct(new PutKv(ORDER, new KvValue(""))));
         requests.put(
                 "intent-1-worded",
-                new ControllerRequest.Register(fullRegistration().registration(), null, new RegistrationHash(-1, 300)));
+                new ControllerRequest.Register(
+                        fullRegistration().registration(), null, new RegistrationHash(-1, 300), Arrival.USUAL));
         requests.put(
                 "intent-1-offer", new ControllerRequest.Offer(BROKER.key(), new RegistrationHash(Long.MIN_VALUE, 7)));
         requests.put(

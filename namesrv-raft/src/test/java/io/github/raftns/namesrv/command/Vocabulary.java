@@ -246,7 +246,7 @@ public final class Vocabulary {
         Arbitrary<RegistrationHash> hashes =
                 Combinators.combine(Arbitraries.longs(), Arbitraries.longs()).as(RegistrationHash::new);
         Arbitrary<ControllerRequest> hashed = Combinators.combine(registrations(), hashes)
-                .as((registration, hash) -> new ControllerRequest.Register(registration, null, hash));
+                .as((registration, hash) -> new ControllerRequest.Register(registration, null, hash, Arrival.USUAL));
         Arbitrary<ControllerRequest> offer = Combinators.combine(names(), numbers(), hashes)
                 .as((name, id, hash) ->
                         new ControllerRequest.Offer(new BrokerKey(new BrokerName(name), new BrokerId(id)), hash));

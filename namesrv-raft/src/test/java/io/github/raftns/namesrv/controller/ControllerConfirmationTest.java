@@ -19,6 +19,7 @@ import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.ManualWorkers;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
+import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
@@ -26,6 +27,7 @@ import io.github.raftns.rpc.model.Term;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
@@ -184,6 +186,11 @@ class ControllerConfirmationTest {
         @Override
         public HeartbeatReportResult handleReport(HeartbeatReport report) {
             return new HeartbeatReportResult(true, new Term(1), LogIndex.NONE);
+        }
+
+        @Override
+        public CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, boolean suspected) {
+            return CompletableFuture.completedStage(Optional.of(suspected));
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.controller;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
@@ -144,7 +145,8 @@ class RegistrationDeduplicatorTest {
     }
 
     private void register(Brokers broker, RegistrationHash hash) {
-        assertThat(node.controller.handle(new ControllerRequest.Register(broker.registration(), null, hash)))
+        assertThat(node.controller.handle(
+                        new ControllerRequest.Register(broker.registration(), null, hash, Arrival.USUAL)))
                 .isNotNull();
     }
 

@@ -20,7 +20,7 @@ class FingerprintCacheTest {
 
     @Test
     void whatWasRememberedIsKnownForThatBrokerAtThatRevision() {
-        known.remember(A, R1, print(1), false);
+        known.remember(A, R1, print(1));
 
         assertThat(known.isUnchanged(A, R1, print(1))).isTrue();
         assertThat(known.isUnchanged(A, R1, print(2))).isFalse();
@@ -29,7 +29,7 @@ class FingerprintCacheTest {
 
     @Test
     void aRevisionThatMovedDropsWhatWasKnown() {
-        known.remember(A, R1, print(1), false);
+        known.remember(A, R1, print(1));
 
         assertThat(known.isUnchanged(A, R2, print(1))).isFalse();
         assertThat(known.size()).isZero();
@@ -37,7 +37,7 @@ class FingerprintCacheTest {
 
     @Test
     void aReaderOfAnOlderViewFindsNothingAndDropsNothing() {
-        known.remember(A, R2, print(1), false);
+        known.remember(A, R2, print(1));
 
         assertThat(known.isUnchanged(A, R1, print(1))).isFalse();
         assertThat(known.isUnchanged(A, R2, print(1))).isTrue();
@@ -45,8 +45,8 @@ class FingerprintCacheTest {
 
     @Test
     void whatALateComparisonFoundAtAnOlderRevisionIsIgnored() {
-        known.remember(A, R2, print(1), false);
-        known.remember(A, R1, print(2), false);
+        known.remember(A, R2, print(1));
+        known.remember(A, R1, print(2));
 
         assertThat(known.isUnchanged(A, R1, print(2))).isFalse();
         assertThat(known.isUnchanged(A, R2, print(2))).isFalse();
@@ -55,9 +55,9 @@ class FingerprintCacheTest {
 
     @Test
     void rememberingAtANewerRevisionReplacesAll() {
-        known.remember(A, R1, print(1), false);
-        known.remember(A, R1, print(2), false);
-        known.remember(A, R2, print(3), false);
+        known.remember(A, R1, print(1));
+        known.remember(A, R1, print(2));
+        known.remember(A, R2, print(3));
 
         assertThat(known.size()).isEqualTo(1);
         assertThat(known.isUnchanged(A, R2, print(3))).isTrue();
@@ -66,11 +66,11 @@ class FingerprintCacheTest {
     @Test
     void theLeastRecentlyUsedOfABrokerGoesFirst() {
         for (int i = 0; i < FingerprintCache.PER_BROKER_MAX; i++) {
-            known.remember(A, R1, print(i), false);
+            known.remember(A, R1, print(i));
         }
         assertThat(known.isUnchanged(A, R1, print(0))).isTrue(); // used again
 
-        known.remember(A, R1, print(1_000), false);
+        known.remember(A, R1, print(1_000));
 
         assertThat(known.size()).isEqualTo(FingerprintCache.PER_BROKER_MAX);
         assertThat(known.isUnchanged(A, R1, print(0))).isTrue();
@@ -81,12 +81,12 @@ class FingerprintCacheTest {
     @Test
     void whenAllTogetherAreTooManyTheLeastRecentlyUsedBrokerGoes() {
         for (int i = 0; i < 128; i++) {
-            known.remember(A, R1, print(i), false);
-            known.remember(B, R1, print(i), false);
+            known.remember(A, R1, print(i));
+            known.remember(B, R1, print(i));
         }
         assertThat(known.isUnchanged(A, R1, print(0))).isTrue();
 
-        known.remember(key("c"), R1, print(1), false);
+        known.remember(key("c"), R1, print(1));
 
         assertThat(known.size()).isEqualTo(129);
         assertThat(known.isUnchanged(A, R1, print(5))).isTrue();
@@ -95,8 +95,8 @@ class FingerprintCacheTest {
 
     @Test
     void rememberingTheSameTwiceCountsOnce() {
-        known.remember(A, R1, print(1), false);
-        known.remember(A, R1, print(1), false);
+        known.remember(A, R1, print(1));
+        known.remember(A, R1, print(1));
 
         assertThat(known.size()).isEqualTo(1);
     }

@@ -4,6 +4,7 @@ import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.admission.AdmissionLimits;
+import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
@@ -74,7 +75,8 @@ class RegistrationOffersTest {
 
         assertThat(forwardedRequests())
                 .last()
-                .isEqualTo(new ControllerRequest.Register(BROKER.registration(), null, hash()));
+                .isEqualTo(new ControllerRequest.Register(
+                        BROKER.registration(), null, hash(), new Arrival(true, false, LogIndex.NONE)));
     }
 
     @Test

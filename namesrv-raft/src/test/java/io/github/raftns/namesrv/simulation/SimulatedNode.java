@@ -42,6 +42,7 @@ import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.namesrv.probe.Prober;
 import io.github.raftns.namesrv.read.ReadBarrier;
 import io.github.raftns.namesrv.read.StateAudit;
+import io.github.raftns.namesrv.registration.DeletionHolds;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.testing.ManualTime;
@@ -113,6 +114,7 @@ final class SimulatedNode {
     private RouteViewHolder views;
     private LeadershipWatch leadership;
     private LivenessService liveness;
+    private DeletionHolds deletions;
     private ControllerApi controller;
     private RequestRouter router;
     private TransitionCounters transitions;
@@ -285,6 +287,7 @@ final class SimulatedNode {
         ReadBarrier barrier = overrides.barrier(raft.barrier(this));
         Forwarder forwarder = overrides.forwarder(new SimulatedForwarder(this, nodes, links, listener));
         EventLoopLagMonitor noLoops = new EventLoopLagMonitor(List.of(), time);
+        deletions = new DeletionHolds(time);
         liveness = new LivenessService(
                 new LivenessService.Ports(
                         member().id(),
@@ -342,6 +345,7 @@ final class SimulatedNode {
                         noLoops,
                         new NoAudit(),
                         nobodyWatches(metrics),
+                        deletions,
                         new RegistrationBodyDecoder(BodyLimits.defaults()),
                         new AdmissionController(AdmissionLimits.DEFAULT, metrics),
                         time,
@@ -508,6 +512,7 @@ final class SimulatedNode {
                     overrides.read(entry.command(), entry.term(), views.view()));
             AppliedBatch done = batch.commit();
             applied++;
+            deletions.applied(done.changes());
             views.publish(done.applied(), done.changes());
             afterApply.accept(this);
             tellWaiting(applied, outcome);

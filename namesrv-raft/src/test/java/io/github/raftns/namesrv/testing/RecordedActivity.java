@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.liveness.BrokerActivity;
 import io.github.raftns.namesrv.liveness.BrokerLiveness;
 import io.github.raftns.namesrv.liveness.ChannelProbe;
 import io.github.raftns.namesrv.liveness.LivenessService;
+import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.ArrayList;
@@ -46,6 +47,16 @@ public final class RecordedActivity implements BrokerActivity {
     public void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe probe) {
         opened.add(new Opened(broker, epoch, connection));
         service.opened(broker, epoch, connection, probe);
+    }
+
+    @Override
+    public void registeredOn(BrokerIdentity broker, long connection, ChannelProbe probe) {
+        service.registeredOn(broker, connection, probe);
+    }
+
+    @Override
+    public boolean hasRegisteredOn(BrokerIdentity broker, long connection) {
+        return service.hasRegisteredOn(broker, connection);
     }
 
     @Override

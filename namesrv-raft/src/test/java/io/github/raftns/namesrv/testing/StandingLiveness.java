@@ -4,10 +4,12 @@ import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.liveness.LeaderLiveness;
+import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -24,5 +26,10 @@ public final class StandingLiveness implements LeaderLiveness {
     @Override
     public CompletionStage<Outcome> confirm(BrokerKey broker, Epoch epoch) {
         return CompletableFuture.completedStage(new Outcome.Unchanged(new LogIndex(77)));
+    }
+
+    @Override
+    public CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, boolean suspected) {
+        return CompletableFuture.completedStage(Optional.of(suspected));
     }
 }

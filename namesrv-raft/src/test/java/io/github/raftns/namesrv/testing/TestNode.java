@@ -22,6 +22,7 @@ import io.github.raftns.namesrv.liveness.LivenessService;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.node.ViewBrokerDirectory;
 import io.github.raftns.namesrv.read.StateAudit;
+import io.github.raftns.namesrv.registration.DeletionHolds;
 import io.github.raftns.namesrv.request.ClusterAdministration;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.NodeInfo;
@@ -108,7 +109,11 @@ public final class TestNode {
                 log.window().view(),
                 new WatchManager.Ports(time, time, isolation::isIsolated, () -> {}, metrics),
                 WatchLimits.DEFAULT);
-        log.follow(watches::applied);
+        DeletionHolds deletions = new DeletionHolds(time);
+        log.follow((before, changes, after) -> {
+            deletions.applied(changes);
+            watches.applied(before, changes, after);
+        });
         controller = new Controller(
                 new Controller.Ports(log.window(), leadership, log, barrier, liveness, time, time, workers, metrics),
                 ControllerLimits.DEFAULT);
@@ -132,6 +137,7 @@ public final class TestNode {
                 eventLoopLag,
                 audit,
                 watches,
+                deletions,
                 new RegistrationBodyDecoder(BodyLimits.defaults()),
                 new AdmissionController(admissionLimits, metrics),
                 time,

@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.namesrv.wire.PeerMessages;
+import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.Term;
 
 /**
@@ -18,9 +19,13 @@ final class LivenessQueryCodec {
                 .setFrom(query.from().value())
                 .setTerm(query.term().number());
         for (LivenessQuery.Suspect suspect : query.suspects()) {
-            message.addSuspect(PeerMessages.LivenessQuery.Suspect.newBuilder()
+            PeerMessages.LivenessQuery.Suspect.Builder wire = PeerMessages.LivenessQuery.Suspect.newBuilder()
                     .setRegistration(new PeerRegistration(suspect.broker(), suspect.epoch()).message())
-                    .setDial(suspect.dial()));
+                    .setDial(suspect.dial());
+            if (suspect.formerProcessAt() != null) {
+                wire.setFormerProcessAt(suspect.formerProcessAt().value());
+            }
+            message.addSuspect(wire);
         }
         return message.build().toByteArray();
     }
@@ -41,7 +46,11 @@ final class LivenessQueryCodec {
 
     private static LivenessQuery.Suspect suspect(PeerMessages.LivenessQuery.Suspect message) {
         PeerRegistration registration = PeerRegistration.of(message.getRegistration());
-        return new LivenessQuery.Suspect(registration.broker(), registration.epoch(), message.getDial());
+        return new LivenessQuery.Suspect(
+                registration.broker(),
+                registration.epoch(),
+                message.getDial(),
+                message.hasFormerProcessAt() ? new BrokerAddress(message.getFormerProcessAt()) : null);
     }
 
     static byte[] encode(LivenessReply reply) {

@@ -1,24 +1,24 @@
-package io.github.raftns.namesrv.request;
+package io.github.raftns.namesrv.controller;
 
+import io.github.raftns.namesrv.request.BrokerSender;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Counts each broker's requests of one kind that are in flight, and defers actions until they have finished.
  * Thread-safe. Deferred actions run outside the lock, on the thread that finishes the last request.
  */
-public final class InFlightRequests {
+final class InFlightRequests {
     private final Map<BrokerSender, Requests> requests = new HashMap<>(); // guarded by this
 
     /** Records the start of a request. {@link #ends} must follow in all cases. */
-    public synchronized void begins(BrokerSender broker) {
+    synchronized void begins(BrokerSender broker) {
         requests.computeIfAbsent(broker, any -> new Requests()).count++;
     }
 
-    public void ends(BrokerSender broker) {
+    void ends(BrokerSender broker) {
         List<Runnable> released = List.of();
         synchronized (this) {
             Requests pending = requests.get(broker);
@@ -31,24 +31,15 @@ public final class InFlightRequests {
         released.forEach(Runnable::run);
     }
 
-    /** Returns the brokers that have requests in flight. */
-    synchronized Set<BrokerSender> senders() {
-        return Set.copyOf(requests.keySet());
-    }
-
-    public synchronized boolean any(BrokerSender broker) {
-        return requests.containsKey(broker);
-    }
-
     /** Runs the action once the broker has no request in flight, which may be at once. */
-    public void after(BrokerSender broker, Runnable action) {
+    void after(BrokerSender broker, Runnable action) {
         if (!deferIfAny(broker, action)) {
             action.run();
         }
     }
 
     /** Defers the action if the broker has requests in flight. Otherwise returns false and does not run it. */
-    public synchronized boolean deferIfAny(BrokerSender broker, Runnable action) {
+    synchronized boolean deferIfAny(BrokerSender broker, Runnable action) {
         Requests pending = requests.get(broker);
         if (pending == null) {
             return false;

@@ -1,22 +1,19 @@
 package io.github.raftns.namesrv.registration;
 
+import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegistrationHash;
-import io.github.raftns.namesrv.controller.ControllerLimits;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
-import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.time.MonotonicClock;
-import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -33,16 +30,12 @@ import java.util.concurrent.RejectedExecutionException;
  *    |                |
  *    '-- differs -- this node catches up and diffs again ---- no difference ---> Unchanged
  *
- * large diff, or the base changed at every attempt: send the whole table ---> the leader's outcome
+ * large diff, new process, or the base always changed: send the whole table ---> the leader's outcome
  * </pre>
- *
- * <p>The small diffs of one broker are sent one at a time, and each is recomputed at the head of the queue, because the
- * leader can accept only one of several diffs with the same base. They keep their order unless one has waited for half
- * of its timeout. If the broker's queue is full, the outcome is {@link Outcome.Overloaded}.
  *
  * <p>Thread-safe. Diffs are computed on workers.
  */
-public final class BrokerWriteQueue {
+public final class RegistrationSubmitter {
     private static final int MAX_DIFF_ATTEMPTS = 3;
 
     /** The least time that a late request still gets. Brokers wait this much longer than the registration timeout. */
@@ -51,16 +44,13 @@ public final class BrokerWriteQueue {
     private final RouteViewHolder views;
     private final WriteSubmitter submitter;
     private final MonotonicClock clock;
-    private final Timers timers;
     private final Executor workers;
-    private final PerBrokerQueue queues = new PerBrokerQueue(ControllerLimits.DEFAULT.waitingPerBroker());
 
-    public BrokerWriteQueue(
-            RouteViewHolder views, WriteSubmitter submitter, MonotonicClock clock, Timers timers, Executor workers) {
+    public RegistrationSubmitter(
+            RouteViewHolder views, WriteSubmitter submitter, MonotonicClock clock, Executor workers) {
         this.views = views;
         this.submitter = submitter;
         this.clock = clock;
-        this.timers = timers;
         this.workers = workers;
     }
 
@@ -89,6 +79,9 @@ public final class BrokerWriteQueue {
         /** Returns the hash by which other nodes may offer this registration to the leader, or null if it has none. */
         RegistrationHash hash();
 
+        /** Returns what the leader must know of its arrival. */
+        Arrival arrival();
+
         /** Returns false once the broker has disconnected or unregistered, so that the write is not retried. */
         boolean isWanted();
 
@@ -112,40 +105,27 @@ public final class BrokerWriteQueue {
         long hold = submitter.limits().registrationTimeout().toNanos();
         long left = Math.min(hold, write.deadlineNanos() - now);
         long deadline = now + Math.max(left, MIN_TIMEOUT.toNanos());
-        TimedWrite timed = new TimedWrite(write, deadline);
-        BrokerSender broker = BrokerSender.of(write.changes().broker());
-        boolean queued = difference.isSmall() || queues.any(broker); // a whole table must not overtake queued diffs
-        CompletionStage<Outcome> outcome = queued ? enqueue(broker, timed, difference) : send(timed, difference, 1);
-        return outcome.exceptionally(BrokerWriteQueue::overloaded);
-    }
-
-    private CompletionStage<Outcome> enqueue(BrokerSender broker, TimedWrite timed, RegistrationDifference difference) {
-        Optional<CompletableFuture<Void>> entered = queues.enter(broker);
-        if (entered.isEmpty()) {
-            return CompletableFuture.completedStage(new Outcome.Overloaded("changes of one broker"));
-        }
-        CompletableFuture<Void> slot = entered.get();
-        CompletionStage<Outcome> outcome =
-                slot.isDone() ? slot.thenCompose(now -> send(timed, difference, 1)) : diffWhenFirst(slot, timed);
-        return outcome.whenComplete((result, fault) -> queues.leave(broker, slot));
-    }
-
-    /** Waits for at most half of the time left. In a growing queue, every write would otherwise start too late. */
-    private CompletionStage<Outcome> diffWhenFirst(CompletableFuture<Void> slot, TimedWrite timed) {
-        Timers.Timer timer = timers.after(timeLeft(timed).dividedBy(2), () -> slot.complete(null));
-        return slot.thenRun(timer::cancel).thenComposeAsync(now -> diffAndSend(timed, 1), workers);
+        return send(new TimedWrite(write, deadline), difference, 1).exceptionally(RegistrationSubmitter::overloaded);
     }
 
     /** @param attempt 1 at first, and one more each time the diff's base turned out to be outdated */
     private CompletionStage<Outcome> send(TimedWrite timed, RegistrationDifference difference, int attempt) {
         Write write = timed.write();
         if (attempt > MAX_DIFF_ATTEMPTS || !difference.isSmall()) {
-            return submitToLeader(timed, new ControllerRequest.Register(write.whole(), null, write.hash()));
+            return submitToLeader(
+                    timed, new ControllerRequest.Register(write.whole(), null, write.hash(), write.arrival()));
         }
-        return submitToLeader(timed, new ControllerRequest.Register(difference.of(write.changes()), difference.base()))
+        return submitToLeader(
+                        timed,
+                        new ControllerRequest.Register(
+                                difference.of(write.changes()), difference.base(), null, write.arrival()))
                 .thenCompose(outcome -> {
                     if (outcome instanceof Outcome.Applied applied) {
                         write.markApplied(applied.index());
+                    }
+                    if (RegistrationOffers.mustBeSent(outcome)) {
+                        return CompletableFuture.completedStage(outcome)
+                                .thenComposeAsync(refused -> send(timed, difference, MAX_DIFF_ATTEMPTS + 1), workers);
                     }
                     return isOutOfDate(outcome)
                             ? catchUpAndRetry(timed, attempt + 1)

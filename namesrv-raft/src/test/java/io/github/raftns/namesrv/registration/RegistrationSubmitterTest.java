@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests what a follower sends to the leader when a topic table has changed slightly. */
-class BrokerWriteQueueTest {
+class RegistrationSubmitterTest {
     private static final Brokers BROKER = broker("b").filters(FilterServers.of(List.of()));
     private static final Outcome MOVED = new Outcome.Refused(Refusal.BASE_MOVED, "moved");
 

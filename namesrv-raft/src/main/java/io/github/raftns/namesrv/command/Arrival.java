@@ -1,0 +1,20 @@
+package io.github.raftns.namesrv.command;
+
+import io.github.raftns.rpc.model.LogIndex;
+import java.util.Objects;
+
+/**
+ * Tells the leader what only the node that received a registration knows.
+ *
+ * @param newConnection whether no registration of this broker has been acknowledged on the connection yet
+ * @param nativeBroker whether the sender is the raftns client
+ * @param endedDeletions the topic deletions up to this index no longer held when the registration arrived
+ */
+public record Arrival(boolean newConnection, boolean nativeBroker, LogIndex endedDeletions) {
+    /** A stock broker on a connection that it has used before, with no deletion that has ended. */
+    public static final Arrival USUAL = new Arrival(false, false, LogIndex.NONE);
+
+    public Arrival {
+        Objects.requireNonNull(endedDeletions, "endedDeletions");
+    }
+}

@@ -1,0 +1,217 @@
+package io.github.raftns.namesrv.registration;
+
+import io.github.raftns.namesrv.command.Base;
+import io.github.raftns.namesrv.command.ClusterSetting;
+import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.DropTopics;
+import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.controller.EntrySplitter;
+import io.github.raftns.namesrv.controller.RegistrationDifference;
+import io.github.raftns.namesrv.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.request.HandlerLimits;
+import io.github.raftns.namesrv.view.GroupView;
+import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.namesrv.view.RouteViewHolder;
+import io.github.raftns.rpc.codec.RegistrationFingerprint;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicTable;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Removes the topics that a master's whole table omits. It does so once for a new process, whose broker name may still
+ * have topics of the former one, and always under {@code deleteTopicWithBrokerRegistration}. A slave's table never
+ * counts, because it is a copy that may lag.
+ *
+ * <p>A {@link TableRound} finds those topics. The state is local to this node, and losing it only delays the removal.
+ * Thread-safe; {@link BrokerRequestQueues} lets one registration of a broker in at a time.
+ */
+public final class OmittedTopics {
+    /** Named after the handler, so that all log events of a registration have one logger. */
+    private static final Logger LOG = LoggerFactory.getLogger(RegisterBrokerHandler.class);
+    /** The most bytes of topic names that one {@link DropTopics} log entry carries. */
+    private static final int DROP_BYTES = 256 << 10;
+
+    private static final int MASTERS_MAX = 4_096;
+
+    /** Holds what one registration epoch has sent on one connection. */
+    private static final class Master {
+        private final Epoch epoch;
+        private final long connection;
+        /** The registrations that were examined at {@link #revision}, and so need not be parsed again. */
+        private final Set<RegistrationFingerprint> examined = ConcurrentHashMap.newKeySet();
+
+        private volatile LogIndex revision = LogIndex.NONE;
+        private volatile TableRound round; // null between rounds
+
+        Master(Epoch epoch, long connection) {
+            this.epoch = epoch;
+            this.connection = connection;
+        }
+    }
+
+    private final RouteViewHolder views;
+    private final WriteSubmitter submitter;
+    private final Map<BrokerSender, Master> masters = new LinkedHashMap<>(16, 0.75f, true); // guarded by this
+
+    public OmittedTopics(RouteViewHolder views, WriteSubmitter submitter) {
+        this.views = views;
+        this.submitter = submitter;
+    }
+
+    /** Returns whether this broker's tables are examined for omitted topics. */
+    static boolean applies(RouteView view, BrokerIdentity broker) {
+        GroupView group = view.group(broker.name());
+        return group != null
+                && broker.id().isMaster()
+                && (group.row().hasFormerTopics()
+                        || view.configuration().settings().isOn(ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION));
+    }
+
+    /** Returns whether a registration must be parsed even though it is known to change nothing. */
+    boolean needsParsing(RouteView view, BrokerIdentity broker, RegistrationFingerprint fingerprint) {
+        if (!applies(view, broker)) {
+            return false;
+        }
+        Master master = find(broker);
+        return master == null
+                || master.round != null
+                || !master.revision.equals(RegistrationDifference.revision(view, broker.name()))
+                || !master.examined.contains(fingerprint);
+    }
+
+    /** Returns whether the broker should send its table again, which one that only queries its version would not. */
+    boolean awaitsTable(RouteView view, MemberRecord member) {
+        if (!applies(view, member.identity())) {
+            return false;
+        }
+        Master master = find(member.identity());
+        return master == null || !master.epoch.equals(member.epoch())
+                ? view.group(member.key().name()).row().hasFormerTopics()
+                : master.round != null;
+    }
+
+    /** Records that a registration of this broker was not examined, so that its topics do not count as omitted. */
+    synchronized void forget(BrokerIdentity broker) {
+        masters.remove(BrokerSender.of(broker));
+    }
+
+    /**
+     * Examines a registration that is applied, and removes the omitted topics if it completes a whole table. Runs on a
+     * worker. The stage completes when the removal has ended, with or without success.
+     */
+    CompletionStage<Void> examine(PendingRegistration pending, Registration registration) {
+        RouteView view = views.view();
+        BrokerIdentity broker = registration.broker();
+        MemberRecord member = view.member(broker.key());
+        if (member == null || !member.identity().equals(broker) || !applies(view, broker)) {
+            forget(broker);
+            return CompletableFuture.completedStage(null);
+        }
+        boolean hasFormerTopics = view.group(broker.name()).row().hasFormerTopics();
+        Master master = remember(member, pending, RegistrationDifference.revision(view, broker.name()));
+        Optional<List<TopicName>> omitted;
+        if (pending.context().header().marked()) {
+            omitted = hasFormerTopics ? ofNative(view, pending, registration) : Optional.empty();
+        } else if (!hasFormerTopics && hasStaticTopics(registration.table())) {
+            master.round = null; // as in stock, the setting does not apply to such a table
+            omitted = Optional.empty();
+        } else {
+            omitted = ofStock(view, master, registration);
+        }
+        return omitted.filter(topics -> hasFormerTopics || !topics.isEmpty())
+                .map(topics -> drop(view, broker, topics))
+                .orElseGet(() -> CompletableFuture.completedStage(null));
+    }
+
+    private static Optional<List<TopicName>> ofStock(RouteView view, Master master, Registration registration) {
+        TableRound round = master.round;
+        if (round != null) {
+            round.add(registration.table());
+        }
+        // What an earlier table still had may be missing from this one.
+        if (round == null || (round.hadSeveralWholeTables() && round.omitted().equals(Optional.of(List.of())))) {
+            round = TableRound.begin(view, registration).orElse(null);
+        }
+        boolean over = round != null && round.isOver();
+        master.round = over ? null : round;
+        return over ? round.omitted() : Optional.empty();
+    }
+
+    /** The raftns client creates a registration with its whole table, or with no topic if the table is large. */
+    private static Optional<List<TopicName>> ofNative(
+            RouteView view, PendingRegistration pending, Registration registration) {
+        if (pending.context().namedEpoch() != null
+                || registration.table().topics().isEmpty()) {
+            return Optional.empty();
+        }
+        Set<TopicName> omitted =
+                new TreeSet<>(view.topicsOf(registration.broker().name()));
+        registration.table().topics().forEach(topic -> omitted.remove(topic.name()));
+        return Optional.of(List.copyOf(omitted));
+    }
+
+    private static boolean hasStaticTopics(TopicTable table) {
+        return table.topics().stream().anyMatch(topic -> topic.mapping() != null);
+    }
+
+    /** Topics that do not fit one entry, or whose removal loses a race with another change, go after the next round. */
+    private CompletionStage<Void> drop(RouteView view, BrokerIdentity broker, List<TopicName> omitted) {
+        List<TopicName> first = omitted.subList(0, EntrySplitter.namesFitting(omitted, DROP_BYTES));
+        Base base = RegistrationDifference.base(view, broker.key());
+        DropTopics command = new DropTopics(broker.key(), base, first, first.size() == omitted.size());
+        return submitter
+                .submit(
+                        new ControllerRequest.Direct(command),
+                        submitter.limits().adminTimeout())
+                .thenAccept(outcome -> {
+                    forget(broker);
+                    if (!first.isEmpty()) {
+                        LOG.info(
+                                "event=topics-dropped broker={} topics={} of={} outcome={}",
+                                broker,
+                                first.size(),
+                                omitted.size(),
+                                outcome);
+                    }
+                });
+    }
+
+    private synchronized Master find(BrokerIdentity broker) {
+        return masters.get(BrokerSender.of(broker));
+    }
+
+    /** A round does not span connections, because requests may be lost between them. */
+    private synchronized Master remember(MemberRecord member, PendingRegistration pending, LogIndex revision) {
+        BrokerSender sender = BrokerSender.of(member.identity());
+        long connection = pending.context().peer().connectionId();
+        Master master = masters.get(sender);
+        if (master == null || !master.epoch.equals(member.epoch()) || master.connection != connection) {
+            master = new Master(member.epoch(), connection);
+            masters.put(sender, master);
+            if (masters.size() > MASTERS_MAX) {
+                masters.remove(masters.keySet().iterator().next());
+            }
+        }
+        if (!master.revision.equals(revision) || master.examined.size() > HandlerLimits.CHUNKS_MAX) {
+            master.examined.clear();
+            master.revision = revision;
+        }
+        master.examined.add(pending.fingerprint());
+        return master;
+    }
+}

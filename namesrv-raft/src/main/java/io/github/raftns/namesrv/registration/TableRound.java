@@ -1,0 +1,98 @@
+package io.github.raftns.namesrv.registration;
+
+import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicTable;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Follows the registrations of a stock master until they add up to its whole topic table, and finds the topics that
+ * the table omits. A request does not say whether it is a whole table, a chunk or an update of some topics.
+ *
+ * <p>Every broker has some <em>own topics</em>: those named after it and its cluster, and two system topics. It sends
+ * each of them once with every whole table, split or not. So a round begins with an own topic and is over when that
+ * comes again. If chunks came in between, it takes one more time, since the broker may cut them differently. Used by
+ * one thread at a time.
+ */
+final class TableRound {
+    private static final List<String> SYSTEM_TOPICS = List.of("SELF_TEST_TOPIC", "OFFSET_MOVED_EVENT");
+
+    private final List<String> namedTopics;
+    private final TopicName first;
+    private final Set<TopicName> unreported;
+    private final Set<String> ownReported = new HashSet<>();
+    private int tables; // those that held the first own topic
+    private boolean inChunks;
+
+    private TableRound(BrokerIdentity broker, TopicName first, Set<TopicName> unreported) {
+        this.namedTopics = namedTopics(broker);
+        this.first = first;
+        this.unreported = unreported;
+    }
+
+    /** Begins a round with this registration, or returns empty if it cannot be the start of one. */
+    static Optional<TableRound> begin(RouteView view, Registration registration) {
+        BrokerIdentity broker = registration.broker();
+        TopicTable table = registration.table();
+        List<String> named = namedTopics(broker);
+        return table.topics().stream()
+                .map(ReportedTopic::name)
+                .filter(topic -> table.topics().size() > 1 && isOwn(named, topic))
+                .findFirst()
+                .map(first -> {
+                    // Listing a name's topics walks those of all names, so avoid that in the usual case.
+                    List<TopicName> held =
+                            view.hasOnly(broker.name(), table) ? List.of() : view.topicsOf(broker.name());
+                    TableRound round = new TableRound(broker, first, new TreeSet<>(held));
+                    round.add(table);
+                    return round;
+                });
+    }
+
+    void add(TopicTable table) {
+        boolean hasFirst = false;
+        for (ReportedTopic topic : table.topics()) {
+            unreported.remove(topic.name());
+            hasFirst |= topic.name().equals(first);
+            if (isOwn(namedTopics, topic.name())) {
+                ownReported.add(topic.name().value());
+            }
+        }
+        if (table.topics().size() > 1) {
+            tables += hasFirst ? 1 : 0;
+            inChunks |= !hasFirst;
+        }
+    }
+
+    /** Returns whether more registrations could not change the result. */
+    boolean isOver() {
+        return unreported.isEmpty() || tables >= (inChunks ? 3 : 2);
+    }
+
+    /** Returns whether the round consisted of several tables, none of them a chunk. */
+    boolean hadSeveralWholeTables() {
+        return tables > 1 && !inChunks;
+    }
+
+    /** Returns the omitted topics of a round that is over, sorted, or empty if it has shown no whole table. */
+    Optional<List<TopicName>> omitted() {
+        boolean whole =
+                unreported.isEmpty() || ownReported.containsAll(namedTopics) || ownReported.containsAll(SYSTEM_TOPICS);
+        return whole ? Optional.of(List.copyOf(unreported)) : Optional.empty();
+    }
+
+    private static List<String> namedTopics(BrokerIdentity broker) {
+        return List.of(broker.name().value(), broker.cluster().value());
+    }
+
+    private static boolean isOwn(List<String> namedTopics, TopicName topic) {
+        return namedTopics.contains(topic.value()) || SYSTEM_TOPICS.contains(topic.value());
+    }
+}
