@@ -57,6 +57,7 @@ public final class OmittedTopics {
 
         private volatile LogIndex revision = LogIndex.NONE;
         private volatile TableRound round; // null between rounds
+        private volatile boolean splitsTable;
 
         Master(Epoch epoch, long connection) {
             this.epoch = epoch;
@@ -100,14 +101,18 @@ public final class OmittedTopics {
             return false;
         }
         Master master = find(member.identity());
-        return master == null || !master.epoch.equals(member.epoch())
+        return master == null || !master.epoch.equals(member.epoch()) || master.examined.isEmpty()
                 ? view.group(member.key().name()).row().hasFormerTopics()
                 : master.round != null;
     }
 
     /** Records that a registration of this broker was not examined, so that its topics do not count as omitted. */
-    synchronized void forget(BrokerIdentity broker) {
-        masters.remove(BrokerSender.of(broker));
+    void forget(BrokerIdentity broker) {
+        Master master = find(broker);
+        if (master != null) {
+            master.round = null;
+            master.examined.clear();
+        }
     }
 
     /**
@@ -144,12 +149,16 @@ public final class OmittedTopics {
             round.add(registration.table());
         }
         // What an earlier table still had may be missing from this one.
-        if (round == null || (round.hadSeveralWholeTables() && round.omitted().equals(Optional.of(List.of())))) {
+        if (round == null || round.foundNothingInSeveralTables()) {
             round = TableRound.begin(view, registration).orElse(null);
         }
-        boolean over = round != null && round.isOver();
-        master.round = over ? null : round;
-        return over ? round.omitted() : Optional.empty();
+        if (round == null || !round.isOver()) {
+            master.round = round;
+            return Optional.empty();
+        }
+        master.round = null;
+        master.splitsTable = round.splitsTable(master.splitsTable);
+        return round.omitted(master.splitsTable);
     }
 
     /** The raftns client creates a registration with its whole table, or with no topic if the table is large. */

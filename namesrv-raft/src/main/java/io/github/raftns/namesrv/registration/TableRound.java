@@ -18,8 +18,9 @@ import java.util.TreeSet;
  *
  * <p>Every broker has some <em>own topics</em>: those named after it and its cluster, and two system topics. It sends
  * each of them once with every whole table, split or not. So a round begins with an own topic and is over when that
- * comes again. If chunks came in between, it takes one more time, since the broker may cut them differently. Used by
- * one thread at a time.
+ * comes again. If chunks came in between, it takes one more time, since the broker may cut them differently. A round
+ * without chunks proves nothing about a broker that is known to send them, because they may have been lost. Used by one
+ * thread at a time.
  */
 final class TableRound {
     private static final List<String> SYSTEM_TOPICS = List.of("SELF_TEST_TOPIC", "OFFSET_MOVED_EVENT");
@@ -58,6 +59,7 @@ final class TableRound {
 
     void add(TopicTable table) {
         boolean hasFirst = false;
+        int before = unreported.size();
         for (ReportedTopic topic : table.topics()) {
             unreported.remove(topic.name());
             hasFirst |= topic.name().equals(first);
@@ -65,10 +67,14 @@ final class TableRound {
                 ownReported.add(topic.name().value());
             }
         }
-        if (table.topics().size() > 1) {
-            tables += hasFirst ? 1 : 0;
-            inChunks |= !hasFirst;
-        }
+        tables += hasFirst && table.topics().size() > 1 ? 1 : 0;
+        // An update names only topics that are new or were in the table before it.
+        inChunks |= !hasFirst && unreported.size() < before;
+    }
+
+    /** Returns whether the broker is known to split its table, given what was known before this round. */
+    boolean splitsTable(boolean before) {
+        return inChunks || (before && !unreported.isEmpty());
     }
 
     /** Returns whether more registrations could not change the result. */
@@ -76,15 +82,15 @@ final class TableRound {
         return unreported.isEmpty() || tables >= (inChunks ? 3 : 2);
     }
 
-    /** Returns whether the round consisted of several tables, none of them a chunk. */
-    boolean hadSeveralWholeTables() {
-        return tables > 1 && !inChunks;
+    /** Returns whether several tables, none of them a chunk, have together reported every topic. */
+    boolean foundNothingInSeveralTables() {
+        return tables > 1 && !inChunks && unreported.isEmpty();
     }
 
     /** Returns the omitted topics of a round that is over, sorted, or empty if it has shown no whole table. */
-    Optional<List<TopicName>> omitted() {
-        boolean whole =
-                unreported.isEmpty() || ownReported.containsAll(namedTopics) || ownReported.containsAll(SYSTEM_TOPICS);
+    Optional<List<TopicName>> omitted(boolean splitsTable) {
+        boolean hasOwnTopics = ownReported.containsAll(namedTopics) || ownReported.containsAll(SYSTEM_TOPICS);
+        boolean whole = unreported.isEmpty() || (hasOwnTopics && inChunks == splitsTable);
         return whole ? Optional.of(List.copyOf(unreported)) : Optional.empty();
     }
 

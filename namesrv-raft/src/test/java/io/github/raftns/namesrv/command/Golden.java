@@ -94,6 +94,18 @@ final class Golden {
         SortedMap<String, Command> commands = new TreeMap<>();
         commands.put("command-1-register-broker-full", fullRegistration());
         commands.put("command-1-register-broker-plain", plainRegistration());
+        commands.put(
+                "command-2-register-broker-new-process",
+                new RegisterBroker(
+                        plainRegistration().registration(),
+                        null,
+                        true,
+                        0,
+                        BrokerProcess.NEW_LACKING_TOPICS,
+                        new LogIndex(300)));
+        commands.put(
+                "command-2-drop-topics-complete",
+                new DropTopics(BROKER.key(), new Base(new Epoch(7), new LogIndex(300)), List.of(TOPIC), true));
         commands.put("command-1-unregister-broker", new UnregisterBroker(BROKER, new Epoch(7)));
         commands.put(
                 "command-1-expire-broker",
@@ -169,6 +181,12 @@ final class Golden {
                 new ControllerRequest.Update(fullRegistration().registration(), new Epoch(300)));
         requests.put("intent-1-direct", new ControllerRequest.Direct(new UnregisterBroker(BROKER, new Epoch(7))));
         requests.put("intent-1-direct-put-kv", new ControllerRequest.Direct(new PutKv(ORDER, new KvValue(""))));
+        requests.put(
+                "intent-2-register-arrival",
+                new ControllerRequest.Register(
+                        plainRegistration().registration(), null, null, new Arrival(true, false, new LogIndex(300))));
+        requests.put(
+                "intent-2-confirm-new-connection", new ControllerRequest.Confirm(BROKER.key(), new Epoch(7), true));
         requests.put(
                 "intent-1-worded",
                 new ControllerRequest.Register(

@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.wire.OutcomeWire;
 import io.github.raftns.namesrv.wire.ValueWire;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.WriteNumber;
 import java.nio.ByteBuffer;
@@ -356,6 +357,9 @@ class StrictDecodingTest {
 
     private static final List<String> OPTIONAL = List.of(
             "register_broker.base",
+            "register_broker.new_process",
+            "register_broker.ended_deletions",
+            "drop_topics.complete",
             "register_broker.registration.ha_server_address",
             "register_broker.registration.zone",
             "register_broker.registration.filter_servers",
@@ -458,8 +462,9 @@ class StrictDecodingTest {
 
     @Test
     void theMutationsReachTheDeepestMessage() throws InvalidProtocolBufferException {
-        CommandWire.CommandEnvelope whole =
-                CommandWire.CommandEnvelope.parseFrom(CommandCodec.encode(Golden.fullRegistration()));
+        RegisterBroker full = Golden.fullRegistration();
+        CommandWire.CommandEnvelope whole = CommandWire.CommandEnvelope.parseFrom(CommandCodec.encode(
+                new RegisterBroker(full.registration(), full.base(), true, 0, BrokerProcess.NEW, new LogIndex(3))));
         assertThat(Mutation.eachFieldTakenAway(whole))
                 .extracting(Mutation::path)
                 .contains("register_broker.registration.topics.settings.mapping.total_queues")

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.ChangePermission;
 import io.github.raftns.namesrv.command.ChangeSettings;
 import io.github.raftns.namesrv.command.ClusterSetting;
@@ -26,10 +27,12 @@ import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
 import io.github.raftns.namesrv.testing.StandingLiveness;
+import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.FilterServers;
+import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -96,10 +99,11 @@ class DifferenceMatchesStateMachineTest {
         Controller inParts = newController(new ControllerLimits(10, 10, 150, Duration.ofSeconds(1)), byDifferences);
         for (int step = 0; step < 25; step++) {
             Brokers broker = random(random);
+            RegisterBroker whole = whole(broker);
             Outcome outcome = inParts.handle(new ControllerRequest.Register(broker.registration()))
                     .toCompletableFuture()
                     .join();
-            byTables.append(new RegisterBroker(broker.registration(), null, true, TIME));
+            byTables.append(whole);
             assertThat(outcome.isSuccess() || outcome instanceof Outcome.Refused)
                     .isTrue();
             assertThat(withoutIndexes(byDifferences))
@@ -114,7 +118,7 @@ class DifferenceMatchesStateMachineTest {
                 RegistrationDifference.between(byTables.window().view(), broker.registration());
         boolean none = difference.isEmpty();
         var rowsBefore = byTables.rows();
-        Outcome machines = byTables.append(new RegisterBroker(broker.registration(), null, true, TIME));
+        Outcome machines = byTables.append(whole(broker));
         assertThat(byTables.rows().equals(rowsBefore) || !none)
                 .as("what is no difference changes no row: %s", broker)
                 .isTrue();
@@ -138,6 +142,22 @@ class DifferenceMatchesStateMachineTest {
             byDifferences.append(new MarkState());
         }
         assertThat(byDifferences.entries()).hasSameSizeAs(byTables.entries());
+    }
+
+    /** Returns the entry with the whole table, and with the leader's decision on whether the process is new. */
+    private RegisterBroker whole(Brokers broker) {
+        RouteView view = byTables.window().view();
+        Registration registration = broker.registration();
+        if (NewProcessRule.of(view, registration, Arrival.USUAL) != NewProcessRule.Result.NEW) {
+            return new RegisterBroker(registration, null, true, TIME);
+        }
+        return new RegisterBroker(
+                registration,
+                null,
+                true,
+                TIME,
+                NewProcessRule.newProcess(view, registration),
+                view.at().index());
     }
 
     private Command direct(Random random) {

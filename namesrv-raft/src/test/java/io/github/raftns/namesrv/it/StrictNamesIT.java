@@ -1,10 +1,13 @@
 package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.wire.BrokerRow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -68,6 +71,28 @@ class StrictNamesIT {
         assertThat(holder.unregister(1).code()).isZero();
         assertThat(claimant.register(2).code()).as("the name is free").isZero();
         cluster.healAndVerify();
+    }
+
+    @Test
+    void aMemberOfTheGroupMayTakeTheMastersIdAndThatIsNoConflict() throws IOException {
+        Broker deposed = cluster.broker("twin").holds("Twin");
+        Broker elected =
+                cluster.broker("twin").at("elsewhere.example:10911").withId(2).holds("Twin");
+        beStrict();
+        assertThat(deposed.register(1).code()).isZero();
+        assertThat(elected.register(1).code()).isZero();
+
+        elected.withId(0);
+        deposed.withId(1);
+        for (int node : cluster.numbers()) {
+            assertThat(elected.register(node).code()).as("node %d", node).isZero();
+            assertThat(deposed.register(node).code()).as("node %d", node).isZero();
+        }
+
+        assertThat(cluster.ask(3, NodeConnection::brokers).getBrokersList())
+                .extracting(BrokerRow::getId, BrokerRow::getAddress)
+                .containsExactly(tuple(0L, "elsewhere.example:10911"), tuple(1L, "twin.example:10911"));
+        assertThat(cluster.numbers()).allMatch(node -> cluster.counter(node, series("taken_over")) == 0);
     }
 
     @Test

@@ -67,6 +67,10 @@ class RowGoldenTest {
                 "row-1-group",
                 new RouteChange.GroupPut(new GroupRecord(BROKER, new ClusterName("c"), new LogIndex(300), null)));
         rows.put(
+                "row-2-group-former-master",
+                new RouteChange.GroupPut(
+                        new GroupRecord(BROKER, new ClusterName("c"), new LogIndex(300), null, true, true)));
+        rows.put(
                 "row-1-member-full",
                 new RouteChange.MemberPut(new MemberRecord(
                         SmallWorld.key("broker-a", 0),

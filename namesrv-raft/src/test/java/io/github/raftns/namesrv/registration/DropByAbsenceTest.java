@@ -13,6 +13,7 @@ import io.github.raftns.namesrv.command.PutTopic;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
+import io.github.raftns.rpc.message.QueryDataVersionRequest;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
@@ -44,8 +45,6 @@ class DropByAbsenceTest {
     void theSecondArrivalOfAWholeTableDropsWhatItLacks() {
         registers(OLD, NEW);
         assertThat(has("gone")).isTrue();
-        node.register(NEW); // the first one whose comparison found nothing else to do
-        assertThat(has("gone")).isTrue();
 
         assertThat(node.register(NEW).answer().code()).isZero();
 
@@ -55,7 +54,8 @@ class DropByAbsenceTest {
                 .isEqualTo(new DropTopics(
                         new BrokerKey(B, BrokerId.MASTER),
                         new Base(new Epoch(2), new LogIndex(3)),
-                        List.of(new TopicName("gone"))));
+                        List.of(new TopicName("gone")),
+                        true));
         registers(NEW, NEW, NEW);
         assertThat(node.log.entries()).hasSize(4);
     }
@@ -159,7 +159,7 @@ class DropByAbsenceTest {
     void twoArrivalsByTwoConnectionsProveNothing() {
         registers(OLD, NEW);
         for (int connection = 0; connection < 4; connection++) {
-            node.ask(TestNode.request(NEW, 0), new TestPeer());
+            node.ask(TestNode.request(NEW, 0), new TestPeer(2 + connection));
         }
         assertThat(has("gone")).isTrue();
 
@@ -169,7 +169,7 @@ class DropByAbsenceTest {
 
     @Test
     void aTopicPutBetweenTheTwoArrivalsStays() {
-        registers(OLD, NEW, NEW);
+        registers(OLD, NEW);
         node.log.append(new PutTopic(
                 new TopicName("fresh"),
                 new TreeMap<>(Map.of(B, Brokers.topic("fresh", 4).config()))));
@@ -177,12 +177,12 @@ class DropByAbsenceTest {
         registers(NEW); // sent before the topic was made
 
         assertThat(has("fresh")).isTrue();
-        assertThat(has("gone")).isTrue();
+        assertThat(has("gone")).isFalse();
     }
 
     @Test
     void aChangeThatOvertakesTheDropHasItRefusedAndTheRenewalIsAnswered() {
-        registers(OLD, NEW, NEW);
+        registers(OLD, NEW);
         node.log.goesBeforeNext(new PutTopic(
                 new TopicName("fresh"),
                 new TreeMap<>(Map.of(B, Brokers.topic("fresh", 4).config()))));
@@ -232,10 +232,8 @@ class DropByAbsenceTest {
     @Test
     void aNodeWithoutMemoryForTheProofAnswersTheRenewalAndProvesLater() {
         TestNode small = new TestNode(new AdmissionLimits(1, 1 << 20, 1 << 20, 1, 1, 1, 1));
+        List.of(OLD, NEW, NEW).forEach(small::register);
         small.log.append(DROP_ON);
-        for (Brokers each : List.of(OLD, NEW, NEW)) {
-            small.register(each);
-        }
         small.workers.hold();
         small.register(broker("other")); // takes the only permit
 
@@ -243,8 +241,49 @@ class DropByAbsenceTest {
         assertThat(small.log.window().view().group(B).topicCount()).isEqualTo(4);
 
         small.workers.release();
-        assertThat(small.register(NEW).answer().code()).isZero();
+        List.of(NEW, NEW).forEach(small::register);
         assertThat(small.log.window().view().group(B).topicCount()).isEqualTo(3);
+    }
+
+    @Test
+    void aTableThatChangesEveryTimeStillDropsWhatItLacks() {
+        registers(OLD, NEW, NEW.versioned(3).with("b", "c1", "kept", "fresh"));
+
+        assertThat(has("gone")).isFalse();
+        assertThat(topics()).isEqualTo(4);
+    }
+
+    @Test
+    void aTopicThatGoesWhileAnotherComesBackIsDroppedToo() {
+        registers(OLD, NEW);
+        Brokers swapped = NEW.versioned(3).with("b", "c1", "gone");
+
+        registers(swapped, swapped);
+
+        assertThat(has("kept")).isFalse();
+        assertThat(has("gone")).isTrue();
+    }
+
+    @Test
+    void theSystemTopicsStandInForTheBrokersAndTheClustersName() {
+        Brokers unnamed = NEW.with("SELF_TEST_TOPIC", "OFFSET_MOVED_EVENT", "kept");
+
+        registers(OLD, unnamed, unnamed);
+
+        assertThat(has("gone")).isFalse();
+        assertThat(has("kept")).isTrue();
+    }
+
+    @Test
+    void aBrokerThatOnlyQueriesItsVersionIsAskedForItsTableUntilTheTopicHasGone() {
+        QueryDataVersionRequest query = new QueryDataVersionRequest(NEW.identity(), NEW.version());
+        registers(OLD, NEW);
+        assertThat(node.ask(query).answer().extFields()).containsEntry("changed", "true");
+
+        registers(NEW);
+
+        assertThat(has("gone")).isFalse();
+        assertThat(node.ask(query).answer().extFields()).containsEntry("changed", "false");
     }
 
     private static ChangeSettings turned(boolean on) {

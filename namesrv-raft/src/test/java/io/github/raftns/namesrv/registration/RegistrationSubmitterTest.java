@@ -9,7 +9,6 @@ import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegisterBroker;
-import io.github.raftns.namesrv.controller.ControllerLimits;
 import io.github.raftns.namesrv.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.Nodes;
@@ -20,7 +19,6 @@ import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.FilterServers;
 import io.github.raftns.rpc.model.LogIndex;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +42,7 @@ class RegistrationSubmitterTest {
     void follow() {
         append(known);
         node.leadership.publish(Nodes.follows(Nodes.N2, 1));
+        acknowledged();
     }
 
     @Test
@@ -58,7 +57,6 @@ class RegistrationSubmitterTest {
 
     @Test
     void whatAnotherNodeBroughtMeanwhileIsNotBroughtAgain() {
-        acknowledged();
         RecordedCall call = node.register(changed);
         append(changed);
         answer(0, MOVED);
@@ -128,7 +126,6 @@ class RegistrationSubmitterTest {
 
     @Test
     void aRepeatOfTheChangeInFlightIsAnsweredWithIt() {
-        acknowledged();
         node.register(changed);
         RecordedCall repeat = node.register(changed);
         assertThat(repeat.isAnswered()).isFalse();
@@ -140,15 +137,24 @@ class RegistrationSubmitterTest {
     }
 
     @Test
-    void noChangeWaitsForMoreThanHalfItsTimeout() {
+    void aChangeThatIsOverdueWhenItsTurnComesIsRefusedAndNotSent() {
         node.register(changed);
-        node.register(changedAgain);
+        RecordedCall second = node.register(changedAgain);
 
-        node.time.advance(
-                SubmitLimits.DEFAULT.registrationTimeout().dividedBy(2).minusMillis(1));
+        node.time.advance(SubmitLimits.DEFAULT.registrationTimeout());
+
+        assertThat(second.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         assertThat(forwardedRequests()).containsExactly(differing(1));
-        node.time.advance(Duration.ofMillis(1));
-        assertThat(forwardedRequests()).containsExactly(differing(1), bothChanges());
+    }
+
+    @Test
+    void aNewProcessIsSentWithItsWholeTableWhenTheLeaderAsksForIt() {
+        node.register(changed);
+
+        answer(0, new Outcome.Refused(Refusal.BODY_REQUIRED, "a new process"));
+
+        assertThat(forwardedRequests())
+                .containsExactly(differing(1), new ControllerRequest.Register(changed.registration()));
     }
 
     @Test
@@ -180,19 +186,9 @@ class RegistrationSubmitterTest {
     }
 
     @Test
-    void onceNoChangeIsInFlightWholeTablesWaitForNothing() {
-        node.register(changed);
-        answer(0, new Outcome.Overloaded("the controller"));
-        node.register(large());
-        node.register(large());
-
-        assertThat(forwardedRequests()).hasSize(3);
-    }
-
-    @Test
     void aBrokerWithTooManyChangesThatWaitIsToldSo() {
         node.register(changed);
-        List<RecordedCall> waiting = IntStream.range(0, ControllerLimits.DEFAULT.waitingPerBroker())
+        List<RecordedCall> waiting = IntStream.range(0, BrokerRequestQueues.LENGTH_MAX - 1)
                 .mapToObj(i -> node.register(changedAgain))
                 .toList();
         RecordedCall tooMany = node.register(changedAgain);

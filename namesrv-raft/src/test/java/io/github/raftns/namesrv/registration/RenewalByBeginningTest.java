@@ -53,7 +53,15 @@ class RenewalByBeginningTest {
     }
 
     @Test
-    void soIsOneOfWhichTooLittleIsKnown() {
+    void aRepeatDoesNotOvertakeAChangeBeforeIt() {
+        node.workers.hold();
+        node.register(endingWith("last-2"));
+
+        assertThat(beginning(BROKER).isAnswered()).isFalse();
+    }
+
+    @Test
+    void aRepeatOfWhichTooLittleIsKnownIsWaitedFor() {
         String body = TestNode.body(BROKER, stamp);
 
         assertThat(beginning(body, BEGINNING - 1, crc32(body), node.peer).isAnswered())

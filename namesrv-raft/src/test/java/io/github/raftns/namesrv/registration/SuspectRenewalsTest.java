@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.registration;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.Base;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.FenceBroker;
@@ -43,6 +44,7 @@ class SuspectRenewalsTest {
     private static final BrokerKey B = BROKER.identity().key();
     private static final ControllerRequest NOTHING_NEW =
             new ControllerRequest.Register(BROKER.with().registration(), new Base(new Epoch(1), new LogIndex(1)));
+    private static final Arrival FIRST = new Arrival(true, false, LogIndex.NONE);
     private static final Outcome STANDS = new Outcome.Unchanged(new LogIndex(1));
     private static final Outcome GONE = new Outcome.Refused(Refusal.STALE_EPOCH, "gone");
 
@@ -80,13 +82,15 @@ class SuspectRenewalsTest {
         RecordedCall call = register();
 
         assertThat(call.isAnswered()).isFalse();
-        assertThat(forwardedRequests()).containsExactly(NOTHING_NEW);
+        assertThat(forwardedRequests())
+                .containsExactly(new ControllerRequest.Register(
+                        BROKER.with().registration(), new Base(new Epoch(1), new LogIndex(1)), null, FIRST));
     }
 
     @Test
     void aConfirmedHeartbeatMakesItsConnectionKnownAsWell() {
         heartbeat(true);
-        assertThat(forwardedRequests()).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1)));
+        assertThat(forwardedRequests()).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1), true));
         leaderReplies(0).complete(STANDS);
         assertThat(node.activity.opened).containsExactly(new RecordedActivity.Opened(B, new Epoch(1), 1));
 
@@ -101,19 +105,20 @@ class SuspectRenewalsTest {
         acknowledged();
         node.activity.suspects.add(B);
 
-        assertThat(register().isAnswered()).isFalse();
         assertThat(version().isAnswered()).isFalse();
+        assertThat(register().isAnswered()).isFalse();
 
-        assertThat(forwardedRequests()).containsExactly(NOTHING_NEW, new ControllerRequest.Confirm(B, new Epoch(1)));
+        assertThat(forwardedRequests()).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1)), NOTHING_NEW);
     }
 
     @Test
     void everyRenewalIsSuspectWhileNoLeaderWasHeardForASecond() {
         acknowledged();
         node.leaderAgeMillis = 1_001;
-        assertThat(register().isAnswered()).isFalse();
         assertThat(version().isAnswered()).isFalse();
         assertThat(heartbeat(false).isAnswered()).isFalse();
+        assertThat(register().isAnswered()).isFalse();
+        leaderReplies(1).complete(STANDS);
 
         node.leaderAgeMillis = 1_000;
         assertThat(register().isAnswered()).isTrue();
@@ -280,10 +285,8 @@ class SuspectRenewalsTest {
         leaderReplies(0).complete(new Outcome.Applied(new LogIndex(2), 0));
 
         assertThat(unregister.answer().code()).isZero();
-        assertThat(forwardedRequests().subList(1, 3))
-                .containsExactlyInAnyOrder(
-                        new ControllerRequest.Register(BROKER.registration()),
-                        new ControllerRequest.Confirm(B, new Epoch(1)));
+        assertThat(forwardedRequests().subList(1, forwardedRequests().size()))
+                .containsExactly(new ControllerRequest.Register(BROKER.registration(), null, null, FIRST));
         assertThat(comesBack.isAnswered()).isFalse();
         assertThat(version.isAnswered()).isFalse();
     }

@@ -97,12 +97,13 @@ class UnregisterBrokerHandlerTest {
         RecordedCall late = node.register(broker("b"));
         RecordedCall unregister = unregister(broker("b"), node.peer);
         RecordedCall ofAnother = unregister(broker("b"), elsewhere);
-        assertThat(ofAnother.answer()).as("said on a connection without one").isEqualTo(SUCCESS);
+        assertThat(ofAnother.isAnswered()).isFalse();
         assertThat(unregister.isAnswered()).isFalse();
 
         node.workers.release();
 
         assertThat(late.answer().code()).as("not wanted any more").isNotZero();
+        assertThat(ofAnother.answer()).isEqualTo(SUCCESS);
         assertThat(unregister.answer()).isEqualTo(SUCCESS);
         assertThat(node.log.window().view().brokerCount()).isZero();
     }
@@ -166,13 +167,12 @@ class UnregisterBrokerHandlerTest {
         node.register(broker("b"));
         node.register(broker("b").with("t"));
         node.register(broker("a"));
-        node.workers.full(true);
-        assertThat(node.register(broker("b")).answer()).isEqualTo(OutcomeReply.overloaded());
-        node.workers.full(false);
+        RecordedCall unreadable = node.ask(TestNode.request(broker("b"), "{broken", 0));
         RecordedCall unregister = unregister(broker("b"), node.peer);
 
         node.workers.release();
 
+        assertThat(unreadable.answer().code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
         assertThat(unregister.answer()).isEqualTo(SUCCESS);
         assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
     }

@@ -1,0 +1,97 @@
+package io.github.raftns.namesrv.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.client.node.NodeConnection;
+import io.github.raftns.namesrv.testing.ListeningBroker;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.wire.BrokerTable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks, through three nodes and over sockets, what a broker's restart ends and what a node's failure does not. */
+@Timeout(120)
+class RestartedBrokerIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    /** Ordinal of RocketMQ 5.3.3. */
+    private static final int VERSION = 479;
+
+    @TempDir
+    Path directory;
+
+    private Cluster cluster;
+
+    @BeforeEach
+    void start() {
+        // A grace that outlasts the test, so that the broker is always back within it.
+        cluster = Cluster.start(directory, Map.of("raft.disconnectGrace", "60s", "raft.fenceAfter", "0s"));
+    }
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    @Test
+    void aWipeOutlastsANewLeaderAndALostConnectionAndEndsWithAKilledBrokersReturn() throws IOException {
+        Broker broker = cluster.broker("b").holds("b", "LabCluster", "Kept", "Former");
+        try (ListeningBroker port = new ListeningBroker()) {
+            port.answering(true);
+            broker.at(port.address());
+            registerEverywhere(broker);
+            wipe();
+
+            int former = cluster.leader();
+            cluster.stop(former);
+            cluster.start(former);
+            cluster.stabilise();
+            broker.disconnect(former);
+            registerEverywhere(broker);
+            assertThat(brokers().getMasksCount()).isEqualTo(1);
+            Cluster.await(PATIENCE).until(() -> brokers().getBrokers(0).getPathProven());
+        }
+        long epoch = brokers().getBrokers(0).getEpoch();
+        broker.close();
+        Cluster.await(PATIENCE).until(() -> brokers().getBrokers(0).getNotes().contains("refuses"));
+
+        // It comes back with a later data version, so only the probes show that it is new.
+        broker.holds("b", "LabCluster", "Kept");
+        registerEverywhere(broker);
+        assertThat(brokers().getMasksCount()).isZero();
+        assertThat(brokers().getBrokers(0).getEpoch()).isGreaterThan(epoch);
+        assertThat(cluster.knows(cluster.leader(), "Former")).isTrue();
+
+        registerEverywhere(broker);
+        cluster.stabilise();
+        assertThat(cluster.numbers()).allMatch(node -> cluster.knows(node, "Kept") && !cluster.knows(node, "Former"));
+        cluster.healAndVerify();
+    }
+
+    private void registerEverywhere(Broker broker) throws IOException {
+        for (int node : cluster.numbers()) {
+            IncomingResponse answer = broker.register(node);
+            assertThat(answer.code()).as(answer.remark()).isZero();
+        }
+    }
+
+    private void wipe() throws IOException {
+        try (StockConnection connection = new StockConnection(cluster.member(1).remoting())) {
+            IncomingResponse answer = connection.ask(
+                    RequestCode.WIPE_WRITE_PERMISSION, VERSION, new TreeMap<>(Map.of("brokerName", "b")), new byte[0]);
+            assertThat(answer.code()).as(answer.remark()).isZero();
+        }
+    }
+
+    private BrokerTable brokers() {
+        return cluster.ask(cluster.leader(), NodeConnection::brokers);
+    }
+}
