@@ -55,7 +55,7 @@ final class StockLabE2E {
             List<ChildProcess> commands = commandsPrintTheBroker(admin, broker, nameServers);
             aColdClientGetsTheRoute(lab, version, nameServers);
             aPausedNameServerIsSilentAndAResumedOneAnswers(nameServer, broker);
-            aRestartedNameServerKnowsNothingWhileTheBrokerIsSilent(lab, nameServer, broker);
+            aRestartedNameServerKnowsNothingWhileTheBrokerIsSilent(lab, version, nameServer, broker);
             // last, since every command idles for seconds between its last line and its end
             commands.add(created);
             for (ChildProcess command : commands) {
@@ -116,13 +116,12 @@ final class StockLabE2E {
 
     /** The control of the experiment with our nodes: where routes are in memory only, a restart loses them. */
     private static void aRestartedNameServerKnowsNothingWhileTheBrokerIsSilent(
-            Lab lab, StockNameServer nameServer, StockBroker broker) throws Exception {
+            Lab lab, RocketmqVersion version, StockNameServer nameServer, StockBroker broker) throws Exception {
         broker.process().pause();
         nameServer.process().kill();
         nameServer.process().restart();
         nameServer.awaitReady();
-        RouteAnswer answer = RouteProbe.ask(
-                lab, broker.spec().version(), nameServer.address().toString(), TOPIC);
+        RouteAnswer answer = RouteProbe.ask(lab, version, nameServer.address().toString(), TOPIC);
         assertThat(answer.found()).as(answer.toString()).isFalse();
         broker.process().resume();
         assertThat(nameServer.process().terminate(TRAFFIC_TIMEOUT)).isEqualTo(SIGTERM_EXIT);

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param flags for its JVM beside the lab's, which they override
  */
 public record BrokerSpec(
-        RocketmqVersion version,
+        StockRelease version,
         String cluster,
         String name,
         long id,
@@ -33,7 +33,7 @@ public record BrokerSpec(
     }
 
     /** A master without extra properties, in cluster {@code LabCluster}. */
-    public static BrokerSpec master(RocketmqVersion version, String name, String nameServers) {
+    public static BrokerSpec master(StockRelease version, String name, String nameServers) {
         return new BrokerSpec(version, "LabCluster", name, 0, nameServers, Map.of(), Map.of(), List.of());
     }
 

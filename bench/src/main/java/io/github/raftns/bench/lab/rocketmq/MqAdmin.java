@@ -17,16 +17,16 @@ public final class MqAdmin {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Lab lab;
-    private final RocketmqVersion version;
+    private final StockRelease version;
     private final List<String> moreFlags;
     private final Path home;
 
-    public MqAdmin(Lab lab, RocketmqVersion version) {
+    public MqAdmin(Lab lab, StockRelease version) {
         this(lab, version, List.of());
     }
 
     /** @param moreFlags of its JVM */
-    public MqAdmin(Lab lab, RocketmqVersion version, List<String> moreFlags) {
+    public MqAdmin(Lab lab, StockRelease version, List<String> moreFlags) {
         this.moreFlags = List.copyOf(moreFlags);
         this.lab = lab;
         this.version = version;

@@ -135,6 +135,9 @@ public final class StockBroker {
         properties.put("storePathCommitLog", store.resolve("commitlog").toString());
         properties.put("mappedFileSizeCommitLog", "16777216");
         properties.put("mappedFileSizeConsumeQueue", "600000");
+        // 4.3 spells these two keys differently
+        properties.put("mapedFileSizeCommitLog", "16777216");
+        properties.put("mapedFileSizeConsumeQueue", "600000");
         properties.put("maxHashSlotNum", "5000");
         properties.put("maxIndexNum", "20000");
         properties.put("timerWheelEnable", "false");
@@ -208,12 +211,17 @@ public final class StockBroker {
 
     /** How many lines its log files hold that match. */
     public long linesLogged(Pattern text) throws IOException {
-        long lines = 0;
+        return logged(text).size();
+    }
+
+    /** The lines of its log files that match. */
+    public List<String> logged(Pattern text) throws IOException {
+        List<String> lines = new ArrayList<>();
         try (Stream<Path> files = Files.walk(home.resolve("logs"))) {
             for (Path file :
                     files.filter(each -> each.toString().endsWith(".log")).toList()) {
                 try (Stream<String> all = Files.lines(file, StandardCharsets.ISO_8859_1)) {
-                    lines += all.filter(line -> text.matcher(line).find()).count();
+                    all.filter(text.asPredicate()).forEach(lines::add);
                 }
             }
         }

@@ -22,7 +22,7 @@ public final class StockHome {
 
     private StockHome() {}
 
-    public static List<String> flags(RocketmqVersion version, Path home, String heapMax) {
+    public static List<String> flags(StockRelease version, Path home, String heapMax) {
         List<String> flags = new ArrayList<>(version.jvmFlags());
         flags.add("-Xms32m");
         flags.add("-Xmx" + heapMax);
@@ -55,7 +55,7 @@ public final class StockHome {
      * For those that listen. A stock server makes itself a certificate when it starts, which takes longer than all the
      * rest of the start; {@code -Dtls.server.mode=permissive} behind these flags is its own default again.
      */
-    static List<String> serverFlags(RocketmqVersion version, Path home, String heapMax) {
+    static List<String> serverFlags(StockRelease version, Path home, String heapMax) {
         List<String> flags = flags(version, home, heapMax);
         flags.add("-Dtls.server.mode=disabled");
         return flags;
@@ -65,7 +65,7 @@ public final class StockHome {
         return Map.of("ROCKETMQ_HOME", home.toString());
     }
 
-    /** A directory for {@code ROCKETMQ_HOME} with which a broker of 4.9 logs all it has to say, below its user's home. */
+    /** A directory for {@code ROCKETMQ_HOME} with which a broker of 4.x logs all it has to say, below its user's home. */
     public static Path loggingBroker(Path directory) {
         try {
             Path conf = Files.createDirectories(directory.resolve("conf"));
@@ -76,7 +76,7 @@ public final class StockHome {
         }
     }
 
-    /** 4.9 reads its logging rules from these files and does not start without; empty ones keep it quiet. */
+    /** 4.x reads its logging rules from these files and does not start without; empty ones keep it quiet. */
     public static void addLogbackFiles(Path home) {
         try {
             Path conf = Files.createDirectories(home.resolve("conf"));
