@@ -35,11 +35,16 @@ final class MemberRemoveCommand implements Callable<Integer> {
                 .setRemoveMember(RemoveMember.newBuilder().setNodeId(id))
                 .build();
         AdminCaller.Outcome outcome;
+        boolean wasMember;
         try (AdminCaller caller = admin.open()) {
             // The members are read first, because the removed node may exit before it has sent any reply.
-            outcome = caller.call(request, new Removal(caller.nodes(), caller.members()));
+            ClusterSummary cluster = caller.members();
+            wasMember = cluster.getMembersList().stream()
+                    .anyMatch(member -> member.getNodeId().equals(id));
+            // The absence of an id that was never listed confirms nothing, so only a node's reply counts for it.
+            outcome = wasMember ? caller.call(request, new Removal(caller.nodes(), cluster)) : caller.call(request);
         }
-        boolean gone = outcome.repeated() && outcome.reply().getResult() == AdminResult.NO_SUCH_MEMBER;
+        boolean gone = wasMember && outcome.repeated() && outcome.reply().getResult() == AdminResult.NO_SUCH_MEMBER;
         Summaries.printDone(
                 admin.ns(),
                 gone

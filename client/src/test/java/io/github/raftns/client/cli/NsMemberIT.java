@@ -83,6 +83,32 @@ class NsMemberIT {
     }
 
     @Test
+    void removingAnUnknownMemberIsAnErrorAlsoAtALaterAttempt() {
+        cluster.node(1)
+                .replies(
+                        reply(AdminResult.DONE, ""),
+                        reply(AdminResult.UNAVAILABLE, "no leader"),
+                        reply(AdminResult.NO_SUCH_MEMBER, "no member 9"));
+
+        Ns ns = Ns.ask(List.of(cluster.node(1)), "member", "remove", "9");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.err()).contains("no member 9");
+    }
+
+    @Test
+    void theOtherMembersDoNotConfirmTheRemovalOfAnIdThatWasNeverListed() {
+        AdminReply members = reply(AdminResult.DONE, "");
+        FakeNode asked = cluster.node(3);
+        asked.admin = request -> request.hasListMembers() ? members : asked.exit();
+
+        Ns ns = Ns.ask(List.of(asked), "member", "remove", "9", "--wait", "1ms");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.out()).isEmpty();
+    }
+
+    @Test
     void aMemberThatIsGoneAfterAPendingReplyIsRemoved() {
         cluster.node(1)
                 .replies(
