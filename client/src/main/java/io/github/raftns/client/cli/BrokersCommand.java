@@ -27,6 +27,7 @@ final class BrokersCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CliFailure {
         Answer<BrokerTable> answer;
+        BrokerTable brokers;
         long now;
         try (Nodes nodes = ns.connect()) {
             Survey survey = Survey.take(nodes, ns.addresses());
@@ -41,12 +42,14 @@ final class BrokersCommand implements Callable<Integer> {
                 order.addAll(ns.addresses());
             }
             answer = FirstAnswer.of(ns, nodes, order, NodeConnection::brokers);
+            List<HostPort> others = new ArrayList<>(survey.addresses());
+            others.remove(answer.address());
+            brokers = BrokerSkippedTopics.merge(answer.value(), nodes.askAll(others, NodeConnection::brokers));
             now = nodes.wallMillis();
             if (leader.isEmpty() || !leader.get().address().equals(answer.address())) {
                 ns.note("leases are not shown, because the answer is not from a leader but from " + answer.address());
             }
         }
-        BrokerTable brokers = answer.value();
         if (ns.json()) {
             Json.print(ns.out(), json -> write(json, brokers, now));
         } else {
@@ -103,6 +106,7 @@ final class BrokersCommand implements Callable<Integer> {
                     "");
         }
         table.printTo(ns.out());
+        BrokerSkippedTopics.print(ns, brokers);
     }
 
     /** Where the broker answers probes. */
@@ -139,6 +143,7 @@ final class BrokersCommand implements Callable<Integer> {
             json.writeStringField("zone", row.getZone());
             json.writeBooleanField("actingMaster", row.getActingMaster());
             json.writeNumberField("topics", row.getTopics());
+            BrokerSkippedTopics.write(json, row);
             json.writeNumberField("leaseLeftMillis", row.getLeaseLeftMillis());
             json.writeNumberField("heardAgeMillis", row.getHeardAgeMillis());
             json.writeStringField("heardBy", row.getHeardBy());

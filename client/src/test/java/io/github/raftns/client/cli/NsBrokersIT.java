@@ -120,6 +120,32 @@ class NsBrokersIT {
     }
 
     @Test
+    void skippedTopicsAreCollectedFromAllNodesThatKnowTheSameRegistration() {
+        skips(1, 7, "");
+        skips(2, 7, "", " ");
+        skips(3, 6, "former");
+
+        assertThat(Ns.ask(cluster.all(), "brokers").lines())
+                .endsWith(
+                        "",
+                        "BROKER  ID  SKIPPED TOPIC  WHY",
+                        "b1      0   \"\"             blank",
+                        "b1      0   \" \"            blank");
+        assertThat(Ns.ask(cluster.all(), "brokers", "--json").out())
+                .contains(
+                        "\"skippedTopics\":[{\"name\":\"\",\"reason\":\"blank\"},{\"name\":\" \",\"reason\":\"blank\"}]");
+    }
+
+    private void skips(int node, long epoch, String... names) {
+        BrokerTable.Builder table = cluster.node(node).brokers.toBuilder();
+        BrokerRow.Builder row = table.getBrokersBuilder(0).setEpoch(epoch);
+        for (String name : names) {
+            row.addSkippedTopicsBuilder().setName(name).setReason("blank");
+        }
+        cluster.node(node).brokers = table.build();
+    }
+
+    @Test
     void withoutALeaderAnotherNodeAnswersAndThatIsSaid() {
         cluster.node(1).close();
 

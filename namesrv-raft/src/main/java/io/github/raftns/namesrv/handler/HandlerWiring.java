@@ -11,6 +11,7 @@ import io.github.raftns.namesrv.registration.RegistrationOffers;
 import io.github.raftns.namesrv.registration.RegistrationProcessor;
 import io.github.raftns.namesrv.registration.RegistrationReplies;
 import io.github.raftns.namesrv.registration.RegistrationSubmitter;
+import io.github.raftns.namesrv.registration.SkippedTopics;
 import io.github.raftns.namesrv.registration.StaleRequestGuard;
 import io.github.raftns.namesrv.registration.TopicTableReader;
 import io.github.raftns.namesrv.registration.UnregisterBrokerHandler;
@@ -28,6 +29,7 @@ public final class HandlerWiring {
     // Shared between handlers.
     private final RequestContextFactory contexts;
     private final BrokerRequestQueues brokerQueues = new BrokerRequestQueues();
+    private final SkippedTopics skippedTopics = new SkippedTopics();
     private final LeaseRenewals renewals;
     private final OmittedTopics omittedTopics;
     private final StaleRequestGuard staleRequests;
@@ -101,7 +103,7 @@ public final class HandlerWiring {
                 node.workers(),
                 renewals,
                 fingerprints,
-                new TopicTableReader(node.decoder()),
+                new TopicTableReader(node.decoder(), skippedTopics),
                 offers,
                 new RegistrationSubmitter(node.views(), node.submitter(), node.clock(), node.workers()),
                 omittedTopics,
@@ -123,7 +125,13 @@ public final class HandlerWiring {
 
     private NativeHandler nativeHandler() {
         NativeReplies replies = new NativeReplies(
-                node.nodeInfo(), node.leadership(), node.leaderAge(), node.condition(), node.liveness(), node.audit());
+                node.nodeInfo(),
+                node.leadership(),
+                node.leaderAge(),
+                node.condition(),
+                node.liveness(),
+                skippedTopics,
+                node.audit());
         return new NativeHandler(
                 node.admin(),
                 node.leadership(),

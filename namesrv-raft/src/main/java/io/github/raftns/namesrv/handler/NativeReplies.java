@@ -14,6 +14,7 @@ import io.github.raftns.namesrv.liveness.BrokerActivity;
 import io.github.raftns.namesrv.liveness.BrokerLiveness;
 import io.github.raftns.namesrv.liveness.ProbePath;
 import io.github.raftns.namesrv.read.StateAudit;
+import io.github.raftns.namesrv.registration.SkippedTopics;
 import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.view.GroupView;
 import io.github.raftns.namesrv.view.RouteView;
@@ -27,6 +28,7 @@ import io.github.raftns.rpc.wire.NodeMember;
 import io.github.raftns.rpc.wire.NodeStatus;
 import io.github.raftns.rpc.wire.RecountReply;
 import io.github.raftns.rpc.wire.RowDigest;
+import io.github.raftns.rpc.wire.SkippedTopicRow;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.util.List;
 import java.util.Locale;
@@ -41,6 +43,7 @@ final class NativeReplies {
     private final LeaderAge leaderAge;
     private final Supplier<NodeCondition> condition;
     private final BrokerActivity liveness;
+    private final SkippedTopics skippedTopics;
     private final StateAudit audit;
 
     NativeReplies(
@@ -49,12 +52,14 @@ final class NativeReplies {
             LeaderAge leaderAge,
             Supplier<NodeCondition> condition,
             BrokerActivity liveness,
+            SkippedTopics skippedTopics,
             StateAudit audit) {
         this.nodeInfo = nodeInfo;
         this.leadership = leadership;
         this.leaderAge = leaderAge;
         this.condition = condition;
         this.liveness = liveness;
+        this.skippedTopics = skippedTopics;
         this.audit = audit;
     }
 
@@ -176,6 +181,12 @@ final class NativeReplies {
                 .setZone(member.zone() == null ? "" : member.zone())
                 .setActingMaster(member.actingMaster() == ActingMaster.ENABLED)
                 .setTopics(group.topicCount())
+                .addAllSkippedTopics(skippedTopics.of(member).stream()
+                        .map(topic -> SkippedTopicRow.newBuilder()
+                                .setName(topic.name())
+                                .setReason(topic.reason())
+                                .build())
+                        .toList())
                 .setLeaseLeftMillis(lease.leaseLeftMillis())
                 .setHeardAgeMillis(lease.contactAgeMillis())
                 .setHeardBy(lease.contactNode())

@@ -193,6 +193,9 @@ public final class RegistrationProcessor {
     /** Replies, after any topics that a successful registration shows to be omitted have been removed. */
     private CompletionStage<Void> answer(PendingRegistration pending, TopicTableReader.Report report, Outcome outcome) {
         BrokerIdentity broker = pending.request().broker();
+        if (outcome.isSuccess()) {
+            tables.recordSkipped(views.view(), report);
+        }
         if (!outcome.isSuccess() || !report.isWhole() || !OmittedTopics.applies(views.view(), broker)) {
             omittedTopics.forget(broker);
             replies.answer(pending.context(), broker, outcome);

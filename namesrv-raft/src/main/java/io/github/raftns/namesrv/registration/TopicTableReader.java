@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.RegistrationBody;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
+import io.github.raftns.rpc.codec.SkippedTopic;
 import io.github.raftns.rpc.codec.TopicChecksums;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.model.LogIndex;
@@ -12,6 +13,7 @@ import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicTable;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -26,8 +28,9 @@ public final class TopicTableReader {
      *
      * @param isWhole whether all of its topics were parsed
      * @param checksums the checksums of all topics in the body, parsed or not
+     * @param skipped the topics in the body that cannot be stored
      */
-    record Report(Registration registration, boolean isWhole, TopicChecksums checksums) {
+    record Report(Registration registration, boolean isWhole, TopicChecksums checksums, List<SkippedTopic> skipped) {
         /** For an unchanged registration, returns whether its table has every topic that the view has for its name. */
         boolean hasAllTopics(RouteView view) {
             return checksums.size() >= view.group(registration.broker().name()).topicCount();
@@ -35,10 +38,12 @@ public final class TopicTableReader {
     }
 
     private final RegistrationBodyDecoder decoder;
+    private final SkippedTopics skippedTopics;
     private final TopicChecksumCache checksumCache = new TopicChecksumCache(TopicChecksumCache.TOPICS_MAX);
 
-    public TopicTableReader(RegistrationBodyDecoder decoder) {
+    public TopicTableReader(RegistrationBodyDecoder decoder, SkippedTopics skippedTopics) {
         this.decoder = decoder;
+        this.skippedTopics = skippedTopics;
     }
 
     Report readWhole(PendingRegistration pending) throws BodyException {
@@ -51,7 +56,7 @@ public final class TopicTableReader {
                 pending.permit()::grow);
         TopicTable table = ChunkMappings.attach(
                 pending.context().refreshView(), request.broker().name(), body);
-        return report(request, table, true, body.imprint());
+        return report(request, table, true, body);
     }
 
     /**
@@ -79,7 +84,20 @@ public final class TopicTableReader {
                         former.get().checksums(),
                         pending.permit()::grow)
                 .filter(body -> names(body.table()).containsAll(since.get()))
-                .map(body -> report(request, body.table(), false, body.imprint()));
+                .filter(body -> hasKnownSkippedTopics(view, pending, body))
+                .map(body -> report(request, body.table(), false, body));
+    }
+
+    /** Only a fully parsed table can change what {@link SkippedTopics} knows. */
+    private boolean hasKnownSkippedTopics(RouteView view, PendingRegistration pending, RegistrationBody body) {
+        return Set.copyOf(body.skipped()).equals(Set.copyOf(skippedTopics.of(view.member(pending.broker()))));
+    }
+
+    /** Records which topics a successful registration has skipped. The view must include the registration. */
+    void recordSkipped(RouteView view, Report report) {
+        if (report.isWhole()) {
+            skippedTopics.record(view, report.registration(), report.skipped());
+        }
     }
 
     private static Set<TopicName> names(TopicTable table) {
@@ -95,7 +113,7 @@ public final class TopicTableReader {
     }
 
     private static Report report(
-            RegisterBrokerRequest request, TopicTable table, boolean isWhole, TopicChecksums checksums) {
+            RegisterBrokerRequest request, TopicTable table, boolean isWhole, RegistrationBody body) {
         return new Report(
                 new Registration(
                         request.broker(),
@@ -105,6 +123,7 @@ public final class TopicTableReader {
                         request.zone(),
                         table),
                 isWhole,
-                checksums);
+                body.imprint(),
+                body.skipped());
     }
 }

@@ -27,6 +27,7 @@ final class LenientJson {
     private static final StreamReadConstraints CONSTRAINTS = StreamReadConstraints.builder()
             .maxNestingDepth(64)
             .maxStringLength(1 << 20)
+            .maxNameLength(1 << 20) // the name of a topic is also a key
             .build();
 
     private static final JsonFactory HEADER =

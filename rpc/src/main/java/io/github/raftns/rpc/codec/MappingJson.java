@@ -3,6 +3,7 @@ package io.github.raftns.rpc.codec;
 import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.TopicMapping;
+import io.github.raftns.rpc.model.TopicName;
 import java.io.IOException;
 import java.util.Map;
 import java.util.SortedMap;
@@ -14,6 +15,22 @@ final class MappingJson {
     @FunctionalInterface
     interface QueueCount {
         void another() throws BodyException;
+    }
+
+    /** Holds the members of a mapping as they were read. Any of the texts may be null. */
+    record Fields(
+            String topic,
+            String broker,
+            String scope,
+            int totalQueues,
+            long epoch,
+            boolean dirty,
+            SortedMap<Integer, Integer> queues) {
+        /** @throws IllegalArgumentException when a name or the scope cannot be stored */
+        TopicMapping toMapping() {
+            return new TopicMapping(
+                    new TopicName(topic), new BrokerName(broker), scope, totalQueues, epoch, dirty, queues);
+        }
     }
 
     private MappingJson() {}
@@ -41,10 +58,8 @@ final class MappingJson {
      * Reads the object that the parser stands in.
      *
      * @param topicWhenAbsent null when only the object can say it
-     * @param where for messages
      */
-    static TopicMapping read(JsonParser parser, String topicWhenAbsent, String where, QueueCount count)
-            throws IOException {
+    static Fields read(JsonParser parser, String topicWhenAbsent, QueueCount count) throws IOException {
         String topic = topicWhenAbsent;
         String broker = null;
         String scope = null;
@@ -65,14 +80,7 @@ final class MappingJson {
                 default -> parser.skipChildren();
             }
         }
-        return new TopicMapping(
-                TableCollector.topicName(topic, where),
-                brokerName(broker, where),
-                scope,
-                totalQueues,
-                epoch,
-                dirty,
-                queues);
+        return new Fields(topic, broker, scope, totalQueues, epoch, dirty, queues);
     }
 
     private static SortedMap<Integer, Integer> queues(JsonParser parser, QueueCount count) throws IOException {
@@ -92,14 +100,6 @@ final class MappingJson {
             return Integer.parseInt(key);
         } catch (NumberFormatException notANumber) {
             throw BodyException.malformed("currIdMap: a key is not a queue number");
-        }
-    }
-
-    private static BrokerName brokerName(String name, String where) throws BodyException {
-        try {
-            return new BrokerName(name);
-        } catch (IllegalArgumentException refused) {
-            throw BodyException.malformed(where + ": bname: " + refused.getMessage());
         }
     }
 }

@@ -163,14 +163,15 @@ final class PlainRegistration {
             int known = tracer.known(text, from, json.end());
             if (known > 0) {
                 json.advance(known);
-            } else if (!json.name() || !topic() || !tracer.read(text, from, json.position() - from)) {
+            } else if (!json.name() || !topic(from)) {
                 return false;
             }
         } while (json.skip(','));
         return json.skip('}');
     }
 
-    private boolean topic() throws BodyException {
+    /** @param from where the entry began, with its key */
+    private boolean topic(int from) throws BodyException {
         String topic = null;
         long readQueues = TopicNumbers.QUEUES_WHEN_ABSENT;
         long writeQueues = TopicNumbers.QUEUES_WHEN_ABSENT;
@@ -205,10 +206,12 @@ final class PlainRegistration {
                 return false;
             }
         } while (json.skip(','));
-        if (!json.skip('}')) {
+        if (topic == null || !json.skip('}')) {
             return false;
         }
-        table.topic(topic, new TopicNumbers((int) readQueues, (int) writeQueues, (int) permission, (int) systemFlags));
-        return true;
+        boolean kept = table.topic(
+                topic, new TopicNumbers((int) readQueues, (int) writeQueues, (int) permission, (int) systemFlags));
+        // A skipped topic gets no checksum: it is not in the state, and is to be named in the next table too.
+        return !kept || tracer.read(text, from, json.position() - from);
     }
 }

@@ -71,7 +71,10 @@ public final class RegistrationBodyDecoder {
         checkChecksum(body, bodyCrc32);
         if (!body.hasRemaining()) {
             return new RegistrationBody(
-                    version < WRAPPED_BODY_VERSION ? TopicTable.EMPTY : NOTHING, List.of(), TopicChecksums.NONE);
+                    version < WRAPPED_BODY_VERSION ? TopicTable.EMPTY : NOTHING,
+                    List.of(),
+                    TopicChecksums.NONE,
+                    List.of());
         }
         RepeatedTakes takes = new RepeatedTakes(budget);
         TableCollector table = new TableCollector(limits, takes);
@@ -103,7 +106,8 @@ public final class RegistrationBodyDecoder {
     }
 
     /**
-     * Decodes a table that is written nearly like a former one of its broker, and leaves out what is.
+     * Decodes a table that is written nearly like a former one of its broker, and leaves out what is. Skipped topics
+     * are named every time.
      *
      * @param former how that was written
      * @return empty when it had better be decoded as a whole

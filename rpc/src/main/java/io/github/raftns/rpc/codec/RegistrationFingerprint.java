@@ -23,7 +23,7 @@ import java.util.zip.CRC32C;
  * <p>Those digits are left out only inside an object of exactly the shape
  * {@code "mappingDataVersion":{"counter":N,"stateVersion":N,"timestamp":N}}, members in any order, digits only. That is
  * safe wherever it stands: inside a JSON string the quotes would be escaped, a topic or mapping of that shape has no
- * name and is refused by {@link RegistrationBodyDecoder}, and elsewhere such an object is never read. Brokers write it
+ * name and is skipped by {@link RegistrationBodyDecoder}, and elsewhere such an object is never read. Brokers write it
  * before their topics, so it is looked for in the beginning alone. A compressed body has no such stamp and is covered
  * whole.
  *

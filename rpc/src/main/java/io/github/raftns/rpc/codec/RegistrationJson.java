@@ -2,7 +2,6 @@ package io.github.raftns.rpc.codec;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.github.raftns.rpc.model.TopicMapping;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,15 +100,15 @@ final class RegistrationJson {
         if (!JsonValues.startsObject(parser, TOPICS)) {
             return;
         }
-        while (parser.nextFieldName() != null) {
+        for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
             parser.nextToken();
             if (JsonValues.startsObject(parser, TOPICS)) {
-                topic();
+                topic(key);
             }
         }
     }
 
-    private void topic() throws IOException {
+    private void topic(String key) throws IOException {
         String topic = null;
         int readQueues = TopicNumbers.QUEUES_WHEN_ABSENT;
         int writeQueues = TopicNumbers.QUEUES_WHEN_ABSENT;
@@ -126,7 +125,11 @@ final class RegistrationJson {
                 default -> parser.skipChildren();
             }
         }
-        table.topic(topic, new TopicNumbers(readQueues, writeQueues, permission, systemFlags));
+        if (topic == null) {
+            table.skip(key, "its entry has no topicName");
+        } else {
+            table.topic(topic, new TopicNumbers(readQueues, writeQueues, permission, systemFlags));
+        }
     }
 
     private void mappings() throws IOException {
@@ -141,8 +144,8 @@ final class RegistrationJson {
         }
     }
 
-    private TopicMapping mapping(String topicWhenAbsent) throws IOException {
-        return MappingJson.read(parser, topicWhenAbsent, MAPPINGS, table::countMappedQueue);
+    private MappingJson.Fields mapping(String topicWhenAbsent) throws IOException {
+        return MappingJson.read(parser, topicWhenAbsent, table::countMappedQueue);
     }
 
     private void requireValue(String where) throws BodyException {

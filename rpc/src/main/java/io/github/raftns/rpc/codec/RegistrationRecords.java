@@ -2,11 +2,14 @@ package io.github.raftns.rpc.codec;
 
 import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.Printable;
 import io.netty.buffer.Unpooled;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The layout inside a compressed registration body: counted and length-prefixed records. One
@@ -15,6 +18,10 @@ import java.nio.ByteBuffer;
 final class RegistrationRecords {
     /** Bytes of one record; the longest sensible one is a topic with its attributes. */
     private static final int RECORD_BYTES_MAX = 1 << 20;
+
+    /** Finds where the name in a topic record ends. Brokers do not escape it, and it may be empty or hold blanks. */
+    private static final Pattern AFTER_NAME =
+            Pattern.compile(" (-?\\d++) (-?\\d++) (-?\\d++) (?:SINGLE_TAG|MULTI_TAG|null)(?: |\\z)");
 
     private final InputStream input;
     private final TableCollector table;
@@ -50,17 +57,18 @@ final class RegistrationRecords {
 
     /** {@code name readQueues writeQueues perm filterType[ attributes]}; system flags do not exist in this form. */
     private void topic(String record) throws BodyException {
-        String[] parts = record.split(" ", 6);
-        if (parts.length < 5) {
-            throw BodyException.malformed("topic record: expected 'name readQueues writeQueues perm filterType', found "
-                    + parts.length + " of these");
+        Matcher fields = AFTER_NAME.matcher(record);
+        if (!fields.find()) {
+            throw BodyException.malformed(
+                    "topic record: expected 'name readQueues writeQueues perm filterType', found '"
+                            + Printable.excerpt(record) + "'");
         }
         table.topic(
-                parts[0],
+                record.substring(0, fields.start()),
                 new TopicNumbers(
-                        number(parts[1], "readQueues"),
-                        number(parts[2], "writeQueues"),
-                        number(parts[3], "perm"),
+                        number(fields.group(1), "readQueues"),
+                        number(fields.group(2), "writeQueues"),
+                        number(fields.group(3), "perm"),
                         TopicNumbers.SYSTEM_FLAGS_WHEN_ABSENT));
     }
 

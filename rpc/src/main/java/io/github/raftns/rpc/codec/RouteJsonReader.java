@@ -72,7 +72,9 @@ final class RouteJsonReader {
                 parser.nextToken();
                 if (JsonValues.startsObject(parser, where)) {
                     // what a node sends is bounded by its frame
-                    mappings.put(new BrokerName(key), MappingJson.read(parser, null, where, () -> {}));
+                    mappings.put(
+                            new BrokerName(key),
+                            MappingJson.read(parser, null, () -> {}).toMapping());
                 }
             }
         }

@@ -12,21 +12,26 @@ import io.github.raftns.rpc.model.TopicTable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Gathers what one registration body says, in any order, within the limits and as far as there is memory for it. A
- * topic said twice has what was said last. One thread.
+ * topic said twice has what was said last. One that cannot be stored is skipped, so that it does not keep the broker's
+ * other topics from being routed. One thread.
  */
 final class TableCollector {
     private final BodyLimits limits;
     private final BodyBudget budget;
     private final Map<TopicName, TopicConfig> configs = new LinkedHashMap<>(); // many come sorted, as they are wanted
     private final Map<TopicName, TopicMapping> mappings = new HashMap<>();
+    private final Set<SkippedTopic> skipped = new LinkedHashSet<>();
     private DataVersion version = DataVersion.INITIAL;
     private FilterServers filterServers = FilterServers.UNSAID;
     private int mappedQueues;
+    private int skippedEntries;
 
     TableCollector(BodyLimits limits, BodyBudget budget) {
         this.limits = limits;
@@ -45,8 +50,15 @@ final class TableCollector {
         checkCount("filter servers", count, limits.filterServersMax());
     }
 
-    void topic(String name, TopicNumbers numbers) throws BodyException {
-        TopicName topic = topicName(name, "topicConfigTable");
+    /** Returns false if the topic is skipped. */
+    boolean topic(String name, TopicNumbers numbers) throws BodyException {
+        TopicName topic;
+        try {
+            topic = new TopicName(name);
+        } catch (IllegalArgumentException refused) {
+            skip(name, refused.getMessage());
+            return false;
+        }
         reserve(HeapBytes.ofTopic(topic));
         configs.put(
                 topic,
@@ -57,9 +69,24 @@ final class TableCollector {
                         Permission.of(numbers.permission()),
                         numbers.systemFlags()));
         checkCount("topics", configs.size(), limits.topicsMax());
+        return true;
     }
 
-    void mapping(TopicMapping mapping) throws BodyException {
+    void skip(String name, String reason) throws BodyException {
+        checkCount("unusable topics", ++skippedEntries, limits.topicsMax());
+        if (skipped.size() < SkippedTopic.NAMED_MAX) {
+            skipped.add(SkippedTopic.of(name, reason));
+        }
+    }
+
+    void mapping(MappingJson.Fields fields) throws BodyException {
+        TopicMapping mapping;
+        try {
+            mapping = fields.toMapping();
+        } catch (IllegalArgumentException refused) {
+            skip(fields.topic(), "static mapping: " + refused.getMessage());
+            return;
+        }
         reserve(HeapBytes.ofMapping(mapping));
         mappings.put(mapping.topic(), mapping);
         checkMappings(mappings.size());
@@ -81,15 +108,8 @@ final class TableCollector {
         }
         List<TopicMapping> strays = new ArrayList<>(mappings.values());
         strays.removeIf(mapping -> configs.containsKey(mapping.topic()));
-        return new RegistrationBody(new TopicTable(version, topics, filterServers), strays, checksums);
-    }
-
-    static TopicName topicName(String name, String where) throws BodyException {
-        try {
-            return new TopicName(name);
-        } catch (IllegalArgumentException refused) {
-            throw BodyException.malformed(where + ": " + refused.getMessage());
-        }
+        return new RegistrationBody(
+                new TopicTable(version, topics, filterServers), strays, checksums, List.copyOf(skipped));
     }
 
     private void reserve(long bytes) throws BodyException {

@@ -160,18 +160,14 @@ class RegistrationBodyDecoderTest {
                 "{} {}",
                 "{}]",
                 "{\"topicConfigSerializeWrapper\":[]}",
-                "{\"topicConfigSerializeWrapper\":{\"topicConfigTable\":{\"T\":{}}}}",
-                "{\"topicConfigSerializeWrapper\":{\"topicConfigTable\":{\"T\":{\"topicName\":\" \"}}}}",
                 "{\"topicConfigSerializeWrapper\":{\"topicConfigTable\":{\"T\":7}}}",
                 "{\"topicConfigSerializeWrapper\":{\"topicConfigTable\":{\"T\":{\"topicName\":\"T\",\"perm\":\"six\"}}}}",
                 "{\"topicConfigSerializeWrapper\":{\"topicConfigTable\":{\"T\":{\"topicName\":\"T\",\"perm\":2147483648}}}}",
                 "{\"topicConfigSerializeWrapper\":{\"topicConfigTable\":{\"T\":{\"topicName\":{}}}}}",
-                "{\"topicConfigSerializeWrapper\":{\"topicQueueMappingInfoMap\":{\"T\":{\"topic\":\"T\"}}}}",
                 "{\"topicConfigSerializeWrapper\":{\"topicQueueMappingInfoMap\":{\"T\":{\"bname\":\"b\",\"currIdMap\":{\"x\":0}}}}}",
                 "{\"topicConfigSerializeWrapper\":{\"dataVersion\":{\"counter\":[1]}}}",
                 "{\"filterServerList\":[{}]}",
                 "{\"filterServerList\":[\"\\ud800\"]}",
-                "{\"topicConfigSerializeWrapper\":{\"topicQueueMappingInfoMap\":{\"T\":{\"topic\":\"T\",\"bname\":\"b\",\"scope\":\"\\udc00\"}}}}",
                 "{'filterServerList':[]}"
             })
     void bodyThatIsNoneIsMalformed(String body) {
