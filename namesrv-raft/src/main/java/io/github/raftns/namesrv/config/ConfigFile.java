@@ -289,7 +289,7 @@ public final class ConfigFile {
             if (setting == null) {
                 warnings.add(source + ": unknown key " + Printable.excerpt(key) + " is ignored"
                         + NearestWord.hint(key, Settings.all().keySet()));
-            } else if (setting.scope() == Scope.NONE) {
+            } else if (setting.scope() == Scope.NONE && !key.equals(Settings.ENABLE_CONTROLLER)) {
                 warnings.add(source + ": " + key + " is a key of the stock server that has no effect here: "
                         + setting.why());
             }

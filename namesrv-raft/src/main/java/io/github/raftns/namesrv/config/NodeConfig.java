@@ -62,6 +62,17 @@ public record NodeConfig(
         warnings = Collections.unmodifiableList(warnings);
     }
 
+    /** If the file asks for stock's embedded controller, returns one line that says what is lost and what to do. */
+    public Optional<String> missingController() {
+        if (!Boolean.parseBoolean(effective.get(Settings.ENABLE_CONTROLLER))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                Settings.ENABLE_CONTROLLER + "=true, but raftns runs no controller, so brokers that rely on it"
+                        + " get no new master when theirs fails; run RocketMQ's mqcontroller as described in"
+                        + " docs/operations/migration.md, then remove the key and restart this node");
+    }
+
     NodeConfig withTls(TlsSettings settings, List<String> moreWarnings) {
         List<String> all = new ArrayList<>(warnings);
         all.addAll(moreWarnings);

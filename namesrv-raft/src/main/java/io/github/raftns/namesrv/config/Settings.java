@@ -19,6 +19,9 @@ import java.util.UUID;
  * docs/reference/configuration.md against it.
  */
 final class Settings {
+    /** A key without effect that gets no warning: it is an error if true, and harmless if false. */
+    static final String ENABLE_CONTROLLER = "enableControllerInNamesrv";
+
     private static final Map<String, Setting<?>> ALL = new TreeMap<>();
 
     private static final int WATER_MARK_MAX = 1 << 30;
@@ -120,7 +123,7 @@ final class Settings {
         noEffect("rocketmqHome", "", "nothing is read from there");
         noEffect("productEnvName", "center", "there is no cluster test mode");
         noEffectFlag("clusterTest", false, "unknown topics are never looked up elsewhere");
-        noEffectFlag("enableControllerInNamesrv", false, "a node runs no controller for brokers");
+        noEffectFlag(ENABLE_CONTROLLER, false, "a node runs no controller for brokers");
         String pools = "thread pools are sized by the number of processors";
         noEffectNumber("clientRequestThreadPoolNums", 8, pools);
         noEffectNumber("clientRequestThreadPoolQueueCapacity", 50_000, pools);

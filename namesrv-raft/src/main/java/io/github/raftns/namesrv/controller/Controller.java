@@ -69,6 +69,7 @@ import org.slf4j.LoggerFactory;
  * nothing differs, an unregister is in flight         evaluate again when that has finished
  * nothing differs, liveness confirms it               Unchanged
  * nothing differs, liveness says the broker is gone   evaluate again, three times; then Unknown
+ * the whole difference exceeds the StorageQuota       Refused TABLE_FULL, before the first part only
  * something differs, or it is new                     propose the difference, or its first part
  *
  * outcome of the proposal                             result
@@ -109,7 +110,11 @@ public final class Controller implements ControllerApi {
             MonotonicClock clock,
             WallClock wallClock,
             Executor workers,
-            NodeMetrics metrics) {}
+            NodeMetrics metrics) {
+        private Ports withProposer(Proposer other) {
+            return new Ports(views, leadership, other, barrier, liveness, clock, wallClock, workers, metrics);
+        }
+    }
 
     /** A registration with at least this many topics is large. */
     private static final int LARGE = 1_000;
@@ -146,12 +151,23 @@ public final class Controller implements ControllerApi {
     private final EventCounter shed;
     private final ConflictLog conflicts;
     private final InFlightRequests unregisters = new InFlightRequests();
+    private final StorageQuota quota;
+    private final RefusedBrokers refusedBrokers;
 
+    /** Creates a controller that does not limit the size of the state. */
     public Controller(Ports ports, ControllerLimits limits) {
+        this(ports, limits, Long.MAX_VALUE);
+    }
+
+    /** @param tableBytesMax {@code raft.tableBytesMax} */
+    public Controller(Ports ports, ControllerLimits limits, long tableBytesMax) {
         this.ports = ports;
         this.limits = limits;
         this.queues = new RegistrationQueues(limits.waitingPerBroker());
-        this.adminCommands = new AdminCommandProcessor(ports, limits);
+        this.quota =
+                new StorageQuota(ports.proposer(), ports.views()::view, tableBytesMax, ports.clock(), ports.metrics());
+        this.refusedBrokers = new RefusedBrokers(ports.clock());
+        this.adminCommands = new AdminCommandProcessor(ports.withProposer(quota), limits);
         this.shed = ports.metrics().sheds(OverloadSource.DESK);
         this.conflicts = new ConflictLog(ports.clock(), ports.metrics());
     }
@@ -253,6 +269,7 @@ public final class Controller implements ControllerApi {
      */
     private CompletionStage<Outcome> unregister(UnregisterBroker unregister) {
         BrokerSender broker = BrokerSender.of(unregister.broker());
+        refusedBrokers.unregistered(broker);
         unregisters.begins(broker);
         // Inside a stage, so that the unregister also ends if something throws.
         return CompletableFuture.completedStage(unregister)
@@ -295,6 +312,13 @@ public final class Controller implements ControllerApi {
     /** Returns the number of registrations that are queued or running. */
     public int inFlight() {
         return registrations.get();
+    }
+
+    /** Describes the brokers that a full table keeps out, one line each. Only the leader knows whether it still does. */
+    public List<String> troubles() {
+        return ports.leadership().current().isLeader()
+                ? refusedBrokers.troubles(ports.views().view())
+                : List.of();
     }
 
     private static Outcome notLeader(Leadership leadership) {
@@ -495,6 +519,14 @@ public final class Controller implements ControllerApi {
         RegisterBroker command =
                 new RegisterBroker(reduced, base, last, ports.wallClock().millis(), process, endedDeletions);
         recordHeartbeat(job); // also before the write: a pending eviction would enter the log right behind it
+        Registration rest =
+                last ? reduced : reduced.withTable(new TopicTable(whole.version(), topics, whole.filterServers()));
+        Optional<Outcome> refusal = reserve(job, new RegisterBroker(rest, base, true, 0, process, endedDeletions));
+        if (refusal.isPresent()) {
+            recordConflict(job, refusal.get());
+            finish(job, refusal.get());
+            return;
+        }
         ports.proposer().propose(command).whenComplete((outcome, fault) -> {
             if (fault != null) {
                 finish(job, new Outcome.Unknown("fault while proposing: " + fault));
@@ -502,6 +534,19 @@ public final class Controller implements ControllerApi {
                 onProposalOutcome(job, outcome, part, last);
             }
         });
+    }
+
+    /** Reserves space for all that the job has yet to write, or returns the refusal. A job that has begun gets none. */
+    private Optional<Outcome> reserve(RegistrationJob job, RegisterBroker rest) {
+        if (!job.applied().equals(LogIndex.NONE)) {
+            quota.reserveRest(job.reservation(), rest);
+            return Optional.empty();
+        }
+        Optional<Outcome> refusal = quota.reserve(job.reservation(), rest);
+        if (refusal.orElse(null) instanceof Outcome.Refused refused && refused.reason() == Refusal.TABLE_FULL) {
+            refusedBrokers.refused(ports.views().view(), rest.registration(), refused.detail());
+        }
+        return refusal;
     }
 
     private void recordConflict(RegistrationJob job, Outcome outcome) {
@@ -551,6 +596,10 @@ public final class Controller implements ControllerApi {
             return;
         }
         release(job);
+        quota.release(job.reservation());
+        if (outcome.isSuccess()) {
+            refusedBrokers.accepted(job.registration());
+        }
         if (isLarge(job)) {
             largeJobs.leave(job).filter(next -> !trySubmit(next)).ifPresent(rejected::add);
         }

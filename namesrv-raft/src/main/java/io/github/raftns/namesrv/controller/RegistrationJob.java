@@ -35,6 +35,7 @@ final class RegistrationJob {
     private final Arrival arrival;
     private final long enteredNanos;
     private final CompletableFuture<Outcome> result = new CompletableFuture<>();
+    private final StorageQuota.Reservation reservation = new StorageQuota.Reservation();
 
     private final AtomicBoolean finished = new AtomicBoolean();
 
@@ -160,6 +161,11 @@ final class RegistrationJob {
         GroupView group = view.group(registration.broker().name());
         boolean newMaster = process.isNew() && registration.broker().id().isMaster();
         return newMaster && group.hasTombstoneUpTo(enteredAt) ? enteredAt : arrival.endedDeletions();
+    }
+
+    /** Returns the space that is held for the parts that are not applied yet. */
+    StorageQuota.Reservation reservation() {
+        return reservation;
     }
 
     CompletableFuture<Outcome> result() {

@@ -15,6 +15,7 @@ import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.time.MonotonicClock;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -29,12 +30,12 @@ import org.slf4j.LoggerFactory;
  * existing rows, and removals (except topic deletions from names with many members).
  *
  * <p>The check happens before the log entry exists, so that no node's own configuration affects apply: an entry in the
- * log counts on every node. Growth that is proposed but not yet applied is counted too. A registration in several parts
- * is checked part by part. The parts before a refused one stay, and the broker gets the refusal and registers again.
+ * log counts on every node. Growth that is proposed but not yet applied is counted too. A registration may take several
+ * entries, so the controller {@linkplain #reserve reserves} its whole growth before the first and proposes them itself.
  *
- * <p>Thread-safe; never blocks.
+ * <p>Thread-safe; never waits for the log.
  */
-public final class StorageQuota implements Proposer {
+final class StorageQuota implements Proposer {
     private static final Logger LOG = LoggerFactory.getLogger(StorageQuota.class);
     private static final long WARNING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -46,15 +47,19 @@ public final class StorageQuota implements Proposer {
     private final long bytesMax;
     private final MonotonicClock clock;
     private final NodeMetrics metrics;
-    private final AtomicLong proposed = new AtomicLong(); // bytes of growth that are not applied yet
     private final AtomicLong nextWarningNanos;
+    private long reserved; // the bytes of all reservations; guarded by this
+
+    /** Holds the space for one write that is not fully applied yet. */
+    static final class Reservation {
+        private long bytes; // guarded by the quota
+    }
 
     /**
      * @param views returns the newest view, which must include an entry before {@code log} reports its outcome
      * @param bytesMax {@code raft.tableBytesMax}
      */
-    public StorageQuota(
-            Proposer log, Supplier<RouteView> views, long bytesMax, MonotonicClock clock, NodeMetrics metrics) {
+    StorageQuota(Proposer log, Supplier<RouteView> views, long bytesMax, MonotonicClock clock, NodeMetrics metrics) {
         this.log = log;
         this.views = views;
         this.bytesMax = bytesMax;
@@ -65,31 +70,59 @@ public final class StorageQuota implements Proposer {
 
     @Override
     public CompletionStage<Outcome> propose(Command command) {
+        Reservation reservation = new Reservation();
+        Optional<Outcome> refusal = reserve(reservation, command);
+        if (refusal.isPresent()) {
+            return CompletableFuture.completedStage(refusal.get());
+        }
+        // Inside a stage, so that the space is also released if the log throws.
+        return CompletableFuture.completedStage(command)
+                .thenCompose(log::propose)
+                .whenComplete((outcome, fault) -> release(reservation));
+    }
+
+    /** Makes the reservation hold the growth of the command instead of what it held, or returns the refusal. */
+    Optional<Outcome> reserve(Reservation reservation, Command command) {
         RouteView view = views.get();
         if (command instanceof RegisterBroker register
                 && hasTooManyMembers(view, register.registration().broker())) {
-            return CompletableFuture.completedStage(new Outcome.Refused(
+            return Optional.of(new Outcome.Refused(
                     Refusal.TOO_LARGE,
                     subject(command) + " would be one more than the " + MEMBERS_MAX + " members that a name may have"));
         }
-        long growth = command.accept(new StorageGrowth(view));
-        if (growth <= 0) {
-            return log.propose(command);
+        long growth = growth(view, command);
+        long taken;
+        synchronized (this) {
+            release(reservation);
+            // Space is released only after its entry is in the view, so this sum misses nothing.
+            taken = views.get().weightBytes() + reserved;
+            if (growth == 0 || taken + growth <= bytesMax) {
+                resize(reservation, growth);
+                return Optional.empty();
+            }
         }
-        long growing = proposed.addAndGet(growth);
-        // Read the size after the in-flight growth: whatever is no longer in flight is then in this view.
-        long weight = views.get().weightBytes();
-        if (weight + growing > bytesMax) {
-            proposed.addAndGet(-growth);
-            return CompletableFuture.completedStage(refused(
-                    command,
-                    subject(command) + " would add about " + growth + " bytes to a table of about " + weight
-                            + ", at most " + bytesMax + " are accepted (raft.tableBytesMax)"));
-        }
-        // Inside a stage, so that the growth is also subtracted if the log throws.
-        return CompletableFuture.completedStage(command)
-                .thenCompose(log::propose)
-                .whenComplete((outcome, fault) -> proposed.addAndGet(-growth));
+        return Optional.of(refused(
+                command,
+                subject(command) + " would add about " + growth + " bytes to a table of about " + taken + ", at most "
+                        + bytesMax + " are accepted (raft.tableBytesMax)"));
+    }
+
+    /** Makes the reservation hold the growth of the rest of a registration that has begun. That is never refused. */
+    void reserveRest(Reservation reservation, RegisterBroker rest) {
+        resize(reservation, growth(views.get(), rest));
+    }
+
+    void release(Reservation reservation) {
+        resize(reservation, 0);
+    }
+
+    private synchronized void resize(Reservation reservation, long bytes) {
+        reserved += bytes - reservation.bytes;
+        reservation.bytes = bytes;
+    }
+
+    private static long growth(RouteView view, Command command) {
+        return Math.max(0, command.accept(new StorageGrowth(view)));
     }
 
     /** The leader's evictions remove rows and are never refused. */

@@ -8,7 +8,6 @@ import io.github.raftns.namesrv.backup.BackupExports;
 import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.controller.Controller;
 import io.github.raftns.namesrv.controller.ControllerLimits;
-import io.github.raftns.namesrv.controller.StorageQuota;
 import io.github.raftns.namesrv.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.handler.HandlerDependencies;
@@ -228,14 +227,15 @@ final class NodeAssembly {
                 new Controller.Ports(
                         views,
                         leadership,
-                        new StorageQuota(replication.proposer(), views::view, config.tableBytesMax(), time, metrics),
+                        replication.proposer(),
                         replication.barrier(),
                         liveness,
                         time,
                         time,
                         workers,
                         metrics),
-                ControllerLimits.forHeap(Runtime.getRuntime().maxMemory()));
+                ControllerLimits.forHeap(Runtime.getRuntime().maxMemory()),
+                config.tableBytesMax());
     }
 
     private WriteSubmitter newWriteSubmitter() {
@@ -342,6 +342,8 @@ final class NodeAssembly {
         if (liveness.selfPreservationOn()) {
             troubles.add("so many brokers would go at once that none is fenced, and leases run once more");
         }
+        troubles.addAll(controller.troubles());
+        config.missingController().ifPresent(troubles::add);
         Health health = watchdog.health();
         for (Health.Stuck stuck : health.stuck()) {
             troubles.add(stuck.part() + " has been stuck for " + stuck.millis() + " ms");

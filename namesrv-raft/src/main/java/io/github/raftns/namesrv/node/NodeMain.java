@@ -76,6 +76,7 @@ public final class NodeMain implements Callable<Integer> {
             if (printConfiguration) {
                 config.effective().forEach((key, value) -> System.out.println(key + "=" + value));
                 config.warnings().forEach(warning -> System.err.println("mqnamesrv: " + warning));
+                config.missingController().ifPresent(reason -> System.err.println("mqnamesrv: error: " + reason));
                 return 0;
             }
             if (configFile != null) {

@@ -50,6 +50,7 @@ final class NodeProcess {
             Ports.probe("raft.httpPort", config.bindAddress(), config.httpPort());
         }
         config.warnings().forEach(LOG::warn);
+        config.missingController().ifPresent(reason -> LOG.error("event=no-controller reason=\"{}\"", reason));
         boundHttpExchanges();
         CountDownLatch stopped = new CountDownLatch(1);
         NameServerNode node = NameServerNode.start(config, NodeProcess::endWithFault);

@@ -64,6 +64,19 @@ class ConfigFileTest {
     }
 
     @Test
+    void askingForTheEmbeddedControllerIsAnErrorAndDecliningItIsSilent() throws Exception {
+        NodeConfig on =
+                ConfigFile.read(file(THREE_NODES + "enableControllerInNamesrv = TRUE \n"), directory, new Properties());
+        NodeConfig off =
+                ConfigFile.read(file(THREE_NODES + "enableControllerInNamesrv=false\n"), directory, new Properties());
+
+        assertThat(on.missingController()).get().asString().contains("no new master", "mqcontroller");
+        assertThat(on.warnings()).isEmpty();
+        assertThat(off.missingController()).isEmpty();
+        assertThat(off.warnings()).isEmpty();
+    }
+
+    @Test
     void defaultsMakeAClusterOfOneOnTheStockPort() throws Exception {
         NodeConfig config = ConfigFile.defaults(directory, new Properties());
 

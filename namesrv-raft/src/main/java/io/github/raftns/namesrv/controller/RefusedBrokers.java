@@ -1,0 +1,104 @@
+package io.github.raftns.namesrv.controller;
+
+import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Tracks the brokers whose registrations the {@link StorageQuota} is refusing, for {@code ns status}. A refusal ends
+ * when the broker gets in, unregisters, or has not been refused for {@link #CURRENT_FOR}.
+ *
+ * <p>The broker has certainly got in when a topic that was missing is routed. If another registration succeeds instead,
+ * it may have a smaller table now, or may have sent a chunk. The first is assumed, until a new refusal shows the second.
+ * Thread-safe.
+ */
+final class RefusedBrokers {
+    /** A stock broker registers at least once a minute. */
+    static final Duration CURRENT_FOR = Duration.ofSeconds(75);
+
+    static final int NAMED_MAX = 10;
+    private static final int BROKERS_MAX = 4_096;
+
+    private enum State {
+        REFUSED,
+        /** Another registration has succeeded since. */
+        PRESUMED_IN,
+        /** Refused again after that, so other registrations prove nothing. */
+        PARTLY_REFUSED
+    }
+
+    /** @param missing a topic of the refused registration that had no route; null if there was none */
+    private record Refused(BrokerIdentity broker, String detail, TopicName missing, long nanos, State state) {}
+
+    private final MonotonicClock clock;
+    private final Map<BrokerSender, Refused> brokers = new LinkedHashMap<>();
+
+    RefusedBrokers(MonotonicClock clock) {
+        this.clock = clock;
+    }
+
+    synchronized void refused(RouteView view, Registration registration, String detail) {
+        BrokerIdentity broker = registration.broker();
+        TopicName missing = registration.table().topics().stream()
+                .map(ReportedTopic::name)
+                .filter(topic -> view.topic(broker.name(), topic) == null)
+                .findFirst()
+                .orElse(null);
+        removeEnded(view);
+        Refused before = brokers.get(BrokerSender.of(broker));
+        State state = before == null || before.state() == State.REFUSED ? State.REFUSED : State.PARTLY_REFUSED;
+        if (before != null || brokers.size() < BROKERS_MAX) {
+            brokers.put(BrokerSender.of(broker), new Refused(broker, detail, missing, clock.nanoTime(), state));
+        }
+    }
+
+    synchronized void accepted(Registration registration) {
+        BrokerSender sender = BrokerSender.of(registration.broker());
+        Refused last = brokers.get(sender);
+        // An update of one topic says nothing about the others.
+        boolean oneTopic = registration.table().topics().size() == 1;
+        if (last != null && last.state() == State.REFUSED && (!oneTopic || last.missing() == null)) {
+            brokers.put(
+                    sender, new Refused(last.broker(), last.detail(), last.missing(), last.nanos(), State.PRESUMED_IN));
+        }
+    }
+
+    synchronized void unregistered(BrokerSender broker) {
+        brokers.remove(broker);
+    }
+
+    /** Returns a line for each of the first brokers that are refused now, and one that counts the others. */
+    synchronized List<String> troubles(RouteView view) {
+        removeEnded(view);
+        List<Refused> current = brokers.values().stream()
+                .filter(refused -> refused.state() != State.PRESUMED_IN)
+                .toList();
+        List<String> lines = new ArrayList<>();
+        for (Refused refused : current.subList(0, Math.min(NAMED_MAX, current.size()))) {
+            lines.add("the table is full: " + Printable.of(refused.detail())
+                    + "; raise it on all nodes, or delete topics");
+        }
+        if (current.size() > NAMED_MAX) {
+            lines.add("the table is full: " + (current.size() - NAMED_MAX) + " more brokers are refused");
+        }
+        return lines;
+    }
+
+    private void removeEnded(RouteView view) {
+        long now = clock.nanoTime();
+        brokers.values()
+                .removeIf(refused -> now - refused.nanos() > CURRENT_FOR.toNanos()
+                        || (refused.missing() != null
+                                && view.topic(refused.broker().name(), refused.missing()) != null));
+    }
+}

@@ -1,0 +1,106 @@
+package io.github.raftns.namesrv.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.node.NodeMain;
+import io.github.raftns.testkit.FreePorts;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks what an operator is told about skipped topics, a full table and stock's embedded controller. */
+@Timeout(180)
+class ReportedProblemsIT {
+    @TempDir
+    Path temporary;
+
+    @Test
+    void nsShowsSkippedTopicsAndAFullTableWhileTheyLast() throws Exception {
+        try (Cluster cluster = Cluster.start(temporary, Map.of("raft.tableBytesMax", "1m"));
+                Broker old = cluster.broker("old").of(Release.V4_9).holds("old", "Good", "");
+                Broker large = cluster.broker("large")) {
+            int follower = cluster.followers().get(0);
+            assertThat(old.register(follower).code()).isZero();
+            assertThat(cluster.knows(follower, "Good")).isTrue();
+            assertThat(ns(cluster, "brokers").output()).containsPattern("old +0 +\"\" +topic is missing or blank");
+            assertThat(old.holds("old", "Good").register(follower).code()).isZero();
+            assertThat(ns(cluster, "brokers").output()).doesNotContain("SKIPPED");
+
+            large.holds(
+                    IntStream.range(0, 5_000).mapToObj(i -> "t".repeat(200) + i).toArray(String[]::new));
+            assertThat(large.register(cluster.leader()).remark()).contains("the table is full");
+            assertThat(cluster.status(cluster.leader()).getTopics()).isEqualTo(2);
+            CommandLine.Result status = ns(cluster, "status");
+            assertThat(status.code()).isEqualTo(1);
+            assertThat(status.output()).contains("large.example:10911", "raft.tableBytesMax");
+            assertThat(cluster.statuses()).allMatch(node -> node.getReady());
+
+            assertThat(large.holds("large", "Few").register(follower).code()).isZero();
+            assertThat(ns(cluster, "status").code()).isZero();
+        }
+    }
+
+    @Test
+    void aNodeThatIsToRunAControllerSaysSoEverywhereAndIsReady() throws Exception {
+        List<Integer> ports = FreePorts.take(3);
+        Path file = Files.writeString(
+                temporary.resolve("node.properties"),
+                """
+                enableControllerInNamesrv=true
+                bindAddress=127.0.0.1
+                listenPort=%1$d
+                raft.peers=1=127.0.0.1:%1$d:%2$d
+                raft.httpPort=%3$d
+                raft.profile=fast
+                raft.dataDir=%4$s
+                """
+                        .formatted(ports.get(0), ports.get(1), ports.get(2), temporary.resolve("data")));
+        Path output = temporary.resolve("output");
+        assertThat(mqnamesrv(output, "-c", file.toString(), "-p").waitFor()).isZero();
+        assertThat(Files.readString(output)).contains("mqnamesrv: error: enableControllerInNamesrv=true");
+
+        Process node = mqnamesrv(output, "-c", file.toString());
+        try {
+            Cluster.await(Cluster.PATIENCE).until(() -> Files.readString(output).contains("boot success"));
+            assertThat(Files.readAllLines(output))
+                    .filteredOn(line -> line.contains("enableControllerInNamesrv"))
+                    .singleElement()
+                    .asString()
+                    .contains("ERROR", "event=no-controller", "mqcontroller");
+            CommandLine.Result status = CommandLine.nsInThisJvm("status", "--address", "127.0.0.1:" + ports.get(0));
+            assertThat(status.code()).isEqualTo(1);
+            assertThat(status.output()).contains("node 1: enableControllerInNamesrv=true");
+            HttpRequest ready = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.get(2) + "/readyz"))
+                    .build();
+            HttpClient http =
+                    HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
+            Cluster.await(Cluster.PATIENCE)
+                    .until(() -> http.send(ready, HttpResponse.BodyHandlers.discarding())
+                                    .statusCode()
+                            == 200);
+        } finally {
+            node.destroyForcibly().waitFor();
+        }
+    }
+
+    private static Process mqnamesrv(Path output, String... arguments) throws IOException {
+        Path hosts = Path.of(System.getProperty("raftns.basedir"), "etc", "test-hosts");
+        return CommandLine.java(NodeMain.class, hosts, arguments)
+                .redirectOutput(output.toFile())
+                .start();
+    }
+
+    private static CommandLine.Result ns(Cluster cluster, String command) {
+        return CommandLine.nsInThisJvm(command, "--address", cluster.addresses());
+    }
+}
