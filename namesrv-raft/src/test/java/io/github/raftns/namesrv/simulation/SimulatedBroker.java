@@ -11,6 +11,7 @@ import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
 import java.time.Duration;
@@ -53,6 +54,11 @@ final class SimulatedBroker {
             long patienceMillis,
             boolean isNative) {}
 
+    private static final long FIRST_VERSION = 1_000_000;
+
+    /** How much lower the data version of a lost store is. No run counts that far. */
+    private static final long LOST_VERSIONS = 1_000;
+
     private final EventScheduler world;
     private final SimulatedNetwork links;
     private final SimulatedAddresses addresses;
@@ -67,7 +73,11 @@ final class SimulatedBroker {
     private long since;
     private long notBefore;
     private int moves;
-    private long version = 1;
+    private long version = FIRST_VERSION;
+    private long lowestVersion = FIRST_VERSION;
+    private int processNumber;
+    private final Map<Long, Integer> processesByVersion = new HashMap<>();
+    private final Set<TopicName> mayBeRouted = new TreeSet<>();
     private boolean dialable;
     private boolean everDialable;
     private boolean answeredOnChannel;
@@ -211,13 +221,23 @@ final class SimulatedBroker {
         }
         all.forEach(Channel::peerIsGone); // those of a process that ended without closing them
         moves += moving ? 1 : 0;
-        version += 1;
+        boolean lostItsStore = world.chance(0.25);
+        if (lostItsStore) {
+            lowestVersion -= LOST_VERSIONS;
+            version = lowestVersion;
+        }
+        processNumber++;
+        nextVersion();
+        if (moving || lostItsStore || manner.isNative()) {
+            mayBeRouted.clear();
+        }
         told.clear();
         brokers = new ArrayList<>();
         for (int i = 0; i < manner.brokers(); i++) {
             brokers.add(build(i));
         }
         brokers.forEach(each -> addresses.belongs(each.identity().address(), this));
+        identities().forEach(each -> mayBeRouted.addAll(holds(each)));
         time = new NodeTime(world, 1.0);
         change(State.RUNNING);
         truth.started(this);
@@ -245,7 +265,36 @@ final class SimulatedBroker {
                 .at("10.1." + moves + "." + number + ":" + (10_911 + of))
                 .timeout(manner.timeoutMillis())
                 .acting(manner.beats() ? ActingMaster.ENABLED : ActingMaster.DISABLED)
-                .versioned(version);
+                .versioned(dataVersion());
+    }
+
+    private void nextVersion() {
+        version++;
+        processesByVersion.put(version, processNumber);
+    }
+
+    /** The native client stamps all tables of a registration with the time at which that began. */
+    DataVersion dataVersion() {
+        return new DataVersion(0, manner.isNative() ? processNumber : 1, version);
+    }
+
+    /** Returns the number of the process that reported this data version. */
+    int processOf(DataVersion reported) {
+        return processesByVersion.get(reported.counter());
+    }
+
+    /** Returns the topics that this broker of the process holds now. */
+    Set<TopicName> holds(BrokerIdentity identity) {
+        return brokers.stream()
+                .filter(each -> each.identity().equals(identity))
+                .flatMap(each -> each.topics().stream())
+                .map(ReportedTopic::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the topics held since the last start that the nodes can certainly tell from a lost connection. */
+    Set<TopicName> mayBeRouted() {
+        return mayBeRouted;
     }
 
     /** And those that every broker has: one of its own name, one of its cluster's. */
@@ -258,11 +307,12 @@ final class SimulatedBroker {
     /** Its topics change, as its owner has it. */
     void changeTopics() {
         if (state == State.RUNNING) {
-            version++;
+            nextVersion();
             told.replaceAll((identity, topics) -> new TreeSet<>());
             brokers = new ArrayList<>(brokers.stream()
-                    .map(each -> withTopics(each.versioned(version), List.of("t0", "t1", "v" + version)))
+                    .map(each -> withTopics(each.versioned(dataVersion()), List.of("t0", "t1", "v" + version)))
                     .toList());
+            identities().forEach(each -> mayBeRouted.addAll(holds(each)));
             for (int i = 0; i < Math.min(speeches.size(), brokers.size()); i++) { // one that leaves has none
                 speeches.get(i).changes(brokers.get(i));
             }

@@ -80,7 +80,6 @@ final class SimulatedNativeClient {
         }
         long sent = process.now();
         boolean telling = epoch == null || (changed && !leaving);
-        changed = false;
         Epoch named = epoch;
         BrokerIdentity identity = broker.identity();
         channel.send(
@@ -95,7 +94,6 @@ final class SimulatedNativeClient {
                 });
         time.after(Duration.ofMillis(process.manner().patienceMillis()), () -> {
             if (mine == turn) {
-                changed |= telling;
                 process.giveUp(channel);
                 goElsewhere();
             }
@@ -108,8 +106,7 @@ final class SimulatedNativeClient {
             return new UnregisterBrokerRequest(identity);
         }
         return telling
-                ? RegistrationRequests.request(
-                        epoch == null ? broker : broker.with(broker.topics().subList(0, 1)))
+                ? RegistrationRequests.request(broker)
                 : new HeartbeatRequest(identity.cluster(), identity.name(), identity.address());
     }
 
@@ -122,13 +119,13 @@ final class SimulatedNativeClient {
                 speak();
             }
         } else if (response.code() != ResponseCode.SUCCESS) {
-            changed |= telling;
             goElsewhere();
         } else if (leaving && !telling) {
             truth.unregistrationAnswered(broker.identity());
         } else {
             truth.registrationAnswered(broker.identity(), List.of(), node, sent);
             if (telling) {
+                changed = false;
                 String given = response.extFields().get(Marker.EPOCH);
                 epoch = given == null ? null : new Epoch(Long.parseLong(given));
             }

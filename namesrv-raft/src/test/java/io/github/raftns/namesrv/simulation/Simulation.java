@@ -43,6 +43,7 @@ final class Simulation {
     private final FaultInjector faults;
     private final boolean nativeBrokers;
     private final SimulatedCluster scene;
+    private final FinalRoutesInvariant routes;
     private final boolean dropsTopics;
 
     private Simulation(long seed, int size, NodeOverrides overrides, Coverage coverage) {
@@ -60,6 +61,7 @@ final class Simulation {
         }
         raft = new SimulatedRaft(world, links, nodes, this::proposed, this::committed);
         scene = new SimulatedCluster(world, links, raft, nodes, truth);
+        routes = new FinalRoutesInvariant(truth);
         invariants = List.of(
                 new JustifiedRemovalInvariant(scene),
                 new UnregisterInvariant(truth),
@@ -72,7 +74,9 @@ final class Simulation {
                 new StateDigestInvariant(truth),
                 new AcknowledgementInvariant(scene),
                 new TopicRetentionInvariant(truth),
-                new SteadyStateInvariant(scene));
+                new SameProcessInvariant(scene),
+                new SteadyStateInvariant(scene),
+                routes);
         faults = new FaultInjector(scene, this::felt);
         dropsTopics = world.chance(0.25);
         for (SimulatedNode node : nodes) {
@@ -151,7 +155,10 @@ final class Simulation {
         }
         passSeconds(dropsTopics ? 3 * QUIET : QUIET);
         boolean patient = world.chance(0.1);
-        for (int waited = 0; waited < SETTLED && (patient || !scene.isWell()); waited += 5) {
+        for (int waited = 0;
+                waited < SETTLED
+                        && (patient || !scene.isWell() || !routes.differences().isEmpty());
+                waited += 5) {
             passSeconds(5);
         }
     }

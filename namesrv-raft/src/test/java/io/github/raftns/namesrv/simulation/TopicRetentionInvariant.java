@@ -5,8 +5,8 @@ import io.github.raftns.namesrv.view.GroupView;
 import io.github.raftns.rpc.model.TopicName;
 
 /**
- * Checks that a topic's absence from a registration deletes nothing: an acknowledged topic stays as long as its broker
- * has it and is registered.
+ * Checks that a topic's absence from a registration deletes nothing: a topic stays as long as its broker has it, has
+ * reported it and is registered. That holds also when the topics of a former process are dropped.
  */
 final class TopicRetentionInvariant implements Invariant {
     private final GroundTruth truth;
@@ -30,7 +30,9 @@ final class TopicRetentionInvariant implements Invariant {
         if (before == null || !before.epoch().equals(member.epoch())) {
             return;
         }
-        for (TopicName topic : truth.owner(member.key()).toldOf(member.identity())) {
+        SimulatedBroker broker = truth.owner(member.key());
+        boolean reportedAll = member.dataVersion().equals(broker.dataVersion());
+        for (TopicName topic : reportedAll ? broker.holds(member.identity()) : broker.toldOf(member.identity())) {
             boolean gone = entry.after().topic(member.key().name(), topic) == null
                     && entry.before().topic(member.key().name(), topic) != null;
             if (gone) {
