@@ -23,8 +23,11 @@ final class BrokerRequests {
 
     private BrokerRequests() {}
 
-    /** @param epoch of the registration that this one only updates; {@link Epoch#NONE}: it stands by itself */
-    static Call register(Registration registration, Epoch epoch, Duration timeout) {
+    /**
+     * @param epoch of the registration that this one only updates; {@link Epoch#NONE}: it stands by itself
+     * @param held how many topics the broker holds in all
+     */
+    static Call register(Registration registration, Epoch epoch, int held, Duration timeout) {
         EncodedBody body = RegistrationBodyEncoder.encode(registration.table());
         SortedMap<String, String> fields = fields(registration.broker(), epoch);
         if (registration.haServerAddress() != null) {
@@ -37,6 +40,7 @@ final class BrokerRequests {
         if (registration.zone() != null) {
             fields.put("__ZONE_NAME", registration.zone());
         }
+        fields.put(Marker.TOPICS, Integer.toString(held));
         fields.put("compressed", "false");
         fields.put("bodyCrc32", Integer.toString(checksum(body)));
         Call call = write(RequestCode.REGISTER_BROKER, fields, body, timeout);
@@ -51,8 +55,10 @@ final class BrokerRequests {
      * Builds a heartbeat: {@code QUERY_DATA_VERSION} (code 322) asks whether the cluster still has this registration at
      * this data version.
      */
-    static Call heartbeat(BrokerIdentity broker, Epoch epoch, DataVersion version, Duration timeout) {
-        return write(RequestCode.QUERY_DATA_VERSION, fields(broker, epoch), DataVersionBody.encode(version), timeout);
+    static Call heartbeat(BrokerIdentity broker, Epoch epoch, DataVersion version, int held, Duration timeout) {
+        SortedMap<String, String> fields = fields(broker, epoch);
+        fields.put(Marker.TOPICS, Integer.toString(held));
+        return write(RequestCode.QUERY_DATA_VERSION, fields, DataVersionBody.encode(version), timeout);
     }
 
     /** @param epoch {@link Epoch#NONE}: whatever the broker is registered under now */

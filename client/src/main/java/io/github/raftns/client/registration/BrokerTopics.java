@@ -83,6 +83,10 @@ final class BrokerTopics {
         }
     }
 
+    int held() {
+        return held.size();
+    }
+
     int unacknowledged() {
         return unacknowledged.size();
     }

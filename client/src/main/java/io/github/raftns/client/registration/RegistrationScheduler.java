@@ -128,21 +128,23 @@ final class RegistrationScheduler {
     }
 
     private Step report(List<ReportedTopic> part, Epoch known, DataVersion stamp) {
+        int held = topics.held();
         return new Step(
                 Kind.REPORT,
                 part,
                 known,
                 stamp,
-                () -> BrokerRequests.register(profile.registration(stamp, part), known, timeout));
+                () -> BrokerRequests.register(profile.registration(stamp, part), known, held, timeout));
     }
 
     private Step heartbeat(Epoch known, DataVersion stamp) {
+        int held = topics.held();
         return new Step(
                 Kind.HEARTBEAT,
                 List.of(),
                 known,
                 stamp,
-                () -> BrokerRequests.heartbeat(profile.identity(), known, stamp, timeout));
+                () -> BrokerRequests.heartbeat(profile.identity(), known, stamp, held, timeout));
     }
 
     /** Empty when there is nothing to take back. */

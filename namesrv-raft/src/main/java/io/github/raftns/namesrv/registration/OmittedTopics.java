@@ -14,7 +14,10 @@ import io.github.raftns.namesrv.view.GroupView;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.RegistrationFingerprint;
+import io.github.raftns.rpc.message.Marks;
+import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
@@ -25,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,7 +39,8 @@ import org.slf4j.LoggerFactory;
  * have topics of the former one, and always under {@code deleteTopicWithBrokerRegistration}. A slave's table never
  * counts, because it is a copy that may lag.
  *
- * <p>A {@link TableRound} finds those topics. The state is local to this node, and losing it only delays the removal.
+ * <p>A {@link TableRound} finds those topics, or a {@link NativeTable} for a native broker, to which the setting does
+ * not apply. The state is local to this node, and losing it only delays the removal.
  * Thread-safe; {@link BrokerRequestQueues} lets one registration of a broker in at a time.
  */
 public final class OmittedTopics {
@@ -57,6 +60,7 @@ public final class OmittedTopics {
 
         private volatile LogIndex revision = LogIndex.NONE;
         private volatile TableRound round; // null between rounds
+        private volatile NativeTable parts; // null unless a native broker has sent only a part of its table
         private volatile boolean splitsTable;
 
         Master(Epoch epoch, long connection) {
@@ -91,14 +95,20 @@ public final class OmittedTopics {
         Master master = find(broker);
         return master == null
                 || master.round != null
+                || master.parts != null
                 || !master.revision.equals(RegistrationDifference.revision(view, broker.name()))
                 || !master.examined.contains(fingerprint);
     }
 
     /** Returns whether the broker should send its table again, which one that only queries its version would not. */
-    boolean awaitsTable(RouteView view, MemberRecord member) {
+    boolean awaitsTable(RouteView view, MemberRecord member, RequestHeader query) {
         if (!applies(view, member.identity())) {
             return false;
+        }
+        if (query.marked()) {
+            // An older client does not say how many topics it holds, and would be asked for ever.
+            return query.marks().topics() != null
+                    && view.group(member.key().name()).row().hasFormerTopics();
         }
         Master master = find(member.identity());
         return master == null || !master.epoch.equals(member.epoch()) || master.examined.isEmpty()
@@ -131,7 +141,9 @@ public final class OmittedTopics {
         Master master = remember(member, pending, RegistrationDifference.revision(view, broker.name()));
         Optional<List<TopicName>> omitted;
         if (pending.context().header().marked()) {
-            omitted = hasFormerTopics ? ofNative(view, pending, registration) : Optional.empty();
+            omitted = hasFormerTopics
+                    ? ofNative(view, master, pending.context().header().marks(), registration)
+                    : Optional.empty();
         } else if (!hasFormerTopics && hasStaticTopics(registration.table())) {
             master.round = null; // as in stock, the setting does not apply to such a table
             omitted = Optional.empty();
@@ -161,17 +173,21 @@ public final class OmittedTopics {
         return round.omitted(master.splitsTable);
     }
 
-    /** The raftns client creates a registration with its whole table, or with no topic if the table is large. */
     private static Optional<List<TopicName>> ofNative(
-            RouteView view, PendingRegistration pending, Registration registration) {
-        if (pending.context().namedEpoch() != null
-                || registration.table().topics().isEmpty()) {
+            RouteView view, Master master, Marks marks, Registration registration) {
+        TopicTable table = registration.table();
+        // An older client gives no number. It creates a registration with its whole table, or with no topic.
+        if (marks.topics() == null && (marks.epoch() != null || table.topics().isEmpty())) {
             return Optional.empty();
         }
-        Set<TopicName> omitted =
-                new TreeSet<>(view.topicsOf(registration.broker().name()));
-        registration.table().topics().forEach(topic -> omitted.remove(topic.name()));
-        return Optional.of(List.copyOf(omitted));
+        NativeTable parts = master.parts == null ? new NativeTable() : master.parts;
+        boolean whole = parts.add(table, marks.topics() == null ? table.topics().size() : marks.topics());
+        master.parts = whole ? null : parts;
+        BrokerKey broker = registration.broker().key();
+        // A table that was delayed lacks the topics that the broker has since reported through another node.
+        return whole && view.member(broker).dataVersion().equals(table.version())
+                ? Optional.of(parts.omitted(view.topicsOf(broker.name())))
+                : Optional.empty();
     }
 
     private static boolean hasStaticTopics(TopicTable table) {

@@ -102,7 +102,7 @@ public final class QueryDataVersionHandler {
         return !deletions
                         .ended(context.view(), member.identity(), member.actingMaster())
                         .equals(LogIndex.NONE)
-                || (!context.header().marked() && omittedTopics.awaitsTable(context.view(), member));
+                || omittedTopics.awaitsTable(context.view(), member, context.header());
     }
 
     private static Response answer(RequestContext context, Optional<MemberRecord> live, boolean changed) {

@@ -3,44 +3,46 @@ package io.github.raftns.namesrv.simulation;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.RegistrationRequests;
 import io.github.raftns.rpc.message.Freshness;
-import io.github.raftns.rpc.message.HeartbeatRequest;
 import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.Marks;
+import io.github.raftns.rpc.message.QueryDataVersionRequest;
+import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.ReportedTopic;
 import java.time.Duration;
 import java.util.List;
 
 /**
  * Simulates the native client of one broker. It talks to one node and moves to the next after any failure. It registers
- * once, sends heartbeats and changes, and registers again only when told that its registration is gone.
+ * once, sends heartbeats and changes, and sends its table again only when a node tells it to.
  *
  * <pre>
- * has                    says                               and after a good answer
- * no epoch               its whole table                    goes on
- * to leave               an unregistration, for its epoch   nothing more
- * topics that changed    these, for its epoch               goes on
- * nothing to tell        a beat for its epoch               goes on
+ * state                  request
+ * no epoch               a registration with the whole table, or with no topic if the table needs several parts
+ * leaving                an unregistration, and nothing after its reply
+ * unacknowledged topics  the next part of them, for its epoch
+ * otherwise              a query of its data version, for its epoch
  * </pre>
- *
- * <p>Even one that leaves registers first when it has no epoch: an earlier registration of it, of which it heard nothing,
- * may stand or come to stand, and only an unregistration behind one that was answered is sure to come after it.
  */
 final class SimulatedNativeClient {
     private static final Duration PAUSE = Duration.ofMillis(50);
+
+    /** The most topics in one request. The larger simulated tables have more. */
+    private static final int PART_MAX = 4;
 
     private final SimulatedBroker process;
     private final NodeTime time;
     private final List<SimulatedNode> nodes;
     private final GroundTruth truth;
     private Brokers broker;
+    private List<ReportedTopic> unacknowledged;
     private int at;
     private Epoch epoch; // null while it has none
-    private boolean changed;
     private boolean leaving;
     private long turn; // what belongs to an earlier one comes too late
 
@@ -51,6 +53,7 @@ final class SimulatedNativeClient {
         this.nodes = nodes;
         this.truth = truth;
         this.broker = broker;
+        this.unacknowledged = broker.topics();
         this.at = first;
     }
 
@@ -60,7 +63,7 @@ final class SimulatedNativeClient {
 
     void changes(Brokers next) {
         broker = next;
-        changed = true;
+        unacknowledged = next.topics();
         speak();
     }
 
@@ -79,19 +82,13 @@ final class SimulatedNativeClient {
             return;
         }
         long sent = process.now();
-        boolean telling = epoch == null || (changed && !leaving);
-        Epoch named = epoch;
+        Request request = request();
         BrokerIdentity identity = broker.identity();
-        channel.send(
-                request(telling),
-                new Marks(Freshness.LOCAL, null, named, null),
-                identity,
-                () -> truth.sign(identity, node),
-                response -> {
-                    if (mine == turn) {
-                        hear(response, node, named, telling, sent);
-                    }
-                });
+        channel.send(request, marks(), identity, () -> truth.sign(identity, node), response -> {
+            if (mine == turn) {
+                hear(request, response, node, sent);
+            }
+        });
         time.after(Duration.ofMillis(process.manner().patienceMillis()), () -> {
             if (mine == turn) {
                 process.giveUp(channel);
@@ -100,50 +97,72 @@ final class SimulatedNativeClient {
         });
     }
 
-    private Request request(boolean telling) {
-        BrokerIdentity identity = broker.identity();
-        if (leaving && !telling) {
-            return new UnregisterBrokerRequest(identity);
+    private Request request() {
+        if (leaving && epoch != null) {
+            return new UnregisterBrokerRequest(broker.identity());
         }
-        return telling
-                ? RegistrationRequests.request(broker)
-                : new HeartbeatRequest(identity.cluster(), identity.name(), identity.address());
+        return epoch == null || !unacknowledged.isEmpty()
+                ? RegistrationRequests.request(broker.with(part()))
+                : new QueryDataVersionRequest(broker.identity(), broker.version());
     }
 
-    private void hear(Response response, SimulatedNode node, Epoch named, boolean telling, long sent) {
+    private Marks marks() {
+        return new Marks(
+                Freshness.LOCAL, null, epoch, null, (long) broker.topics().size());
+    }
+
+    private List<ReportedTopic> part() {
+        boolean fits = unacknowledged.size() <= PART_MAX;
+        return fits ? unacknowledged : unacknowledged.subList(0, epoch == null ? 0 : PART_MAX);
+    }
+
+    private void hear(Request request, Response response, SimulatedNode node, long sent) {
         turn++;
         if (response.code() == ResponseCode.UNKNOWN_EPOCH) {
-            truth.goneAnswered(broker.identity(), named, node);
+            truth.goneAnswered(broker.identity(), epoch, node);
             epoch = null;
+            unacknowledged = broker.topics();
             if (!leaving) {
                 speak();
             }
         } else if (response.code() != ResponseCode.SUCCESS) {
             goElsewhere();
-        } else if (leaving && !telling) {
+        } else if (request instanceof UnregisterBrokerRequest) {
             truth.unregistrationAnswered(broker.identity());
+        } else if (Boolean.parseBoolean(response.extFields().get("changed"))) {
+            unacknowledged = broker.topics();
+            speakAfter(PAUSE);
         } else {
             truth.registrationAnswered(broker.identity(), List.of(), node, sent);
-            if (telling) {
-                changed = false;
-                String given = response.extFields().get(Marker.EPOCH);
-                epoch = given == null ? null : new Epoch(Long.parseLong(given));
+            if (request instanceof RegisterBrokerRequest) {
+                registered(response.extFields().get(Marker.EPOCH));
             }
-            long mine = turn;
-            String beat = leaving ? "0" : response.extFields().getOrDefault(Marker.BEAT, "0");
-            time.after(Duration.ofMillis(Long.parseLong(beat)), () -> {
-                if (mine == turn) {
-                    speak();
-                }
-            });
+            boolean idle = !leaving && unacknowledged.isEmpty();
+            speakAfter(
+                    idle
+                            ? Duration.ofMillis(
+                                    Long.parseLong(response.extFields().getOrDefault(Marker.BEAT, "0")))
+                            : Duration.ZERO);
+        }
+    }
+
+    /** @param given null if another registration has taken the place of this one */
+    private void registered(String given) {
+        if (given != null) {
+            unacknowledged = unacknowledged.subList(part().size(), unacknowledged.size());
+            epoch = new Epoch(Long.parseLong(given));
         }
     }
 
     private void goElsewhere() {
         at++;
         turn++;
+        speakAfter(PAUSE);
+    }
+
+    private void speakAfter(Duration delay) {
         long mine = turn;
-        time.after(PAUSE, () -> {
+        time.after(delay, () -> {
             if (mine == turn) {
                 speak();
             }

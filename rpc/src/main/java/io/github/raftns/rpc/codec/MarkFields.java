@@ -18,9 +18,9 @@ final class MarkFields {
         String tag = fields.text(Marker.TAG);
         Epoch epoch = fields.has(Marker.EPOCH) ? epoch(fields) : null;
         String cluster = fields.text(Marker.CLUSTER);
-        return freshness.equals(Freshness.LOCAL) && tag == null && epoch == null && cluster == null
-                ? Marks.PLAIN
-                : new Marks(freshness, tag, epoch, cluster);
+        Long topics = fields.has(Marker.TOPICS) ? number(fields, Marker.TOPICS, 0) : null;
+        Marks marks = new Marks(freshness, tag, epoch, cluster, topics);
+        return marks.equals(Marks.PLAIN) ? Marks.PLAIN : marks;
     }
 
     private static Freshness freshness(FieldReader fields) throws InvalidField {

@@ -68,6 +68,12 @@ public final class Marker {
      */
     public static final String EPOCH = "raftnsEpoch";
     /**
+     * In a registration and in {@code QUERY_DATA_VERSION} (code 322): how many topics the broker holds, decimal. The
+     * topics must be the same as long as this number and the data version are.
+     */
+    public static final String TOPICS = "raftnsTopics";
+
+    /**
      * In the reply to a marked registration or heartbeat: milliseconds until the next heartbeat, as the node suggests;
      * never more than a third of the silence that the broker asks to be tolerated.
      */

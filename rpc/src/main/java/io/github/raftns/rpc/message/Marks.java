@@ -11,12 +11,18 @@ import java.util.Objects;
  * @param tag of the route that the asker has; null when it has none
  * @param epoch the registration that the sender speaks for; null when it names none
  * @param cluster id of the one that the request is for; null when it names none
+ * @param topics how many topics the broker holds; null when it does not say
  */
-public record Marks(Freshness freshness, String tag, Epoch epoch, String cluster) {
+public record Marks(Freshness freshness, String tag, Epoch epoch, String cluster, Long topics) {
     /** The mark alone. */
     public static final Marks PLAIN = new Marks(Freshness.LOCAL, null, null, null);
 
     public Marks {
         Objects.requireNonNull(freshness, "freshness");
+    }
+
+    /** Marks that say nothing about a broker's table. */
+    public Marks(Freshness freshness, String tag, Epoch epoch, String cluster) {
+        this(freshness, tag, epoch, cluster, null);
     }
 }
