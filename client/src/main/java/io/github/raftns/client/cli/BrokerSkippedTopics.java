@@ -11,7 +11,7 @@ import java.util.List;
 final class BrokerSkippedTopics {
     private BrokerSkippedTopics() {}
 
-    /** Adds what the other nodes know to the table. Only a node that has parsed a registration knows what it skipped. */
+    /** Adds what the other nodes know. Only a node that has parsed a registration knows what it skipped. */
     static BrokerTable merge(BrokerTable table, List<Answer<BrokerTable>> others) {
         List<BrokerRow> elsewhere = others.stream()
                 .filter(Answer::given)

@@ -314,7 +314,7 @@ public final class Controller implements ControllerApi {
         return registrations.get();
     }
 
-    /** Describes the brokers that a full table keeps out, one line each. Only the leader knows whether it still does. */
+    /** Describes the brokers that a full table keeps out, one line each. Empty unless this node leads. */
     public List<String> troubles() {
         return ports.leadership().current().isLeader()
                 ? refusedBrokers.troubles(ports.views().view())
@@ -536,7 +536,7 @@ public final class Controller implements ControllerApi {
         });
     }
 
-    /** Reserves space for all that the job has yet to write, or returns the refusal. A job that has begun gets none. */
+    /** Reserves space for all that the job has yet to write. Only its first part can be refused. */
     private Optional<Outcome> reserve(RegistrationJob job, RegisterBroker rest) {
         if (!job.applied().equals(LogIndex.NONE)) {
             quota.reserveRest(job.reservation(), rest);

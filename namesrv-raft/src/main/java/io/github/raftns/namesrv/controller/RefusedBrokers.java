@@ -19,8 +19,8 @@ import java.util.Map;
  * when the broker gets in, unregisters, or has not been refused for {@link #CURRENT_FOR}.
  *
  * <p>The broker has certainly got in when a topic that was missing is routed. If another registration succeeds instead,
- * it may have a smaller table now, or may have sent a chunk. The first is assumed, until a new refusal shows the second.
- * Thread-safe.
+ * it may have a smaller table now, or may have sent a chunk. The first is assumed, until a new refusal shows the
+ * second. Thread-safe.
  */
 final class RefusedBrokers {
     /** A stock broker registers at least once a minute. */
