@@ -21,7 +21,7 @@ import java.util.TreeSet;
  *
  * @param group with at least one live member
  * @param masked write permission is wiped
- * @param clusters those that its live members registered for, and its own; sorted, unmodifiable
+ * @param clusters those that its live members registered for; sorted, unmodifiable
  * @param filterServers of the live members that have some; sorted, unmodifiable
  */
 record BrokerGroupSummary(
@@ -32,14 +32,13 @@ record BrokerGroupSummary(
 
     /**
      * @param members the live ones, not empty; the one with the lowest id decides the group's zone and acting-master
-     *     flag
+     *     flag, and its cluster if none of them is in the row's
      */
     static BrokerGroupSummary of(GroupRecord row, SortedMap<BrokerId, MemberRecord> members) {
         MemberRecord speaker = members.get(members.firstKey());
         SortedMap<BrokerId, BrokerAddress> addresses = new TreeMap<>();
         SortedSet<ClusterName> clusters = new TreeSet<>();
         SortedMap<BrokerAddress, List<String>> filterServers = new TreeMap<>();
-        clusters.add(row.cluster());
         members.forEach((id, member) -> {
             addresses.put(id, member.address());
             clusters.add(member.cluster());
@@ -47,8 +46,10 @@ record BrokerGroupSummary(
                 filterServers.put(member.address(), member.filterServers().addresses());
             }
         });
+        // The row keeps the name's first cluster when its brokers are restarted in another one.
+        ClusterName cluster = clusters.contains(row.cluster()) ? row.cluster() : speaker.cluster();
         RouteGroup group = new RouteGroup(
-                row.name(), row.cluster(), addresses, speaker.actingMaster() == ActingMaster.ENABLED, speaker.zone());
+                row.name(), cluster, addresses, speaker.actingMaster() == ActingMaster.ENABLED, speaker.zone());
         return new BrokerGroupSummary(
                 group,
                 row.mask() != null,

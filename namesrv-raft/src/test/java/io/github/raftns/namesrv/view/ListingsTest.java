@@ -61,6 +61,24 @@ class ListingsTest {
     }
 
     @Test
+    void aBrokerNameLeavesItsFirstClusterWithItsLastMemberThere() {
+        publish(
+                group("b1", "A", 1, false),
+                member("b1", 0, "h:1").cluster("B").put(),
+                member("b1", 1, "h:2").cluster("A").put(),
+                topic("b1", "T"));
+        assertThat(text(views.view().clusterInfo())).contains("\"cluster\":\"A\"");
+
+        publish(member("b1", 1, "h:2").cluster("B").put());
+
+        assertThat(text(views.view().clusterInfo()))
+                .contains("\"cluster\":\"B\"")
+                .doesNotContain("\"A\"");
+        assertThat(cluster("A")).isEqualTo("{\"topicList\":[]}");
+        assertThat(cluster("B")).isEqualTo("{\"topicList\":[\"T\"]}");
+    }
+
+    @Test
     void topicsOfABrokerNameWithoutMembersAreListedNowhere() {
         publish(group("b1"), member("b1", 0, "h:1").put(), flagged("b1", "T", 1));
         assertThat(cluster("CL")).contains("\"T\"");

@@ -205,7 +205,7 @@ class RouteViewTest {
     }
 
     @Test
-    void clusterInfoNamesAGroupUnderItsOwnClusterAndThoseOfItsMembers() {
+    void clusterInfoNamesAGroupUnderTheClustersOfItsMembers() {
         publish(
                 group("b1", "A", 1, false),
                 member("b1", 0, "h:1").cluster("B").put(),
@@ -213,8 +213,8 @@ class RouteViewTest {
 
         assertThat(text(view().clusterInfo()))
                 .isEqualTo("{\"brokerAddrTable\":{\"b1\":{\"brokerAddrs\":{0:\"h:1\",1:\"h:2\"},\"brokerName\":\"b1\","
-                        + "\"cluster\":\"A\",\"enableActingMaster\":false}},"
-                        + "\"clusterAddrTable\":{\"A\":[\"b1\"],\"B\":[\"b1\"],\"C\":[\"b1\"]}}");
+                        + "\"cluster\":\"B\",\"enableActingMaster\":false}},"
+                        + "\"clusterAddrTable\":{\"B\":[\"b1\"],\"C\":[\"b1\"]}}");
     }
 
     @Test
