@@ -42,6 +42,7 @@ final class Corpus {
         everyClient("key-value items", Corpus::keyValues, sections);
         everyClient("permissions", Corpus::permissions, sections);
         everyClient("topics", Corpus::topics, sections);
+        everyClient("restarts", Corpus::restarts, sections);
         everyClient("unit flags", Corpus::unitFlags, sections);
         everyClient("acting masters", Corpus::actingMasters, sections);
         everyClient("zones", Corpus::zones, sections);
@@ -215,6 +216,8 @@ final class Corpus {
                 script.ask(Codes.ALL_TOPICS),
                 master.register(Table.of(1, first, second)), // the deletion holds
                 script.route("T1"),
+                master.register(Table.of(0, first, second)), // also against an older version
+                script.route("T1"),
                 master.register(Table.of(2, first, second)),
                 script.route("T1"));
         script.add(
@@ -233,6 +236,31 @@ final class Corpus {
                 script.route("T9"),
                 script.ask(Codes.ALL_TOPICS));
         return script.end();
+    }
+
+    /** A wiped master returns without one of its topics, while its slave stays. */
+    private static Section restarts(Script script) {
+        Member master = script.member("C", "b", 0, 1035);
+        Member slave = script.member("C", "b", 1, 1036);
+        ReportedTopic ofBroker = ReportedTopic.of(master.name());
+        ReportedTopic ofCluster = ReportedTopic.of(master.cluster());
+        ReportedTopic kept = ReportedTopic.of(script.name("T1"));
+        Table before = Table.of(1, ofBroker, ofCluster, kept, ReportedTopic.of(script.name("T2")));
+        Table after = Table.of(2, ofBroker, ofCluster, kept);
+        return script.add(
+                        master.register(before),
+                        slave.register(before),
+                        script.ask(Codes.WIPE).with("brokerName", master.name()),
+                        master.unregister(),
+                        script.route("T1"),
+                        master.register(after),
+                        script.route("T1"),
+                        script.route("T2"),
+                        master.queryVersion(after),
+                        master.register(after),
+                        master.queryVersion(after))
+                .reads("C", "T1", "T2")
+                .end();
     }
 
     private static Section unitFlags(Script script) {
@@ -373,6 +401,10 @@ final class Corpus {
                     master.group(),
                     script.ask(Codes.CLUSTER_TOPICS).with("cluster", master.cluster()));
         }
+        String overlong = "x".repeat(600);
+        Table withInvalidNames = Table.of(
+                1, ReportedTopic.of(""), ReportedTopic.of(script.name(overlong)), ReportedTopic.of(script.name("T")));
+        script.add(script.member("C", "b", 0, 1120).register(withInvalidNames), script.route(overlong));
         return script.reads("C", "T").end();
     }
 

@@ -2,8 +2,10 @@ package io.github.raftns.sidebyside;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -18,9 +20,23 @@ final class History {
             Pattern.compile("TopicList=|returnOrderTopicConfigToBroker=|deleteTopicWithBrokerRegistration=");
 
     private final List<Ask> asked = new ArrayList<>();
+    private final Map<String, GroupHistory> groups = new HashMap<>();
 
     void note(Ask ask) {
         asked.add(ask);
+        if (ask.code() == Codes.REGISTER_BROKER && ask.field("brokerName") != null) {
+            groups.computeIfAbsent(ask.field("brokerName"), GroupHistory::new);
+        }
+        groups.values().forEach(group -> group.note(ask));
+    }
+
+    /** Returns the history of a broker name, which is empty if none of its brokers has registered. */
+    GroupHistory group(String name) {
+        return groups.getOrDefault(name, new GroupHistory(name));
+    }
+
+    boolean anyGroup(Predicate<GroupHistory> which) {
+        return groups.values().stream().anyMatch(which);
     }
 
     boolean any(int code, Predicate<Ask> which) {
@@ -29,21 +45,6 @@ final class History {
 
     boolean setting(String line) {
         return any(Codes.UPDATE_CONFIG, ask -> text(ask).contains(line));
-    }
-
-    /** Whether write permission of that broker name was wiped or added. */
-    boolean masked(String broker) {
-        return any(Codes.WIPE, ask -> broker.equals(ask.field("brokerName")))
-                || any(Codes.ADD_WRITE, ask -> broker.equals(ask.field("brokerName")));
-    }
-
-    boolean deleted(String topic) {
-        return any(Codes.DELETE_TOPIC, ask -> topic.equals(ask.field("topic")));
-    }
-
-    /** Whether a static mapping of the topic was ever reported. */
-    boolean mapped(String topic) {
-        return any(Codes.REGISTER_BROKER, ask -> text(ask).contains("\"topic\":" + Json.quoted(topic)));
     }
 
     /** Whether 4.9 was told something that it does not understand and that changes its tables in 5.x. */

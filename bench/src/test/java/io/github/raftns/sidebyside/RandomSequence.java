@@ -148,7 +148,12 @@ final class RandomSequence {
                     .with("brokerName", writable().name());
         }
         if (draw < 75) {
-            return plain(Codes.DELETE_TOPIC).with("topic", topic());
+            String topic = topic();
+            // Whether a repeated table brings the topic back depends on the time, which is left to BrokerScenario.
+            reported.values()
+                    .removeIf(table ->
+                            table.topics().stream().map(ReportedTopic::name).anyMatch(topic::equals));
+            return plain(Codes.DELETE_TOPIC).with("topic", topic);
         }
         if (draw < 87) {
             return keyValue();

@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.ToIntBiFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -48,6 +50,15 @@ final class ToleratedDifferences {
                     + "|enableAllTopicList|enableTopicList|notifyMinBrokerIdChanged|deleteTopicWithBrokerRegistration)=(true|false)");
 
     private static final Set<RocketmqVersion> BOTH = Set.of(RocketmqVersion.values());
+
+    private static final int WRITE = 2;
+    private static final String MAPPINGS = "topicQueueMappingByBroker";
+
+    /** Names the reply that may show more than the other. */
+    private enum Side {
+        STOCK,
+        OURS
+    }
 
     static final List<ToleratedDifference> ALL = all();
 
@@ -93,7 +104,7 @@ final class ToleratedDifferences {
 
     private static void errors(List<ToleratedDifference> all) {
         all.add(new ToleratedDifference(
-                "address-of-the-questions",
+                "faq-link",
                 OLD,
                 "The remark of TOPIC_NOT_EXIST links to the FAQ page of 5.x, because the page of 4.9 has " + "moved.",
                 (exchange, replies) ->
@@ -122,11 +133,11 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "bounded-names",
                 BOTH,
-                "Blank names and names over 512 characters are refused, to keep the table bounded.",
-                settling((exchange, replies) -> refused(replies, "characters, at most 512 are accepted")
-                        || refused(replies, "is missing or blank"))));
+                "Blank names and names over 512 characters are refused, to keep the table bounded. Such a topic in a "
+                        + "broker's table gets no route, and the other topics are routed.",
+                ToleratedDifferences::withoutInvalidNames));
         all.add(new ToleratedDifference(
-                "topics-that-cannot-be",
+                "lookups-of-invalid-names",
                 BOTH,
                 "A lookup of a missing, blank or overlong topic gets TOPIC_NOT_EXIST as in stock, but the"
                         + " remark says what is wrong.",
@@ -249,19 +260,40 @@ final class ToleratedDifferences {
 
     private static void tables(List<ToleratedDifference> all) {
         all.add(new ToleratedDifference(
-                "deleted-stays-deleted",
+                "deletions-hold",
                 BOTH,
-                "A deleted topic returns only under a newer data version. In stock a registration in "
-                        + "flight brings it back, in 4.9 a broker's first one.",
-                ToleratedDifferences::withoutDeleted));
+                "For 10 s a deleted topic returns only with a newer data version or a new master process, and then "
+                        + "with any report. In stock 5.x a registration in flight brings it back; 4.9 waits for "
+                        + "another version.",
+                (exchange, replies) -> {
+                    Pair rest = withoutTopics(exchange, replies, GroupHistory::isReportedDespiteDeletion, Side.STOCK);
+                    return withoutTopics(exchange, rest, GroupHistory::isReportedDespiteDeletion, Side.OURS);
+                }));
+        all.add(new ToleratedDifference(
+                "former-topics-go",
+                BOTH,
+                "Topics that a new master process lacks go once it has shown a whole table. Stock keeps them as "
+                        + "long as the name has a member, such as a slave.",
+                (exchange, replies) -> withoutTopics(exchange, replies, GroupHistory::isDroppedAsFormer, Side.STOCK)));
+        all.add(new ToleratedDifference(
+                "queries-ask-for-a-table",
+                BOTH,
+                "QUERY_DATA_VERSION is answered 'changed' while only a table can show whether a deleted or former "
+                        + "topic exists. Stock compares the versions alone.",
+                settling((exchange, replies) -> exchange.ask().code() == Codes.QUERY_VERSION
+                        && exchange.history()
+                                .group(exchange.ask().field("brokerName"))
+                                .mayNeedTable()
+                        && Map.of("changed", "true").equals(replies.ours().extFields())
+                        && Map.of("changed", "false").equals(replies.stock().extFields())
+                        && replies.stock().body().equals(replies.ours().body()))));
         all.add(new ToleratedDifference(
                 "mappings-follow-their-topic",
                 NEW,
-                "A static mapping is deleted with its topic. Stock keeps it and shows the stale mapping "
-                        + "for a new topic of that name.",
+                "A static mapping goes when its topic leaves the broker name. Stock keeps it for ever, and shows "
+                        + "it for a new topic of that name.",
                 (exchange, replies) -> exchange.ask().code() == Codes.ROUTE
-                                && exchange.history().mapped(exchange.ask().field("topic"))
-                        ? new Pair(withoutForgotten(replies), replies.ours())
+                        ? new Pair(withoutStaleMappings(exchange, replies.stock()), replies.ours())
                         : replies));
         all.add(new ToleratedDifference(
                 "one-topic-at-first",
@@ -293,7 +325,7 @@ final class ToleratedDifferences {
                 settling((exchange, replies) -> exchange.ask().code() == Codes.REGISTER_BROKER
                         && refused(replies, "held by an address with a newer state version"))));
         all.add(new ToleratedDifference(
-                "goodbyes-name-an-address",
+                "unregister-by-address",
                 OLD,
                 "UNREGISTER_BROKER must match the registered address, as in 5.1 and later. In 4.9 a "
                         + "former holder of the id removes the new one.",
@@ -314,14 +346,14 @@ final class ToleratedDifferences {
                         ? replies.settled()
                         : replies));
         all.add(new ToleratedDifference(
-                "written-with-their-master",
+                "writable-with-a-master",
                 NEW,
                 "A group with an acting master is writable exactly while its master is present. Stock "
                         + "edits permissions as brokers come and go, and misses topics of slaves alone and of "
                         + "REGISTER_TOPIC_IN_NAMESRV.",
                 ToleratedDifferences::withoutWriting));
         all.add(new ToleratedDifference(
-                "groups-speak-with-one-voice",
+                "flags-of-the-lowest-id",
                 NEW,
                 "A group's zone and acting-master flag are those of its lowest id. Stock uses those of "
                         + "the last registration.",
@@ -335,36 +367,58 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "names-in-two-clusters",
                 BOTH,
-                "A cluster is listed while it has a member, and a name's first cluster while the name has"
-                        + " one. Stock keeps the second cluster after its brokers have gone, and 4.9 names a master"
-                        + " in another cluster.",
+                "A broker name is listed in the clusters of its live members. Stock keeps it in a cluster after its "
+                        + "brokers there have gone, and 4.9 names a master in another cluster.",
                 (exchange, replies) ->
                         exchange.history().inTwoClusters() ? withoutDisputedClusters(exchange, replies) : replies));
         all.add(new ToleratedDifference(
-                "increments-delete-nothing",
+                "deletion-by-whole-tables",
                 NEW,
-                "With deleteTopicWithBrokerRegistration, only a repeated complete table deletes topics. "
-                        + "Stock deletes whatever one registration omits.",
-                settling((exchange, replies) -> exchange.history().setting("deleteTopicWithBrokerRegistration=true")
-                        && replies.stock().code() == 17
-                        && replies.ours().isSuccess())));
+                "With deleteTopicWithBrokerRegistration, a topic goes once the master has twice sent its whole table "
+                        + "without it, or three times in chunks. Stock deletes whatever one registration omits.",
+                (exchange, replies) -> exchange.history().setting("deleteTopicWithBrokerRegistration=true")
+                        ? withoutTopics(exchange, replies, GroupHistory::isOmittedByAPart, Side.OURS)
+                        : replies));
         all.add(new ToleratedDifference(
-                "permission-masks",
+                "wipes-hold",
                 BOTH,
-                "A wipe outlives heartbeats and restarts, and adding restores what the broker reports. "
-                        + "Stock edits the permission, sets it to 6 and forgets it at the next change.",
+                "A wipe holds until addWritePerm or a new master process. Stock forgets it at the next changed "
+                        + "registration.",
+                (exchange, replies) -> new Pair(
+                        withPermissions(
+                                exchange, replies.stock(), (group, perm) -> group.isWiped() ? perm & ~WRITE : perm),
+                        replies.ours())));
+        all.add(new ToleratedDifference(
+                "permissions-as-reported",
+                BOTH,
+                "After a wipe or addWritePerm a topic has the permission that its broker reported. Stock keeps its own "
+                        + "edit until the next changed report, and addWritePerm sets it to 6.",
                 (exchange, replies) -> {
-                    UnaryOperator<Json.Table> permission = table -> table.get("perm") != null
-                                    && table.get("brokerName") != null
-                                    && exchange.history().masked(table.text("brokerName"))
-                            ? table.without("perm")
-                            : table;
-                    return new Pair(edited(replies.stock(), permission), edited(replies.ours(), permission));
+                    String topic = exchange.ask().field("topic");
+                    ToIntBiFunction<GroupHistory, Integer> unedited =
+                            (group, perm) -> group.isEditedInStock(topic) ? perm & (group.isWiped() ? WRITE : 0) : perm;
+                    return new Pair(
+                            withPermissions(exchange, replies.stock(), unedited),
+                            withPermissions(exchange, replies.ours(), unedited));
                 }));
     }
 
     private static boolean reads(Ask ask) {
         return READS.contains(ask.code());
+    }
+
+    private static Pair withoutInvalidNames(Exchange exchange, Pair replies) {
+        boolean notRouted = exchange.ask().code() == Codes.ROUTE
+                && impossible(exchange.ask().field("topic"))
+                && replies.stock().isSuccess()
+                && replies.ours().code() == 17;
+        if (notRouted
+                || refused(replies, "characters, at most 512 are accepted")
+                || refused(replies, "is missing or blank")) {
+            return replies.settled();
+        }
+        UnaryOperator<Json> valid = list -> filtered(list, topic -> !impossible(topic.scalarText()));
+        return new Pair(edited(replies.stock(), table -> table.mapped("topicList", valid)), replies.ours());
     }
 
     private static Answer membersOf4(Answer answer) {
@@ -440,67 +494,82 @@ final class ToleratedDifferences {
         return settings;
     }
 
-    private static Pair withoutDeleted(Exchange exchange, Pair replies) {
-        int code = exchange.ask().code();
-        if (code == Codes.ROUTE) {
-            boolean back = replies.stock().isSuccess()
-                    && exchange.history().deleted(exchange.ask().field("topic"));
-            return back ? withoutReturned(replies) : replies;
+    /**
+     * Takes some topics of some broker names out of one side's route, or out of both sides' topic lists and counts.
+     *
+     * @param which selects a topic of a broker name
+     */
+    private static Pair withoutTopics(
+            Exchange exchange, Pair replies, BiPredicate<GroupHistory, String> which, Side side) {
+        History history = exchange.history();
+        Ask ask = exchange.ask();
+        if (ask.code() == Codes.ROUTE) {
+            Predicate<String> excused = broker -> which.test(history.group(broker), ask.field("topic"));
+            Answer route = side == Side.STOCK ? replies.stock() : replies.ours();
+            Answer other = side == Side.STOCK ? replies.ours() : replies.stock();
+            Set<String> extra = brokerNames(route);
+            extra.removeAll(brokerNames(other));
+            extra.removeIf(excused.negate());
+            if (other.code() == 17 && !extra.isEmpty() && extra.equals(brokerNames(route))) {
+                return replies.settled();
+            }
+            Answer rest = withoutBrokers(route, extra);
+            return side == Side.STOCK ? new Pair(rest, other) : new Pair(other, rest);
         }
-        if (code == Codes.WIPE || code == Codes.ADD_WRITE) {
+        if (ask.code() == Codes.WIPE || ask.code() == Codes.ADD_WRITE) {
+            GroupHistory group = history.group(ask.field("brokerName"));
             boolean counted = replies.stock().isSuccess()
                     && replies.ours().isSuccess()
-                    && exchange.history().any(Codes.DELETE_TOPIC, ask -> true);
+                    && group.topics().stream().anyMatch(topic -> which.test(group, topic));
             return counted ? replies.settled() : replies;
         }
-        return reads(exchange.ask())
-                ? new Pair(withoutDeleted(exchange, replies.stock()), withoutDeleted(exchange, replies.ours()))
-                : replies;
+        UnaryOperator<Json.Table> unlisted = table -> table.mapped(
+                "topicList",
+                list -> filtered(list, topic -> !history.anyGroup(group -> which.test(group, topic.scalarText()))));
+        return reads(ask) ? new Pair(edited(replies.stock(), unlisted), edited(replies.ours(), unlisted)) : replies;
     }
 
-    /** The route of a deleted topic without the brokers that only stock still names; what both name is left to be compared. */
-    private static Pair withoutReturned(Pair replies) {
-        if (replies.ours().code() == 17) {
-            return replies.settled();
+    private static Set<String> brokerNames(Answer route) {
+        Set<String> names = new TreeSet<>();
+        if (route.isSuccess() && ((Json.Table) Json.parse(route.body())).get("queueDatas") instanceof Json.Items all) {
+            all.elements().forEach(queues -> names.add(((Json.Table) queues).text("brokerName")));
         }
-        if (!replies.ours().isSuccess()) {
-            return replies;
-        }
-        Set<String> here = new TreeSet<>();
-        edited(replies.ours(), table -> {
-            if (table.get("brokerName") != null) {
-                here.add(table.text("brokerName"));
+        return names;
+    }
+
+    private static Answer withoutBrokers(Answer route, Set<String> brokers) {
+        UnaryOperator<Json> others =
+                list -> filtered(list, one -> !brokers.contains(((Json.Table) one).text("brokerName")));
+        return edited(route, table -> table.mapped("brokerDatas", others).mapped("queueDatas", others));
+    }
+
+    private static Json filtered(Json list, Predicate<Json> kept) {
+        return new Json.Items(
+                ((Json.Items) list).elements().stream().filter(kept).toList());
+    }
+
+    /** Returns stock's route without the mappings of broker names that the topic has left since they were reported. */
+    private static Answer withoutStaleMappings(Exchange exchange, Answer stock) {
+        String topic = exchange.ask().field("topic");
+        return edited(stock, table -> {
+            if (!(table.get(MAPPINGS) instanceof Json.Table mappings)) {
+                return table;
             }
-            return table;
+            List<Json.Member> left = mappings.members().stream()
+                    .filter(mapping -> exchange.history().group(mapping.name()).hasMapping(topic))
+                    .toList();
+            return left.isEmpty() ? table.without(MAPPINGS) : table.mapped(MAPPINGS, all -> new Json.Table(left));
         });
-        UnaryOperator<Json> kept = list -> new Json.Items(((Json.Items) list)
-                .elements().stream()
-                        .filter(one -> here.contains(((Json.Table) one).text("brokerName")))
-                        .toList());
-        return new Pair(
-                edited(replies.stock(), table -> table.mapped("brokerDatas", kept)
-                        .mapped("queueDatas", kept)),
-                replies.ours());
     }
 
-    /** Stock's route without the mappings that ours does not have. */
-    private static Answer withoutForgotten(Pair replies) {
-        Set<String> here = new TreeSet<>();
-        edited(
-                replies.ours(),
-                table -> table.mapped("topicQueueMappingByBroker", mappings -> {
-                    ((Json.Table) mappings).members().forEach(mapping -> here.add(mapping.name()));
-                    return mappings;
+    private static Answer withPermissions(
+            Exchange exchange, Answer route, ToIntBiFunction<GroupHistory, Integer> change) {
+        return edited(
+                route,
+                table -> table.mapped("perm", perm -> {
+                    GroupHistory group = exchange.history().group(table.text("brokerName"));
+                    return new Json.Scalar(Integer.toString(change.applyAsInt(group, Integer.parseInt(perm.raw()))));
                 }));
-        return edited(replies.stock(), table -> {
-            Json.Table left = table.mapped(
-                    "topicQueueMappingByBroker",
-                    mappings -> new Json.Table(((Json.Table) mappings)
-                            .members().stream()
-                                    .filter(mapping -> here.contains(mapping.name()))
-                                    .toList()));
-            return here.isEmpty() ? left.without("topicQueueMappingByBroker") : left;
-        });
     }
 
     /** Of topics that came beside the master: whether they can be written, and under which id its only address is shown then. */
@@ -515,24 +584,14 @@ final class ToleratedDifferences {
                             .besideTheMaster(broker, exchange.ask().field("topic"))) {
                 return table;
             }
-            return table.mapped("perm", perm -> new Json.Scalar(Integer.toString(Integer.parseInt(perm.raw()) & ~2)))
+            return table.mapped(
+                            "perm", perm -> new Json.Scalar(Integer.toString(Integer.parseInt(perm.raw()) & ~WRITE)))
                     .mapped(
                             "brokerAddrs",
                             addresses -> new Json.Items(((Json.Table) addresses)
                                     .members().stream().map(Json.Member::value).toList()));
         };
         return new Pair(edited(replies.stock(), unwritten), edited(replies.ours(), unwritten));
-    }
-
-    private static Answer withoutDeleted(Exchange exchange, Answer answer) {
-        return edited(
-                answer,
-                table -> table.mapped(
-                        "topicList",
-                        list -> new Json.Items(((Json.Items) list)
-                                .elements().stream()
-                                        .filter(topic -> !exchange.history().deleted(topic.scalarText()))
-                                        .toList())));
     }
 
     /** Whether nothing is asked for but what both have and every node may be told. */
