@@ -169,7 +169,7 @@ public record RegistrationDifference(
                 || !view.configuration().settings().isOn(ClusterSetting.STRICT_BROKER_NAMES)) {
             return Optional.empty();
         }
-        if (!group.row().cluster().equals(broker.cluster())) {
+        if (!group.isOf(broker.cluster())) {
             return Optional.of(new Outcome.Refused(
                     Refusal.NAME_TAKEN,
                     broker.name() + " belongs to cluster " + group.row().cluster() + ", " + broker.address()

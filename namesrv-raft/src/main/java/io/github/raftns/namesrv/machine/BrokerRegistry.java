@@ -127,7 +127,7 @@ final class BrokerRegistry {
                 || !SettingTable.isOn(entry.rows(), ClusterSetting.STRICT_BROKER_NAMES)) {
             return Optional.empty();
         }
-        if (!group.cluster().equals(broker.cluster())) {
+        if (!group.isOf(broker.cluster())) {
             return Optional.of(Entry.refused(
                     Refusal.NAME_TAKEN,
                     broker.name() + " belongs to cluster " + group.cluster() + ", " + broker.address()

@@ -66,7 +66,7 @@ import java.util.Objects;
  *                    wipe, mask; or add, no mask; or no name      nothing
  *                    add, mask                                    mask goes; so does a group that has nothing else
  * RegisterBroker,    id held by this address and cluster          as without: turning the switch on removes nobody
- * strict names       name has members and another cluster; or id  refused NAME_TAKEN
+ * strict names       name has members, none of its cluster; or id refused NAME_TAKEN
  *                    held by another address with an equal state
  *                    version, unless a member claims id 0
  * PutTopic           a name without live members                  refused UNKNOWN_BROKER

@@ -111,9 +111,10 @@ public final class OmittedTopics {
                     && view.group(member.key().name()).row().hasFormerTopics();
         }
         Master master = find(member.identity());
-        return master == null || !master.epoch.equals(member.epoch()) || master.examined.isEmpty()
-                ? view.group(member.key().name()).row().hasFormerTopics()
-                : master.round != null;
+        return master == null
+                || !master.epoch.equals(member.epoch())
+                || master.examined.isEmpty()
+                || master.round != null;
     }
 
     /** Records that a registration of this broker was not examined, so that its topics do not count as omitted. */

@@ -18,7 +18,8 @@ import java.util.TreeMap;
  * counts as a heartbeat of an existing registration, and never creates one. A fenced broker is told to register, as
  * stock RocketMQ tells a removed one, and that lifts the fence. A partly applied registration still has its old
  * version, so its broker is told to send it again. So is a
- * broker whose table is needed, after the hold of a deletion ({@link DeletionHolds}) or by {@link OmittedTopics}.
+ * broker whose table is needed, after the hold of a deletion ({@link DeletionHolds}) or for {@link OmittedTopics} or
+ * {@link MissedTopics}.
  *
  * <p>Where {@link LeaseRenewals} requires it, "unchanged" is first confirmed by the leader. If the leader refuses or
  * does not reply in time, the reply is "changed" and not an error: a stock broker takes any error code for "unchanged"
@@ -97,11 +98,13 @@ public final class QueryDataVersionHandler {
                 .orElse(true);
     }
 
-    /** Returns whether only the broker's table can show that a deleted or former topic is there or gone. */
+    /** Returns whether only the broker's table can show which topics it has. */
     private boolean needsTable(RequestContext context, MemberRecord member) {
         return !deletions
                         .ended(context.view(), member.identity(), member.actingMaster())
                         .equals(LogIndex.NONE)
+                || (!context.header().marked()
+                        && context.connection().missedTopics().of(member.identity()))
                 || omittedTopics.awaitsTable(context.view(), member, context.header());
     }
 

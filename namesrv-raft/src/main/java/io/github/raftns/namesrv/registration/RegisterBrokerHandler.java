@@ -163,7 +163,7 @@ public final class RegisterBrokerHandler {
         if (OmittedTopics.applies(context.view(), broker)) {
             queues.afterLast(BrokerSender.of(broker), () -> omittedTopics.forget(broker));
         }
-        replies.fail(context, OutcomeReply.overloaded());
+        replies.fail(context, broker, OutcomeReply.overloaded());
     }
 
     /** Runs on the connection's event loop. The requests ahead may have changed what this one means. */
@@ -191,7 +191,7 @@ public final class RegisterBrokerHandler {
 
     private void giveUp(PendingRegistration pending, Response response) {
         omittedTopics.forget(pending.request().broker());
-        replies.fail(pending.context(), response);
+        replies.fail(pending.context(), pending.request().broker(), response);
         finish(pending, null);
     }
 
@@ -223,7 +223,7 @@ public final class RegisterBrokerHandler {
         if (fault != null) {
             omittedTopics.forget(broker);
             LOG.error("event=registration-failed broker={}", broker, fault);
-            replies.fail(context, context.failure(new Outcome.Unknown("fault: " + fault)));
+            replies.fail(context, broker, context.failure(new Outcome.Unknown("fault: " + fault)));
         }
     }
 

@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.request.MissedTopics;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.view.RouteView;
@@ -14,10 +15,12 @@ import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicTable;
 import io.github.raftns.rpc.time.BulkWork;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +93,7 @@ public final class RegistrationProcessor {
 
     private CompletionStage<Void> overloaded(PendingRegistration pending) {
         omittedTopics.forget(pending.request().broker());
-        replies.fail(pending.context(), OutcomeReply.overloaded());
+        replies.fail(pending.context(), pending.request().broker(), OutcomeReply.overloaded());
         return CompletableFuture.completedStage(null);
     }
 
@@ -159,7 +162,8 @@ public final class RegistrationProcessor {
         }
         boolean renewal = difference.isEmpty() || (versionOnly && difference.versionAlone());
         if (renewal && canAnswerLocally(pending, view)) {
-            return answer(pending, report, new Outcome.Unchanged(view.at().index()));
+            return answer(
+                    pending, report, difference, new Outcome.Unchanged(view.at().index()));
         }
         return submit(pending, report, difference);
     }
@@ -176,7 +180,7 @@ public final class RegistrationProcessor {
             PendingRegistration pending, TopicTableReader.Report report, RegistrationDifference difference) {
         RequestContext context = pending.context();
         if (context.shouldTryAnotherNode()) {
-            return answer(pending, report, new Outcome.NotLeader(""));
+            return answer(pending, report, difference, new Outcome.NotLeader(""));
         }
         context.releaseView();
         RegistrationWrite write = new RegistrationWrite(pending, report);
@@ -187,12 +191,19 @@ public final class RegistrationProcessor {
                         new ControllerRequest.Update(report.registration(), updated, write.arrival()),
                         submitter.limits().registrationTimeout(),
                         write::isWanted);
-        return outcome.thenCompose(result -> answer(pending, write.report, result));
+        return outcome.thenCompose(result -> answer(pending, write.report, difference, result));
     }
 
     /** Replies, after any topics that a successful registration shows to be omitted have been removed. */
-    private CompletionStage<Void> answer(PendingRegistration pending, TopicTableReader.Report report, Outcome outcome) {
+    private CompletionStage<Void> answer(
+            PendingRegistration pending,
+            TopicTableReader.Report report,
+            RegistrationDifference difference,
+            Outcome outcome) {
         BrokerIdentity broker = pending.request().broker();
+        if (outcome.isSuccess()) {
+            noteSuccess(pending.context(), report, difference.base().epoch().equals(Epoch.NONE));
+        }
         if (outcome.isSuccess()) {
             tables.recordSkipped(views.view(), report);
         }
@@ -212,6 +223,18 @@ public final class RegistrationProcessor {
                     throw new CompletionException(fault);
                 })
                 .thenRun(() -> replies.answer(pending.context(), broker, outcome));
+    }
+
+    private static void noteSuccess(RequestContext context, TopicTableReader.Report report, boolean first) {
+        BrokerIdentity broker = report.registration().broker();
+        TopicTable table = report.registration().table();
+        DataVersion version = table.version();
+        MissedTopics missed = context.connection().missedTopics();
+        context.peer()
+                .execute(
+                        report.isWhole() && table.topics().size() == 1
+                                ? () -> missed.onSingleTopic(broker, version, first)
+                                : () -> missed.onTable(broker));
     }
 
     private final class RegistrationWrite implements RegistrationSubmitter.Write {

@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.liveness.BrokerActivity;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.RegistrationResult;
+import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.view.Configuration;
@@ -42,9 +43,10 @@ public final class RegistrationReplies {
         this.renewals = renewals;
     }
 
-    /** Acknowledges a repeat that was recognised by its fingerprint, without parsing. */
+    /** Acknowledges a repeat that was recognised by its fingerprint, without parsing. Runs on the event loop. */
     void recognised(RequestContext context, RegisterBrokerRequest request) {
         metrics.registration(RegistrationResult.RENEWAL_RECOGNISED);
+        context.connection().missedTopics().onTable(request.broker());
         succeed(context, request.broker(), context.view().at().index());
     }
 
@@ -64,6 +66,7 @@ public final class RegistrationReplies {
             unchanged(context, broker, unchanged.index());
         } else if (outcome instanceof Outcome.Refused refused) {
             metrics.registration(RegistrationResult.REFUSED);
+            noteFailure(context, broker);
             context.reply(
                     refused.reason() == Refusal.STALE_EPOCH && context.namedEpoch() != null
                             ? NativeHeartbeats.unknownEpoch(context.namedEpoch())
@@ -73,20 +76,26 @@ public final class RegistrationReplies {
                 // It may have been applied under an epoch unknown here, so an unregister must look the epoch up.
                 context.peer().execute(() -> context.connection().forget(broker));
             }
-            fail(context, context.failure(outcome));
+            fail(context, broker, context.failure(outcome));
         }
     }
 
-    void fail(RequestContext context, Response response) {
+    void fail(RequestContext context, BrokerIdentity broker, Response response) {
         metrics.registration(RegistrationResult.FAILED);
+        noteFailure(context, broker);
         context.reply(response);
+    }
+
+    private static void noteFailure(RequestContext context, BrokerIdentity broker) {
+        BrokerConnection connection = context.connection();
+        context.peer().execute(() -> connection.missedTopics().onFailure(broker));
     }
 
     /** Replies to a body that could not be parsed. A shortage of memory that may pass is answered as overload. */
     void rejectBody(PendingRegistration pending, BodyException unreadable) {
         if (unreadable.kind() == BodyException.Kind.NO_MEMORY
                 && !pending.permit().isTooLarge()) {
-            fail(pending.context(), OutcomeReply.overloaded());
+            fail(pending.context(), pending.request().broker(), OutcomeReply.overloaded());
             return;
         }
         metrics.registration(RegistrationResult.REFUSED);

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
  * <ul>
  *   <li>which registrations were acknowledged on it, so that an unregister removes the right epoch, and the first
  *       renewal on a connection can be confirmed with the leader;
+ *   <li>which brokers may have topics that the cluster has missed;
  *   <li>how recent requests were answered, to decide whether a disconnect suggests that the broker died.
  * </ul>
  *
@@ -40,6 +41,7 @@ public final class BrokerConnection {
     };
 
     private final Map<BrokerSender, CompletableFuture<Outcome>> confirmations = new HashMap<>();
+    private final MissedTopics missedTopics = new MissedTopics();
     private final ReplyHistory replies = new ReplyHistory();
     private Registered sole; // the only acknowledged broker; null if there are none or several
     private long lastHeartbeatNanos;
@@ -152,6 +154,10 @@ public final class BrokerConnection {
     public void senderProbeStarted(CompletionStage<Boolean> result, long nowNanos) {
         senderProbe = result;
         senderProbeNanos = nowNanos;
+    }
+
+    public MissedTopics missedTopics() {
+        return missedTopics;
     }
 
     /** Returns the history of this connection's replies. May be called from any thread. */

@@ -283,6 +283,7 @@ class DropByAbsenceTest {
         registers(NEW);
 
         assertThat(has("gone")).isFalse();
+        registers(NEW); // shows that nothing else has gone meanwhile
         assertThat(node.ask(query).answer().extFields()).containsEntry("changed", "false");
     }
 
