@@ -87,10 +87,7 @@ final class BackupCommand implements Callable<Integer> {
             } catch (CallFailed lost) {
                 return Optional.of(lost.getMessage());
             }
-            if (reply.getResult() == AdminResult.PENDING) {
-                caller.noteOnce(reply.getMessage());
-                caller.pause(reply.getMessage());
-            } else if (reply.getResult() == AdminResult.UNAVAILABLE) {
+            if (reply.getResult() == AdminResult.UNAVAILABLE) {
                 return Optional.of(reply.getMessage());
             } else if (reply.getResult() != AdminResult.DONE) {
                 throw new CliFailure(node + " refuses the download: " + reply.getMessage());

@@ -75,7 +75,8 @@ final class MemberAddCommand implements Callable<Integer> {
         ns.print("");
         settings.forEach((key, value) -> ns.print(key + "=" + value));
         ns.print("");
-        ns.print("Put them in a file, with an empty raft.dataDir, and run 'mqnamesrv -c FILE' on its host.");
+        ns.print(
+                "Put them in a file, set raft.dataDir to an empty directory, and run 'mqnamesrv -c FILE' on its host.");
         ns.print("Add " + member.remotingAddress() + " to namesrvAddr of the brokers, which do not discover members.");
     }
 

@@ -292,7 +292,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         Replica replica = running.get().replica();
         running = Optional.empty();
         digestIndex = 0;
-        status = LifecycleStatus.busy("restarting the replica");
+        status = LifecycleStatus.busy("restarting the Raft node");
         // Keep answering: a recovery that took this node for lost meanwhile could choose a second source.
         report = report.map(last -> last.stopped(ports.storage().state(), status.waitingFor()));
         replica.stop();

@@ -71,7 +71,7 @@ class RecoveryPlannerTest {
     @Test
     void aSourceThatHasStoppedItsReplicaRemainsTheSource() {
         NodeReport running = follower(1).report();
-        NodeReport stopped = running.stopped(running.disk(), "restarting the replica");
+        NodeReport stopped = running.stopped(running.disk(), "restarting the Raft node");
         Survey survey = new Survey(empty(2).report(), List.of(stopped), List.of());
 
         assertThat(stopped.lastLog()).isEqualTo(running.lastLog());
