@@ -87,7 +87,7 @@ final class BrokersCommand implements Callable<Integer> {
                     path(row),
                     fence(row, now),
                     Masks.text(row.getMaskSinceMillis(), now),
-                    row.getNotes());
+                    why(row));
         }
         for (WriteMask mask : Masks.withoutBroker(brokers)) {
             table.row(
@@ -107,6 +107,15 @@ final class BrokersCommand implements Callable<Integer> {
         }
         table.printTo(ns.out());
         BrokerSkippedTopics.print(ns, brokers);
+    }
+
+    /** What the leader suspects, and then why it could not fence the broker. */
+    private static String why(BrokerRow row) {
+        if (row.getNoFenceReason().isEmpty()) {
+            return row.getNotes();
+        }
+        return (row.getNotes().isEmpty() ? "" : row.getNotes() + "; ") + "cannot be fenced early: "
+                + row.getNoFenceReason();
     }
 
     /** Where the broker answers probes. */
@@ -155,6 +164,7 @@ final class BrokersCommand implements Callable<Integer> {
                 json.writeNumberField("fencedSinceMillis", row.getFencedSinceMillis());
                 json.writeStringField("fenceCause", row.getFenceCause());
             }
+            json.writeStringField("noFenceReason", row.getNoFenceReason());
             writeMask(json, row.getMaskSinceMillis(), now);
             json.writeEndObject();
         }

@@ -26,8 +26,9 @@ public record LivenessQuery(NodeId from, Term term, List<Suspect> suspects) {
 
     /**
      * @param dial whether the member must also probe the broker, at its address and on its channels
-     * @param formerProcessAt null before an eviction. Otherwise the leader only wants to know whether a connection on
-     *     which the broker has registered with this address, in any epoch, answers a probe
+     * @param formerProcessAt the broker's address if another process may listen there by now, otherwise null. The
+     *     member then probes only connections that the broker has opened: the channels of the epoch or, for
+     *     {@link Epoch#NONE}, all on which it has registered with this address
      */
     public record Suspect(BrokerKey broker, Epoch epoch, boolean dial, BrokerAddress formerProcessAt) {
         public Suspect {

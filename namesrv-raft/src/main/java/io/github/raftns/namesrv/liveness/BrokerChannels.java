@@ -81,8 +81,26 @@ final class BrokerChannels {
      * timeout makes it {@code SILENT}. Never completes exceptionally.
      */
     CompletionStage<ChannelProbe.Result> ask(BrokerKey broker, Epoch epoch, Duration timeout) {
+        return ask(probes(broker, epoch), timeout);
+    }
+
+    /** Like {@link #ask(BrokerKey, Epoch, Duration)}, but only on the channels where the broker logs nothing. */
+    CompletionStage<ChannelProbe.Result> askUnlogged(BrokerKey broker, Epoch epoch, Duration timeout) {
+        return ask(
+                probes(broker, epoch).stream()
+                        .filter(probe -> !probe.isLogged())
+                        .toList(),
+                timeout);
+    }
+
+    /** Whether this registration has a channel on which it logs no probe. */
+    boolean hasUnlogged(BrokerKey broker, Epoch epoch) {
+        return probes(broker, epoch).stream().anyMatch(probe -> !probe.isLogged());
+    }
+
+    private static CompletionStage<ChannelProbe.Result> ask(List<ChannelProbe> probes, Duration timeout) {
         CompletionStage<ChannelProbe.Result> result = CompletableFuture.completedStage(ChannelProbe.Result.UNKNOWN);
-        for (ChannelProbe probe : probes(broker, epoch)) {
+        for (ChannelProbe probe : probes) {
             result = result.thenCombine(probe.ask(timeout), BrokerChannels::better);
         }
         return result;

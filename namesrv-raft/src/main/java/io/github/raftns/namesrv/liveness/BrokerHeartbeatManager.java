@@ -195,6 +195,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
                             reachability.path(each.registered()),
                             evictions.cause(each.broker()),
                             each.disconnected(),
+                            each.addressTaken(),
                             each.unansweredProbes(),
                             each.refusing(),
                             each.contacted(),
@@ -225,6 +226,11 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             }
         }
         brokers.keepOnly(present, gone -> reportGone(gone, "goodbye"));
+        SharedAddresses shared = new SharedAddresses(snapshot.brokers());
+        long now = brokers.termTime(nowNanos);
+        brokers.all()
+                .forEach(each -> each.onAddressShared(
+                        shared.latestEpoch(each.registered().address()), now));
         initialized = true;
     }
 
@@ -265,13 +271,26 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     }
 
     private void onProbeResult(BrokerHeartbeatState state, ProbePath path, ProbeResult result) {
+        if (open
+                && result.isAnswer()
+                && state.registered().fenced()
+                && !ports.directory().at().equals(followed.at())) {
+            follow(ports.directory().take()); // another broker may have registered the address since the last tick
+        }
         if (!open || brokers.get(state.broker()) != state) {
             return;
         }
+        if (path == ProbePath.ADDRESS && result.isAnswer()) {
+            state.onAddressAnswered();
+            if (state.addressInDoubt()) {
+                state.onProbeInconclusive();
+                return;
+            }
+        }
         state.onProbeResult(result, brokers.now());
-        if (result == ProbeResult.ANSWERED) {
+        if (result.isAnswer()) {
             if (path == ProbePath.ADDRESS) {
-                reachability.prove(state.registered(), ports.clock().nanoTime());
+                reachability.prove(state.registered(), result, ports.clock().nanoTime());
             }
             unfencer.unfenceIfAlive(state);
         } else {

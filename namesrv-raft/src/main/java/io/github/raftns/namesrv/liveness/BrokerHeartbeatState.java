@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.liveness;
 
 import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Epoch;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -15,6 +16,8 @@ import java.util.Optional;
  * refusing            a refused connection                 a later heartbeat, any other probe result
  * disconnected        the last channel to a node closing   a later heartbeat, answer or reported channel
  * stopped answering   a failed probe after a disconnect    an older connection that answers, or a minute
+ * address taken       a later registration of its address  a later heartbeat or answer on a channel
+ * listener replaced   an answer after a refusal, if fenced a later heartbeat or answer on a channel
  * removal may commit  a removal with an unknown outcome    an unfence that is applied behind it
  * removed             a removal that is applied            -
  * </pre>
@@ -42,6 +45,14 @@ final class BrokerHeartbeatState {
     private boolean refusing;
     private long refusingNanos;
 
+    // Other processes at the same address.
+    private boolean addressShared;
+    private Epoch latestAtAddress;
+    private boolean addressTaken;
+    private long takenKnownNanos;
+    private boolean hasRefused; // since it was last known to be alive
+    private boolean listenerReplaced;
+
     // Disconnects.
     private boolean disconnected;
     private boolean disconnectedRecently;
@@ -51,6 +62,7 @@ final class BrokerHeartbeatState {
 
     // These times only order events, so a pause does not postpone them.
     private long probeSentNanos;
+    private long takenNanos;
     private long lastDisconnectNanos = Long.MIN_VALUE;
     private long aliveNanos = Long.MIN_VALUE;
 
@@ -64,6 +76,7 @@ final class BrokerHeartbeatState {
     /** Starts tracking a broker; its silence counts from now. */
     BrokerHeartbeatState(BrokerDirectory.Registered registered, long nowNanos) {
         this.registered = registered;
+        this.latestAtAddress = registered.epoch();
         this.contactNanos = nowNanos;
         this.answerNanos = nowNanos;
         this.probedNanos = nowNanos;
@@ -98,6 +111,50 @@ final class BrokerHeartbeatState {
             }
         }
         aliveAfter(earliestNanos);
+        addressTaken &= earliestNanos <= takenNanos;
+    }
+
+    /**
+     * Notes who else has registered the broker's address. A later registration suggests that this broker has died, so
+     * it must show that it is alive, even if the other one leaves again.
+     *
+     * @param latest the latest epoch at the address; empty if no other broker has it
+     */
+    void onAddressShared(Optional<Epoch> latest, long nowNanos) {
+        addressShared = latest.isPresent();
+        if (addressShared && latest.get().compareTo(latestAtAddress) > 0) {
+            latestAtAddress = latest.get();
+            takenNanos = nowNanos;
+            if (!addressTaken) {
+                addressTaken = true;
+                takenKnownNanos = nowNanos;
+            }
+        }
+    }
+
+    /**
+     * The address answered a probe. If it has refused connections since the broker fell silent and was fenced, a new
+     * process listens there, which has yet to register and say who it is.
+     */
+    void onAddressAnswered() {
+        if (registered.fenced() && hasRefused) {
+            listenerReplaced = true;
+            refusing = false;
+        }
+    }
+
+    /** Whether an answer at the broker's address may come from another process, and so does not count. */
+    boolean addressInDoubt() {
+        return addressShared || addressTaken || listenerReplaced;
+    }
+
+    /** Whether another broker has registered its address, and this one has shown no sign of life since. */
+    boolean addressTaken() {
+        return addressTaken;
+    }
+
+    long sinceAddressTaken(long nowNanos) {
+        return nowNanos - takenKnownNanos;
     }
 
     /** The broker was alive at some point after that time. This cancels only disconnects from before it. */
@@ -167,7 +224,7 @@ final class BrokerHeartbeatState {
         return unreported;
     }
 
-    /** The probe could not be sent, or this node lagged and may have missed the answer. */
+    /** The probe could not be sent, this node lagged and may have missed the answer, or another process answered. */
     void onProbeInconclusive() {
         probeInFlight = false;
     }
@@ -175,7 +232,7 @@ final class BrokerHeartbeatState {
     /** A probe has ended. */
     void onProbeResult(ProbeResult result, long atNanos) {
         probeInFlight = false;
-        if (result == ProbeResult.ANSWERED) {
+        if (result.isAnswer()) {
             onAnswer(probeSentNanos, atNanos);
             return;
         }
@@ -191,6 +248,7 @@ final class BrokerHeartbeatState {
                 refusing = false;
             } else if (!refusing) {
                 refusing = true;
+                hasRefused = true;
                 refusingNanos = atNanos;
             }
         }
@@ -205,6 +263,7 @@ final class BrokerHeartbeatState {
     void onAnswer(long sentNanos, long atNanos) {
         answerNanos = Math.max(answerNanos, atNanos);
         aliveAfter(sentNanos);
+        addressTaken &= sentNanos <= takenNanos;
         contacted = true;
         endSilence();
     }
@@ -259,6 +318,7 @@ final class BrokerHeartbeatState {
         firstUnansweredNanos += nanos;
         refusingNanos += nanos;
         disconnectKnownNanos += nanos;
+        takenKnownNanos += nanos;
         unansweredProbes = 0;
         unansweredSinceDisconnect = 0;
     }
@@ -268,9 +328,9 @@ final class BrokerHeartbeatState {
         return contacted;
     }
 
-    /** Whether the broker is disconnected or fails probes. Lets the tick skip healthy brokers cheaply. */
+    /** Whether the broker is disconnected, fails probes or has lost its address. Lets the tick skip healthy brokers cheaply. */
     boolean isFailing() {
-        return disconnected || refusing || unansweredProbes > 0;
+        return disconnected || refusing || addressTaken || unansweredProbes > 0;
     }
 
     boolean probeInFlight() {
@@ -323,5 +383,7 @@ final class BrokerHeartbeatState {
     private void endSilence() {
         unansweredProbes = 0;
         refusing = false;
+        hasRefused = false;
+        listenerReplaced = false;
     }
 }

@@ -16,6 +16,26 @@ public interface ChannelProbe {
         UNKNOWN
     }
 
-    /** Sends one probe; never completes exceptionally. A stock broker logs a line for each. */
+    /** Sends one probe; never completes exceptionally. */
     CompletionStage<Result> ask(Duration timeout);
+
+    /** Whether the broker logs an error for each probe, as the stock client does. Such probes must not recur. */
+    default boolean isLogged() {
+        return true;
+    }
+
+    /** Marks the probe of a connection whose client answers without logging, as the native client does. */
+    static ChannelProbe unlogged(ChannelProbe probe) {
+        return new ChannelProbe() {
+            @Override
+            public CompletionStage<Result> ask(Duration timeout) {
+                return probe.ask(timeout);
+            }
+
+            @Override
+            public boolean isLogged() {
+                return false;
+            }
+        };
+    }
 }

@@ -10,6 +10,11 @@ enum EvictionCause {
     HUNG_UP(Transition.HUNG_UP),
     /** Removal: no node has a channel, as after a restart; no contact in this term; the proven address refuses. */
     REFUSED(Transition.REFUSED),
+    /**
+     * Removal: another broker has registered its address, and it has neither sent a heartbeat nor answered on a channel
+     * since. Metrics count it as a disconnect.
+     */
+    ADDRESS_TAKEN(Transition.HUNG_UP),
     /** Fence: the broker answers no probe on a path on which it answered before. */
     SILENT(Transition.FENCED);
 

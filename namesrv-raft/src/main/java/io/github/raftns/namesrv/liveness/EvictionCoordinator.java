@@ -115,10 +115,8 @@ final class EvictionCoordinator {
             return;
         }
         due.forEach(each -> inFlight.put(each.broker(), each));
-        List<LivenessQuery.Suspect> suspects = due.stream()
-                .map(each -> new LivenessQuery.Suspect(
-                        each.broker(), each.registered().epoch(), each.cause().needsProbe()))
-                .toList();
+        List<LivenessQuery.Suspect> suspects =
+                due.stream().map(PendingEviction::suspect).toList();
         LivenessQuery query = new LivenessQuery(ports.self(), term, suspects);
         List<Member> members = ports.members().get();
         QueryRound round = new QueryRound(due, members.size());

@@ -25,6 +25,9 @@ final class EvictionPolicy {
     /** Caps that time at a quarter of the lease, or a short lease would be at risk most of the time. */
     private static final int AT_RISK_LEASE_DIVISOR = 4;
 
+    /** A stock broker reconnects to a restarted node when it next registers, which it does every 30 s. */
+    private static final Duration RECONNECT_MAX = Duration.ofSeconds(40);
+
     private final LivenessLimits limits;
     private final BrokerStateTable brokers;
     private final LeaseTable leases;
@@ -60,12 +63,12 @@ final class EvictionPolicy {
         for (Lease lease : leases.expiredAt(brokers.clockTime(socketsReadUntil(now)))) {
             BrokerKey broker = lease.broker();
             if (!inFlight.test(broker) && !holdBack(broker, EvictionCause.EXPIRED)) {
-                due.add(new PendingEviction(brokers.get(broker).registered(), EvictionCause.EXPIRED));
+                due.add(new PendingEviction(brokers.get(broker), EvictionCause.EXPIRED));
             }
         }
         for (BrokerHeartbeatState each : brokers.all()) {
             if (each.isFailing() && !inFlight.test(each.broker())) {
-                causeWithinLease(each, now).ifPresent(cause -> due.add(new PendingEviction(each.registered(), cause)));
+                causeWithinLease(each, now).ifPresent(cause -> due.add(new PendingEviction(each, cause)));
             }
         }
         return due;
@@ -87,11 +90,26 @@ final class EvictionPolicy {
                     && channels.open(broker, epoch) == 0
                     && (!pending.isReplyMissing() || state.refusing())
                     && !holdBack(broker, pending.cause());
+            case ADDRESS_TAKEN -> !pending.answers()
+                    && state.sinceAddressTaken(brokers.now())
+                            >= timeToShowLife(pending).toNanos()
+                    && !(pending.isConnected() && lag.wasBehindSince(brokers.clockTime(state.evictionStartedNanos())));
                 // If this node has lagged, the broker may have resumed unnoticed since the probes that it missed.
             case SILENT -> !pending.answers()
                     && !selfPreservation.protects(broker)
                     && !lag.wasBehindSince(brokers.clockTime(state.evictionStartedNanos()));
         };
+    }
+
+    /** How long a broker whose address was taken has to show that it is alive, given what the members replied. */
+    private Duration timeToShowLife(PendingEviction pending) {
+        if (!pending.wasHeard()) {
+            return RECONNECT_MAX; // the nodes have restarted, so it has no channel even if it is alive
+        }
+        // An open channel gets several probes, and a member that may have one gets several queries.
+        return pending.isConnected() || pending.isReplyMissing()
+                ? limits.disconnectGrace().plus(limits.probeAfter())
+                : limits.disconnectGrace();
     }
 
     /**
@@ -107,7 +125,9 @@ final class EvictionPolicy {
 
     /** The path on which the broker to be fenced stopped answering. */
     FenceCause fenceCause(PendingEviction pending) {
-        return reachability.isProven(pending.registered()) ? FenceCause.ADDRESS_SILENT : FenceCause.CHANNEL_SILENT;
+        return reachability.path(pending.registered()) == ProbePath.ADDRESS
+                ? FenceCause.ADDRESS_SILENT
+                : FenceCause.CHANNEL_SILENT;
     }
 
     /** The brokers that count towards self-preservation. */
@@ -141,14 +161,15 @@ final class EvictionPolicy {
     }
 
     /**
-     * The reason to evict a broker whose lease still runs, if any. A fence comes first because it needs less: a removal
+     * The reason to evict a broker whose lease still runs, if any. The causes that need less come first: a removal after a disconnect
      * may wait for hours for a member that is down.
      */
     private Optional<EvictionCause> causeWithinLease(BrokerHeartbeatState state, long now) {
         if (isDue(state, EvictionCause.EXPIRED, now)) {
             return Optional.empty();
         }
-        return Stream.of(EvictionCause.SILENT, EvictionCause.HUNG_UP, EvictionCause.REFUSED)
+        return Stream.of(
+                        EvictionCause.ADDRESS_TAKEN, EvictionCause.SILENT, EvictionCause.HUNG_UP, EvictionCause.REFUSED)
                 .filter(cause -> isDue(state, cause, now) && !holdBack(state.broker(), cause))
                 .findFirst();
     }
@@ -167,6 +188,8 @@ final class EvictionPolicy {
             case REFUSED -> !state.contacted()
                     && state.sinceRefusing(now) >= limits.refusalGrace().toNanos()
                     && reachability.isProven(state.registered());
+            case ADDRESS_TAKEN -> state.addressTaken()
+                    && state.sinceAddressTaken(now) >= limits.disconnectGrace().toNanos();
             case SILENT -> isFenceCandidate(state)
                     && state.silence(now)
                             >= limits.fenceAfter().minus(limits.queryTimeout()).toNanos();
@@ -178,11 +201,11 @@ final class EvictionPolicy {
         return limits.fences()
                 && state.ignoresProbes()
                 && !state.registered().fenced()
-                && reachability.path(state.registered()) != ProbePath.NONE;
+                && reachability.path(state.registered()).isUsable();
     }
 
     /**
-     * A recent disconnect needs one unanswered probe, or none if the address never answered this node. One from before
+     * A recent disconnect needs one unanswered probe, or none if the address never answered this node or may be another's. One from before
      * the term needs a refused connection: the previous leader may have had an answer since, so today's silence may
      * have nothing to do with it.
      */
@@ -190,7 +213,9 @@ final class EvictionPolicy {
         if (!state.disconnectedRecently()) {
             return reachability.isProven(state.registered()) && state.refusing();
         }
-        return !reachability.isProven(state.registered()) || state.unansweredSinceDisconnect() > 0;
+        return !reachability.isProven(state.registered())
+                || state.addressInDoubt()
+                || state.unansweredSinceDisconnect() > 0;
     }
 
     /** Returns whether self-preservation holds the eviction back. It holds an expiry back by extending the lease. */
@@ -201,7 +226,7 @@ final class EvictionPolicy {
         return switch (cause) {
             case EXPIRED -> leases.spare(broker);
             case HUNG_UP -> !brokers.get(broker).refusing();
-            case REFUSED -> false;
+            case REFUSED, ADDRESS_TAKEN -> false;
             case SILENT -> true;
         };
     }

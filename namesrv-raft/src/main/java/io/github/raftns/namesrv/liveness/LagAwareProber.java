@@ -27,7 +27,7 @@ final class LagAwareProber implements Prober {
     public CompletionStage<ProbeResult> ask(BrokerAddress address, Duration timeout) {
         long askedNanos = clock.nanoTime();
         return prober.ask(address, timeout).thenApply(result -> switch (result) {
-            case ANSWERED, REFUSED, INCONCLUSIVE -> result;
+            case ANSWERED, REJECTED, CLOSED, REFUSED, INCONCLUSIVE -> result;
             case SILENT, UNREACHABLE -> lag.wasBehindSince(askedNanos) ? ProbeResult.INCONCLUSIVE : result;
         });
     }
@@ -39,12 +39,13 @@ final class LagAwareProber implements Prober {
 
     /** Applies the same rule to probes over a broker's own connection. */
     ChannelProbe on(ChannelProbe probe) {
-        return timeout -> {
+        ChannelProbe aware = timeout -> {
             long askedNanos = clock.nanoTime();
             return probe.ask(timeout)
                     .thenApply(result -> result == ChannelProbe.Result.SILENT && lag.wasBehindSince(askedNanos)
                             ? ChannelProbe.Result.UNKNOWN
                             : result);
         };
+        return probe.isLogged() ? aware : ChannelProbe.unlogged(aware);
     }
 }

@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.namesrv.probe.Prober;
 import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.Epoch;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -22,6 +23,7 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
     private final LivenessService.Ports ports;
     private final Duration probeTimeout;
     private final Prober prober;
+    private final ReachabilityTracker reachability;
     private final BrokerChannels channels;
     private final RegisteredConnections registeredConnections;
     private final ContactBuffer buffer;
@@ -32,6 +34,7 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
             LivenessService.Ports ports,
             Duration probeTimeout,
             Prober prober,
+            ReachabilityTracker reachability,
             BrokerChannels channels,
             RegisteredConnections registeredConnections,
             ContactBuffer buffer,
@@ -39,6 +42,7 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
         this.ports = ports;
         this.probeTimeout = probeTimeout;
         this.prober = prober;
+        this.reachability = reachability;
         this.channels = channels;
         this.registeredConnections = registeredConnections;
         this.buffer = buffer;
@@ -69,12 +73,17 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
 
     /** Returns empty if this node cannot tell, because it has not applied the registration or has removed it. */
     private Optional<CompletionStage<ProbeResult>> probe(LivenessQuery.Suspect suspect) {
-        if (suspect.formerProcessAt() != null) {
+        if (suspect.formerProcessAt() != null && suspect.epoch().equals(Epoch.NONE)) {
             return Optional.of(registeredConnections
                     .anyAnswers(suspect.broker(), suspect.formerProcessAt(), probeTimeout)
                     .thenApply(answers -> answers ? ProbeResult.ANSWERED : ProbeResult.SILENT));
         }
         suspects.add(suspect.broker(), suspect.epoch(), ports.clock().nanoTime() + SuspectSet.PERIOD.toNanos());
+        if (suspect.formerProcessAt() != null) {
+            return Optional.of(channels.ask(suspect.broker(), suspect.epoch(), probeTimeout)
+                    .thenApply(asked ->
+                            asked == ChannelProbe.Result.ANSWERED ? ProbeResult.ANSWERED : ProbeResult.SILENT));
+        }
         if (!suspect.dial()) {
             return Optional.of(CompletableFuture.completedStage(ProbeResult.SILENT));
         }
@@ -87,6 +96,7 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
     /** Probes the broker's address and its channels. An answer on a channel overrides the result at the address. */
     private CompletionStage<ProbeResult> probeOnAllPaths(BrokerDirectory.Registered broker) {
         return dial(broker.address())
+                .thenApply(dialled -> reachability.interpret(broker, dialled))
                 .thenCombine(
                         channels.ask(broker.broker(), broker.epoch(), probeTimeout),
                         (dialled, asked) -> asked == ChannelProbe.Result.ANSWERED ? ProbeResult.ANSWERED : dialled);
@@ -117,6 +127,6 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
                 heard.map(contact -> contact.ageMillis(now)).orElse(-1L),
                 heard.map(contact -> contact.maxAgeMillis(now)).orElse(-1L),
                 open,
-                asked == ProbeResult.ANSWERED));
+                asked.isAnswer()));
     }
 }

@@ -115,14 +115,21 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         this.limits = limits;
         this.owner = task -> ports.timers().after(Duration.ZERO, () -> run(task));
         this.prober = new LagAwareProber(ports.prober(), ports.lag(), ports.clock());
-        this.responder = new LivenessQueryResponder(
-                ports, limits.memberProbeTimeout(), prober, channels, registeredConnections, buffer, suspects);
         this.reachability = new ReachabilityTracker(
                 prober,
                 channels,
                 ports.reachabilityStore(),
                 owner,
                 ports.clock().nanoTime());
+        this.responder = new LivenessQueryResponder(
+                ports,
+                limits.memberProbeTimeout(),
+                prober,
+                reachability,
+                channels,
+                registeredConnections,
+                buffer,
+                suspects);
         this.pauses = new ThreadPauseDetector(
                 limits.tick(), limits.pauseMin(), ports.clock().nanoTime());
     }

@@ -20,6 +20,7 @@ record LivenessSnapshot(
         ProbePath path,
         Optional<EvictionCause> eviction,
         boolean disconnected,
+        boolean addressTaken,
         int unanswered,
         boolean refusing,
         boolean contacted,
@@ -30,6 +31,9 @@ record LivenessSnapshot(
         eviction.ifPresent(cause -> notes.add("verdict " + cause.name().toLowerCase(Locale.ROOT)));
         if (disconnected) {
             notes.add("channel closed");
+        }
+        if (addressTaken) {
+            notes.add("address taken by another broker");
         }
         if (unanswered > 0) {
             notes.add((refusing ? "refuses, " : "silent, ") + unanswered + " questions");

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.liveness;
 
+import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.rpc.model.BrokerKey;
 import java.util.ArrayList;
@@ -11,15 +12,25 @@ import java.util.List;
 final class PendingEviction {
     private final BrokerDirectory.Registered registered;
     private final EvictionCause cause;
+    private final boolean addressInDoubt;
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean connected;
     private boolean answers;
+    private boolean heard;
     private boolean replyMissing;
     private boolean proposed;
 
-    PendingEviction(BrokerDirectory.Registered registered, EvictionCause cause) {
-        this.registered = registered;
+    PendingEviction(BrokerHeartbeatState state, EvictionCause cause) {
+        this.registered = state.registered();
         this.cause = cause;
+        this.addressInDoubt = state.addressInDoubt();
+    }
+
+    /** What the members are asked. They probe only the channels if another process may answer at the address. */
+    LivenessQuery.Suspect suspect() {
+        return cause.needsProbe() && addressInDoubt
+                ? new LivenessQuery.Suspect(broker(), registered.epoch(), false, registered.address())
+                : new LivenessQuery.Suspect(broker(), registered.epoch(), cause.needsProbe());
     }
 
     BrokerKey broker() {
@@ -37,6 +48,7 @@ final class PendingEviction {
     void add(LivenessReply.Observation observation) {
         connected |= observation.channels() > 0;
         answers |= observation.answers();
+        heard |= observation.contactAgeMillis() >= 0;
     }
 
     /** Some member did not reply, or its reply left this broker out. */
@@ -52,6 +64,11 @@ final class PendingEviction {
     /** The broker answered some member's probe. */
     boolean answers() {
         return answers;
+    }
+
+    /** Some member has received a heartbeat of the registration since that member started. */
+    boolean wasHeard() {
+        return heard;
     }
 
     boolean isReplyMissing() {

@@ -2,25 +2,32 @@ package io.github.raftns.namesrv.liveness;
 
 import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.namesrv.probe.Prober;
+import io.github.raftns.rpc.model.Epoch;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Probes silent brokers on the leader, on the path on which they have answered before.
+ * Probes silent brokers on the leader, on the path on which they have answered before. A healthy broker is probed only
+ * where it logs nothing.
  *
  * <pre>
  * broker                                  probed
  * heartbeat or answer within probeAfter   not at all
- * silent for longer, on a proven path     once; an answer gives it that time again
+ * silent for longer, on a usable path     once; an answer gives it that time again
+ * the same, but it logs each probe        only if it has no channel and no contact in this term
  * did not answer                          every second
  * fenced                                  every second, proven or not
  * disconnected                            every tick, at its address, proven or not; an answer clears it
  * </pre>
+ *
+ * <p>If another process may answer at the broker's address, its channels take the place of the address.
  *
  * <p>Liveness thread only; results come back to it as tasks.
  */
@@ -30,8 +37,8 @@ final class ProbeScheduler {
     /** A little less than the timeout, so that the next probe is due when one times out. */
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(900);
 
-    /** Unused probe connections are closed after this time; otherwise the broker closes them and logs that. */
-    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(60);
+    /** Unused probe connections are closed within twice this time. A broker closes them after 120 s, with a warning. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(50);
 
     /** Receives the result of each conclusive probe. */
     interface Results {
@@ -90,23 +97,30 @@ final class ProbeScheduler {
         }
         boolean fenced = state.registered().fenced();
         boolean silent = state.silence(nowNanos) >= limits.probeAfter().toNanos();
-        return (fenced || (silent && isWorthProbing(reachability.path(state.registered()))))
-                && state.sinceProbed(nowNanos) >= RETRY_INTERVAL.toNanos();
+        return (fenced || (silent && isWorthProbing(state))) && state.sinceProbed(nowNanos) >= RETRY_INTERVAL.toNanos();
     }
 
     /** An address may refuse, which can lead to a removal. A silent channel can only lead to a fence. */
-    private boolean isWorthProbing(ProbePath path) {
-        return switch (path) {
-            case NONE -> false;
-            case ADDRESS -> true;
+    private boolean isWorthProbing(BrokerHeartbeatState state) {
+        BrokerDirectory.Registered registered = state.registered();
+        return switch (reachability.path(registered)) {
+            case NONE, SHARED -> false;
+            case ADDRESS -> !state.addressInDoubt();
+                // It may have died while all nodes were down. Its first answer ends these probes.
+            case LOGGED -> !state.addressInDoubt()
+                    && !state.contacted()
+                    && channels.open(registered.broker(), registered.epoch()) == 0;
             case CHANNEL -> limits.fences();
         };
     }
 
     private void probe(BrokerHeartbeatState state, long nowNanos) {
         state.onProbeSent(nowNanos);
+        Epoch epoch = state.registered().epoch();
         if (!state.disconnected() && reachability.path(state.registered()) == ProbePath.CHANNEL) {
-            probeOnChannels(state);
+            probeOnChannels(state, () -> channels.askUnlogged(state.broker(), epoch, PROBE_TIMEOUT));
+        } else if (state.addressInDoubt()) {
+            probeOnChannels(state, () -> channels.ask(state.broker(), epoch, PROBE_TIMEOUT));
         } else {
             dial(state, nowNanos);
         }
@@ -122,24 +136,19 @@ final class ProbeScheduler {
                     if (result == ProbeResult.INCONCLUSIVE) {
                         state.onProbeInconclusive();
                     } else {
-                        results.onResult(state, ProbePath.ADDRESS, result);
+                        results.onResult(state, ProbePath.ADDRESS, reachability.interpret(state.registered(), result));
                     }
                 });
     }
 
-    private void probeOnChannels(BrokerHeartbeatState state) {
-        GuardedCall.make(
-                () -> channels.ask(
-                        state.registered().broker(), state.registered().epoch(), PROBE_TIMEOUT),
-                ChannelProbe.Result.UNKNOWN,
-                owner,
-                result -> {
-                    switch (result) {
-                        case ANSWERED -> results.onResult(state, ProbePath.CHANNEL, ProbeResult.ANSWERED);
-                        case SILENT -> results.onResult(state, ProbePath.CHANNEL, ProbeResult.SILENT);
-                        case UNKNOWN -> state.onProbeInconclusive();
-                    }
-                });
+    private void probeOnChannels(BrokerHeartbeatState state, Supplier<CompletionStage<ChannelProbe.Result>> probe) {
+        GuardedCall.make(probe, ChannelProbe.Result.UNKNOWN, owner, result -> {
+            switch (result) {
+                case ANSWERED -> results.onResult(state, ProbePath.CHANNEL, ProbeResult.ANSWERED);
+                case SILENT -> results.onResult(state, ProbePath.CHANNEL, ProbeResult.SILENT);
+                case UNKNOWN -> state.onProbeInconclusive();
+            }
+        });
     }
 
     private void closeIdleConnections(Collection<BrokerHeartbeatState> all, long nowNanos) {

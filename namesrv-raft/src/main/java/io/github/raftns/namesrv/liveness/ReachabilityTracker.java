@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,13 +19,15 @@ import org.slf4j.LoggerFactory;
  * address that has answered is called proven.
  *
  * <p>Each registration's address is probed when this node first sees it, and again with backoff while it does not
- * answer, since the broker or the network may still be starting. After a failed probe the broker is also probed on its
- * channels, until it answers once. Proven addresses are stored; channels are not, as they end with the process.
+ * answer, since the broker or the network may still be starting. The answer shows whether the broker logs probes; if it
+ * does, this class does not probe it again while it is healthy. An address that several brokers have registered is
+ * neither probed nor proven. Where the address will not do, the broker is probed on its unlogged channels, until it
+ * answers once. Proven addresses are stored; channels are not, as they end with the process.
  *
  * <p>An address that stops answering while its broker sends heartbeats is no longer proven. Otherwise the broker would
  * be removed at the next restart of all nodes.
  *
- * <p>Liveness thread only; probe results come back to it as tasks.
+ * <p>Liveness thread only, except for {@link #interpret}; probe results come back to it as tasks.
  */
 final class ReachabilityTracker {
     private static final Logger LOG = LoggerFactory.getLogger(ReachabilityTracker.class);
@@ -50,10 +53,11 @@ final class ReachabilityTracker {
     private final BrokerChannels channels;
     private final ReachabilityStore store;
     private final Executor owner;
-    private final Map<BrokerKey, Proof> proven = new HashMap<>();
+    private final Map<BrokerKey, Proof> proven = new ConcurrentHashMap<>();
     private final Map<BrokerKey, BrokerDirectory.Registered> answeringOnChannels = new HashMap<>();
     private final Map<BrokerKey, Attempt> attempts = new TreeMap<>();
     private Map<BrokerKey, BrokerDirectory.Registered> brokers = Map.of();
+    private SharedAddresses shared = new SharedAddresses(List.of());
     private int dialling;
 
     /** A stored address is probed again at its broker's first heartbeat, since the network may have changed. */
@@ -71,14 +75,19 @@ final class ReachabilityTracker {
     /** Forgets brokers that have gone, and schedules a probe for each registration that is not proven. */
     void follow(Map<BrokerKey, BrokerDirectory.Registered> now, long nowNanos) {
         brokers = now;
-        boolean changed = proven.values().removeIf(proof -> !isOf(proof.path, brokers.get(proof.path.broker())));
+        shared = new SharedAddresses(brokers.values());
+        boolean changed = proven.values()
+                .removeIf(proof ->
+                        !isOf(proof.path, brokers.get(proof.path.broker())) || shared.contains(proof.path.address()));
         attempts.keySet().retainAll(brokers.keySet());
         answeringOnChannels
                 .values()
                 .removeIf(answering -> !brokers.containsKey(answering.broker())
                         || !isSame(answering, brokers.get(answering.broker())));
         brokers.forEach((key, registered) -> {
-            if (!proven.containsKey(key)) {
+            if (shared.contains(registered.address())) {
+                attempts.remove(key);
+            } else if (!proven.containsKey(key)) {
                 Attempt known = attempts.get(key);
                 if (known == null || !isSame(known.registered, registered)) {
                     attempts.put(key, new Attempt(registered, nowNanos));
@@ -98,15 +107,21 @@ final class ReachabilityTracker {
      */
     void onContact(LastContact contact, boolean silent, long nowNanos) {
         BrokerDirectory.Registered registered = brokers.get(contact.broker());
-        if (registered == null
-                || !registered.epoch().equals(contact.epoch())
-                || !isProven(registered)
+        if (registered == null || !registered.epoch().equals(contact.epoch())) {
+            return;
+        }
+        ProbePath path = path(registered);
+        if (path == ProbePath.LOGGED || path == ProbePath.SHARED) {
+            probeOnChannels(registered);
+        }
+        if (!isProven(registered)
                 || attempts.containsKey(contact.broker())
                 || contact.ageMillis(nowNanos) > RECENT_CONTACT.toMillis()) {
             return;
         }
         Proof proof = proven.get(contact.broker());
-        if (silent || proof.contradicted || nowNanos - proof.checkedNanos >= RECHECK_AFTER.toNanos()) {
+        boolean old = !proof.path.isLogged() && nowNanos - proof.checkedNanos >= RECHECK_AFTER.toNanos();
+        if (silent || proof.contradicted || old) {
             proof.checkedNanos = nowNanos;
             attempts.put(contact.broker(), new Attempt(registered, nowNanos));
         }
@@ -126,13 +141,31 @@ final class ReachabilityTracker {
         }
     }
 
-    /** The path that has answered; the address where both have. */
+    /** The path on which probes may recur, the address if both will do; otherwise the reason why there is none. */
     ProbePath path(BrokerDirectory.Registered registered) {
-        if (isProven(registered)) {
+        boolean isProven = isProven(registered);
+        if (isProven && !proven.get(registered.broker()).path.isLogged()) {
             return ProbePath.ADDRESS;
         }
         BrokerDirectory.Registered answering = answeringOnChannels.get(registered.broker());
-        return answering != null && isSame(answering, registered) ? ProbePath.CHANNEL : ProbePath.NONE;
+        if (answering != null && isSame(answering, registered)) {
+            return ProbePath.CHANNEL;
+        }
+        if (isProven) {
+            return ProbePath.LOGGED;
+        }
+        return shared.contains(registered.address()) ? ProbePath.SHARED : ProbePath.NONE;
+    }
+
+    /**
+     * Returns what the result of a probe means for this broker. If it has sent real answers before, then it does not
+     * enforce TLS, and a closed connection comes from a proxy in front of it. Any thread.
+     */
+    ProbeResult interpret(BrokerDirectory.Registered registered, ProbeResult result) {
+        Proof proof = proven.get(registered.broker());
+        boolean sentAnswers =
+                proof != null && isOf(proof.path, registered) && proof.path.answer() != ProbeResult.CLOSED;
+        return result == ProbeResult.CLOSED && sentAnswers ? ProbeResult.UNREACHABLE : result;
     }
 
     /** Whether its own address has answered. */
@@ -154,12 +187,14 @@ final class ReachabilityTracker {
     }
 
     /** The broker's address answered. */
-    void prove(BrokerDirectory.Registered registered, long nowNanos) {
+    void prove(BrokerDirectory.Registered registered, ProbeResult answer, long nowNanos) {
         attempts.remove(registered.broker());
-        if (isProven(registered)) {
-            proven.get(registered.broker()).contradicted = false;
-        } else {
-            ReachableAddress path = new ReachableAddress(registered.broker(), registered.epoch(), registered.address());
+        ReachableAddress path =
+                new ReachableAddress(registered.broker(), registered.epoch(), registered.address(), answer);
+        Proof known = proven.get(registered.broker());
+        if (known != null && known.path.equals(path)) {
+            known.contradicted = false;
+        } else if (!shared.contains(registered.address())) {
             proven.put(registered.broker(), new Proof(path, nowNanos));
             save();
         }
@@ -179,7 +214,7 @@ final class ReachabilityTracker {
                 owner,
                 result -> {
                     dialling--;
-                    ended(attempt, result, nowNanos);
+                    ended(attempt, interpret(attempt.registered, result), nowNanos);
                 });
     }
 
@@ -190,8 +225,8 @@ final class ReachabilityTracker {
         }
         if (result == ProbeResult.INCONCLUSIVE) {
             attempt.dueNanos = dialledNanos + 1; // behind all that were due with it
-        } else if (result == ProbeResult.ANSWERED) {
-            prove(attempt.registered, attempt.dueNanos);
+        } else if (result.isAnswer()) {
+            prove(attempt.registered, result, attempt.dueNanos);
         } else if (isProven(attempt.registered) && !proven.get(attempt.registered.broker()).contradicted) {
             attempts.remove(attempt.registered.broker());
             proven.get(attempt.registered.broker()).contradicted = true; // it may just have died
@@ -199,7 +234,7 @@ final class ReachabilityTracker {
             attempt.lost |= withdraw(attempt.registered);
             attempt.failed();
             if (path(attempt.registered) == ProbePath.NONE) {
-                probeOnChannels(attempt);
+                probeOnChannels(attempt.registered);
             }
         }
     }
@@ -217,14 +252,17 @@ final class ReachabilityTracker {
         return hadOne;
     }
 
-    private void probeOnChannels(Attempt attempt) {
-        BrokerDirectory.Registered asked = attempt.registered;
+    private void probeOnChannels(BrokerDirectory.Registered asked) {
+        if (!channels.hasUnlogged(asked.broker(), asked.epoch())) {
+            return;
+        }
         GuardedCall.make(
-                () -> channels.ask(asked.broker(), asked.epoch(), PROBE_TIMEOUT),
+                () -> channels.askUnlogged(asked.broker(), asked.epoch(), PROBE_TIMEOUT),
                 ChannelProbe.Result.UNKNOWN,
                 owner,
                 result -> {
-                    if (result == ChannelProbe.Result.ANSWERED && attempts.get(asked.broker()) == attempt) {
+                    BrokerDirectory.Registered current = brokers.get(asked.broker());
+                    if (result == ChannelProbe.Result.ANSWERED && current != null && isSame(asked, current)) {
                         answeringOnChannels.put(asked.broker(), asked);
                     }
                 });

@@ -8,6 +8,7 @@
  * LivenessService              every node: receives heartbeats and disconnects, reports them to the leader
  *   ContactBuffer              the latest heartbeat of each broker
  *   ReachabilityTracker        which brokers answer this node's probes
+ *   SharedAddresses            the addresses at which an answer may come from another broker
  *   RegisteredConnections      the connections on which each broker has registered
  *   LivenessQueryResponder     answers the leader's queries
  *   BrokerHeartbeatManager     the leader, for one term

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.liveness.ReachabilityStore;
 import io.github.raftns.namesrv.liveness.ReachableAddress;
+import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * a restart.
  *
  * <p>The file has a format line, one line per address (broker name, id, epoch and address, URL-encoded) and an end
- * line, without which it is incomplete. An unreadable file counts as empty, and every broker is then dialled once more.
+ * line, without which it is incomplete. If the broker logs probes, its line ends with the kind of its answer. An unreadable file counts as empty, and every broker is then dialled once more.
  * Thread-safe; the file is written on the disk timer thread.
  */
 final class ReachableAddressFile implements ReachabilityStore {
@@ -102,6 +103,7 @@ final class ReachableAddressFile implements ReachabilityStore {
                     .append(path.epoch().index())
                     .append(' ')
                     .append(escaped(path.address().value()))
+                    .append(path.isLogged() ? " " + path.answer().name() : "")
                     .append('\n');
         }
         return text.append(END).append('\n').toString();
@@ -124,13 +126,14 @@ final class ReachableAddressFile implements ReachabilityStore {
 
     private static ReachableAddress path(String line) {
         String[] parts = line.split(" ", -1);
-        if (parts.length != 4) {
+        if (parts.length != 4 && parts.length != 5) {
             throw new IllegalArgumentException("a line has " + parts.length + " parts");
         }
         return new ReachableAddress(
                 new BrokerKey(new BrokerName(unescaped(parts[0])), new BrokerId(Long.parseLong(parts[1]))),
                 new Epoch(Long.parseLong(parts[2])),
-                new BrokerAddress(unescaped(parts[3])));
+                new BrokerAddress(unescaped(parts[3])),
+                parts.length == 4 ? ProbeResult.ANSWERED : ProbeResult.valueOf(parts[4]));
     }
 
     private static String escaped(String text) {

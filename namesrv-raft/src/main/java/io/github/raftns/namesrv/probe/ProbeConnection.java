@@ -2,10 +2,14 @@ package io.github.raftns.namesrv.probe;
 
 import io.github.raftns.rpc.client.RpcConnection;
 import io.github.raftns.rpc.client.RpcException;
+import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -27,6 +31,18 @@ final class ProbeConnection {
      * host that was cut off is found within this time of its return.
      */
     static final Duration DIAL = Duration.ofMillis(500);
+
+    /** A proxy that cannot reach its broker closes a new connection within this time, without being sent anything. */
+    static final Duration PROXY_CLOSE = Duration.ofMillis(200);
+
+    private static final int CHECK_CLIENT_CONFIG = 46;
+
+    /**
+     * A check of a client configuration that names no subscription. Brokers of every release answer it at once, and
+     * neither change nor log anything. A code that no broker knows would not do: releases before 4.9.1 never answer it.
+     */
+    private static final OutgoingRequest REQUEST =
+            OutgoingRequest.of(CHECK_CLIENT_CONFIG, Collections.emptySortedMap(), EncodedBody.utf8("{}"));
 
     private final BrokerProbe.Ports ports;
     private final HostPort target;
@@ -102,7 +118,11 @@ final class ProbeConnection {
                 return;
             }
             if (fault == null) {
-                ask(connected, deadline).thenAccept(result::complete);
+                ask(connected, deadline)
+                        .thenCompose(asked -> asked == ProbeResult.UNREACHABLE
+                                ? explainClose(deadline)
+                                : CompletableFuture.completedStage(asked))
+                        .thenAccept(result::complete);
             } else if (timedOut(joined)) {
                 dialAndAsk(deadline).thenAccept(result::complete);
             } else {
@@ -110,6 +130,37 @@ final class ProbeConnection {
             }
         });
         return result;
+    }
+
+    /**
+     * Finds out why a new connection ended without an answer, by opening another one and sending nothing, which causes
+     * no warning in a broker's log. A process that was dying refuses it, and a proxy without a broker closes it. A
+     * broker that enforces TLS waits for the first byte.
+     */
+    private CompletionStage<ProbeResult> explainClose(long deadline) {
+        Duration left = until(deadline).minus(PROXY_CLOSE);
+        if (isClosed() || left.toMillis() <= 0) {
+            return CompletableFuture.completedStage(ProbeResult.UNREACHABLE);
+        }
+        return ports.client()
+                .connect(target, left)
+                .thenCompose(this::awaitClose)
+                .exceptionally(ProbeConnection::noConnection);
+    }
+
+    private CompletionStage<ProbeResult> awaitClose(RpcConnection idle) {
+        CompletableFuture<ProbeResult> result = new CompletableFuture<>();
+        Timers.Timer timer = ports.timers().after(PROXY_CLOSE, () -> result.complete(ProbeResult.CLOSED));
+        CompletionStage<Void> end = idle.onClose();
+        end.thenRun(() -> result.complete(ProbeResult.UNREACHABLE));
+        return result.whenComplete((ended, fault) -> {
+            timer.cancel();
+            idle.close();
+        });
+    }
+
+    private synchronized boolean isClosed() {
+        return closed;
     }
 
     /** Whether the dial that failed ran into its timeout; one that failed at once would fail at once again. */
@@ -153,15 +204,15 @@ final class ProbeConnection {
         if (left.isNegative() || left.isZero()) {
             return CompletableFuture.completedStage(ProbeResult.SILENT);
         }
-        return over.send(OutgoingRequest.probe(), left).handle((answer, fault) -> {
-            ProbeResult result = fault == null ? ProbeResult.ANSWERED : noAnswer(fault);
+        return over.send(REQUEST, left).handle((answer, fault) -> {
+            ProbeResult result = fault == null ? resultOf(answer) : noAnswer(fault);
             onResult(over, result);
             return result;
         });
     }
 
     private synchronized void onResult(RpcConnection over, ProbeResult result) {
-        if (result == ProbeResult.ANSWERED) {
+        if (result.isAnswer()) {
             replaceAfter = redialAfter;
         } else if (result == ProbeResult.SILENT
                 && over == connection
@@ -180,6 +231,11 @@ final class ProbeConnection {
 
     private Duration until(long deadline) {
         return Duration.ofNanos(deadline - ports.clock().nanoTime());
+    }
+
+    /** A broker logs each exception that it reports as a system error. It does not log a denied permission. */
+    private static ProbeResult resultOf(IncomingResponse answer) {
+        return answer.code() == ResponseCode.SYSTEM_ERROR ? ProbeResult.REJECTED : ProbeResult.ANSWERED;
     }
 
     /** A full send queue counts as silence, like a timeout. Any other failure means that the connection ended. */

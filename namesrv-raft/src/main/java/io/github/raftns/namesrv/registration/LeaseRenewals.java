@@ -121,7 +121,12 @@ public final class LeaseRenewals {
     private void acknowledge(Peer peer, BrokerIdentity broker, Epoch epoch) {
         BrokerConnection connection = BrokerConnection.of(peer);
         if (connection.acknowledge(broker, epoch, clock.nanoTime())) {
-            liveness.opened(broker.key(), epoch, peer.connectionId(), timeout -> probe(peer, timeout));
+            ChannelProbe probe = timeout -> probe(peer, timeout);
+            liveness.opened(
+                    broker.key(),
+                    epoch,
+                    peer.connectionId(),
+                    connection.isNative() ? ChannelProbe.unlogged(probe) : probe);
             if (connection.isClosed()) { // the broker may have died while the registration was in flight
                 liveness.closed(peer.connectionId(), connection.closeSuggestsFailure());
             }

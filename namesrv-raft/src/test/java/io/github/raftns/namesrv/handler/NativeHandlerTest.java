@@ -133,6 +133,7 @@ class NativeHandlerTest {
                         .setHeardAgeMillis(2_000)
                         .setHeardBy("n1")
                         .setMaskSinceMillis(777)
+                        .setNoFenceReason("its address does not answer probes")
                         .build());
         assertThat(table.getMasksList())
                 .containsExactly(WriteMask.newBuilder()

@@ -174,11 +174,11 @@ class EventLoopLagTest {
     }
 
     private void connect(Epoch epoch) {
-        world.service.opened(a, epoch, 1, timeout -> {
+        world.service.opened(a, epoch, 1, ChannelProbe.unlogged(timeout -> {
             CompletableFuture<ChannelProbe.Result> result = new CompletableFuture<>();
             world.time.after(timeout, () -> result.complete(line));
             return result;
-        });
+        }));
         world.heartbeat("a", epoch);
         world.pass(500);
     }

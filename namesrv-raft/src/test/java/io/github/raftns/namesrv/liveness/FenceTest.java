@@ -65,7 +65,7 @@ class FenceTest {
     }
 
     @Test
-    void oneThatCannotBeDialledIsAskedOnItsChannelAndFencedWhenItHangs() {
+    void aNativeBrokerThatCannotBeDialledIsAskedOnItsChannelAndFencedWhenItHangs() {
         Epoch epoch = onAChannel("a");
         world.pass(30_000); // says nothing, and answers
         assertThat(world.service.describe(key("a"), epoch).path()).isEqualTo(ProbePath.CHANNEL);
@@ -145,7 +145,7 @@ class FenceTest {
     private ChannelProbe.Result line = ChannelProbe.Result.ANSWERED;
     private int asked;
 
-    /** Registered on a channel, at an address that cannot be dialled. */
+    /** Registered through the native client, at an address that cannot be dialled. */
     private Epoch onAChannel(String name) {
         Epoch epoch = world.registered(name);
         opened(name, epoch);
@@ -154,7 +154,7 @@ class FenceTest {
     }
 
     private void opened(String name, Epoch epoch) {
-        world.service.opened(key(name), epoch, 1, timeout -> {
+        world.service.opened(key(name), epoch, 1, ChannelProbe.unlogged(timeout -> {
             asked++;
             CompletableFuture<ChannelProbe.Result> result = new CompletableFuture<>();
             if (line == ChannelProbe.Result.SILENT) {
@@ -163,7 +163,7 @@ class FenceTest {
                 result.complete(line);
             }
             return result;
-        });
+        }));
     }
 
     private static BrokerKey key(String name) {

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
@@ -51,6 +52,7 @@ final class LivenessWorld {
     final RememberedPaths paths = new RememberedPaths();
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     final LivenessService service;
+    private long connections;
 
     LivenessWorld() {
         this(LivenessLimits.DEFAULT);
@@ -113,7 +115,45 @@ final class LivenessWorld {
     }
 
     static Brokers of(String name) {
-        return broker(name).in("of " + name).at(Math.floorMod(name.hashCode(), 200) + ".1.1.1:10911");
+        return broker(name).in("of " + name).at(name + ".example:10911");
+    }
+
+    /** Opens a channel of a stock broker, which answers probes until the test silences it. */
+    Channel connect(String name, Epoch epoch) {
+        Channel channel = new Channel();
+        service.opened(of(name).identity().key(), epoch, channel.id, channel);
+        heartbeat(name, epoch);
+        return channel;
+    }
+
+    /** Fakes a connection that a broker has opened to this node, and counts the probes on it. */
+    final class Channel implements ChannelProbe {
+        final long id = ++connections;
+        boolean silent;
+        int probes;
+
+        @Override
+        public CompletionStage<Result> ask(Duration timeout) {
+            probes++;
+            CompletableFuture<Result> result = new CompletableFuture<>();
+            time.after(
+                    silent ? timeout : Duration.ofMillis(1),
+                    () -> result.complete(silent ? Result.SILENT : Result.ANSWERED));
+            return result;
+        }
+
+        /** The broker closes it. */
+        void close() {
+            service.closed(id, true);
+        }
+    }
+
+    /** This node loses its leadership and wins the next term. */
+    void leadsNextTerm() {
+        follows();
+        pass(500);
+        log.nextTerm();
+        leads();
     }
 
     void behaves(String name, ProbeResult result) {

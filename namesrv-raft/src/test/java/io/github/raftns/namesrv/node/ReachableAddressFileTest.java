@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.github.raftns.namesrv.command.Vocabulary;
 import io.github.raftns.namesrv.liveness.ReachableAddress;
+import io.github.raftns.namesrv.probe.ProbeResult;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -88,6 +89,21 @@ class ReachableAddressFileTest {
     }
 
     @Test
+    void aLineWithoutTheKindOfAnswerStandsForABrokerThatLogsNothing() throws IOException {
+        String text = "raftns proven paths, format 1\na 0 7 h%3A1\nb 0 8 h%3A2 REJECTED\nc 0 9 h%3A3 CLOSED\nend\n";
+        Files.writeString(file(), text);
+
+        List<ReachableAddress> read = List.copyOf(paths().read());
+        Files.delete(file());
+        kept(read);
+
+        assertThat(read)
+                .extracting(ReachableAddress::answer)
+                .containsExactly(ProbeResult.ANSWERED, ProbeResult.REJECTED, ProbeResult.CLOSED);
+        assertThat(Files.readString(file())).isEqualTo(text);
+    }
+
+    @Test
     void withoutAFileNothingIsKnownAndNothingIsSaid() {
         assertThat(paths().read()).isEmpty();
         assertThat(lines.list).isEmpty();
@@ -113,6 +129,7 @@ class ReachableAddressFileTest {
                 "raftns proven paths, format 2\nend\n",
                 mark + "a 0 1\nend\n",
                 mark + "a 0 1 b c\nend\n",
+                mark + "a 0 1 b SILENT\nend\n",
                 mark + "a x 1 b\nend\n",
                 mark + "a 0 -1 b\nend\n",
                 mark + "a 0 99999999999999999999 b\nend\n",

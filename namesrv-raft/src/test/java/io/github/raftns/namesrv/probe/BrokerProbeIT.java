@@ -25,6 +25,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real sockets and a clock that the test moves: only Netty's own time limit of a dial is real. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
@@ -92,7 +94,7 @@ class BrokerProbeIT {
         broker.answering(true);
         for (int i = 0; i < 5; i++) {
             assertThat(result(ask())).isEqualTo(ProbeResult.ANSWERED);
-            assertThat(broker.next()).contains("\"code\":20001,");
+            assertThat(broker.next()).contains("\"code\":46,");
         }
         assertThat(broker.connections()).isEqualTo(1);
         assertThat(probe.size()).isEqualTo(1);
@@ -186,21 +188,52 @@ class BrokerProbeIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, ANSWERED", "1, REJECTED", "2, ANSWERED", "3, ANSWERED", "16, ANSWERED"})
+    void onlyASystemErrorShowsThatTheBrokerHasLoggedTheProbe(int code, ProbeResult expected) {
+        broker.answeringWith(code);
+
+        assertThat(result(ask())).isEqualTo(expected);
+    }
+
     @Test
-    void aBrokerThatDisconnectsAtTheProbeIsAskedOnceMoreAndNotForEver() {
+    void aBrokerThatEnforcesTlsGetsOneRequestAndKeepsNoConnection() {
+        broker.enforcingTls();
+
+        CompletableFuture<ProbeResult> asked = ask(broker.address(), Duration.ofHours(1));
+        await().until(() -> broker.connections() == 2);
+        await().until(() -> {
+            time.advance(ProbeConnection.PROXY_CLOSE);
+            return asked.isDone();
+        });
+
+        assertThat(result(asked)).isEqualTo(ProbeResult.CLOSED);
+        assertThat(broker.pending()).hasSize(1);
+        await().until(() -> broker.open() == 0);
+    }
+
+    @Test
+    void aProxyThatClosesEveryConnectionByItselfIsUnreachable() {
+        askInVain();
         CompletableFuture<ProbeResult> asked = ask();
         broker.next();
+        broker.hangUp(); // the kept connection, which says nothing of the present
+        broker.next();
         broker.hangUp();
-        assertThat(result(asked)).isEqualTo(ProbeResult.UNREACHABLE);
+        await().until(() -> broker.connections() == 3);
+        broker.hangUp();
 
-        askInVain();
-        CompletableFuture<ProbeResult> over = ask();
-        broker.next();
-        broker.hangUp();
-        broker.next();
-        broker.hangUp();
-        assertThat(result(over)).isEqualTo(ProbeResult.UNREACHABLE);
+        assertThat(result(asked)).isEqualTo(ProbeResult.UNREACHABLE);
         assertThat(broker.connections()).isEqualTo(3);
+    }
+
+    @Test
+    void aBrokerThatDiesWithTheProbeUnansweredIsFoundToRefuse() throws IOException {
+        CompletableFuture<ProbeResult> asked = ask();
+        broker.next();
+        broker.close();
+
+        assertThat(result(asked)).isEqualTo(ProbeResult.REFUSED);
     }
 
     @Test

@@ -48,7 +48,7 @@ final class EvictionDeadlineInvariant implements Invariant {
     /** Whether its silence can be noticed: on a path that has answered the leader, and that is still there. */
     private static boolean isAsked(SimulatedNode leader, MemberRecord member, SimulatedBroker broker) {
         return switch (leader.liveness().describe(member.key(), member.epoch()).path()) {
-            case NONE -> false;
+            case NONE, LOGGED, SHARED -> false;
             case ADDRESS -> true;
             case CHANNEL -> broker.hasChannelAt(leader, member.identity());
         };

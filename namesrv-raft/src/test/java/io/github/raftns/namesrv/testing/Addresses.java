@@ -30,7 +30,7 @@ public final class Addresses implements Prober {
     /** From now on; one that begins to answer answers what it was asked before, too. */
     public void behaves(BrokerAddress address, ProbeResult result) {
         behaviour.put(address, result);
-        if (result == ProbeResult.ANSWERED) {
+        if (result.isAnswer()) {
             pending.getOrDefault(address, List.of()).forEach(word -> word.complete(result));
         }
     }
@@ -45,7 +45,7 @@ public final class Addresses implements Prober {
         asked.add(address);
         ProbeResult result = behaviour.getOrDefault(address, ProbeResult.UNREACHABLE);
         CompletableFuture<ProbeResult> word = new CompletableFuture<>();
-        if (result == ProbeResult.ANSWERED || result == ProbeResult.REFUSED) {
+        if (result.isAnswer() || result == ProbeResult.REFUSED) {
             word.complete(result);
         } else {
             pending.computeIfAbsent(address, any -> new ArrayList<>()).add(word);

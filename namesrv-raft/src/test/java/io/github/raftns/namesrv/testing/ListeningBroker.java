@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class ListeningBroker implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 30;
 
-    private final ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final ServerSocket door;
     private final List<Socket> taken = new CopyOnWriteArrayList<>();
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     private final Queue<Unanswered> unanswered = new ConcurrentLinkedQueue<>();
@@ -32,10 +32,18 @@ public final class ListeningBroker implements AutoCloseable {
     private final Thread acceptor;
     private volatile boolean answering;
     private volatile boolean deafToProbes;
+    private volatile int answerCode = 3;
+    private volatile boolean enforcingTls;
 
     private record Unanswered(Socket socket, String header) {}
 
     public ListeningBroker() throws IOException {
+        this(0);
+    }
+
+    /** Listens at the port that another one has given up. */
+    public ListeningBroker(int port) throws IOException {
+        door = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
         acceptor = daemon(this::accept);
     }
 
@@ -45,12 +53,25 @@ public final class ListeningBroker implements AutoCloseable {
         return this;
     }
 
+    /** From now on it answers every request at once, with this code. */
+    public ListeningBroker answeringWith(int code) {
+        answerCode = code;
+        answering = true;
+        return this;
+    }
+
+    /** From now on it closes a connection when a request arrives on it. */
+    public ListeningBroker enforcingTls() {
+        enforcingTls = true;
+        return this;
+    }
+
     /** As it registers it. */
     public String address() {
         return "127.0.0.1:" + door.getLocalPort();
     }
 
-    /** The header of the next frame, waited for. A frame with a body, or with a header that is not JSON, is told as such. */
+    /** The header of the next frame, waited for. A frame other than a probe with a body, or with a header that is not JSON, is told as such. */
     public String next() {
         try {
             String next = heard.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
@@ -91,10 +112,10 @@ public final class ListeningBroker implements AutoCloseable {
         answer(next.socket(), next.header());
     }
 
-    private static void answer(Socket socket, String header) throws IOException {
+    private void answer(Socket socket, String header) throws IOException {
         String opaque = header.replaceFirst("(?s).*\"opaque\":(-?\\d+).*", "$1");
-        byte[] answer = ("{\"code\":3,\"flag\":1,\"language\":\"JAVA\",\"opaque\":" + opaque
-                        + ",\"remark\":\" request type 20001 not supported\",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":493}")
+        byte[] answer = ("{\"code\":" + answerCode + ",\"flag\":1,\"language\":\"JAVA\",\"opaque\":" + opaque
+                        + ",\"remark\":\" request type not supported\",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":493}")
                 .getBytes(StandardCharsets.UTF_8);
         ByteBuffer frame = ByteBuffer.allocate(8 + answer.length)
                 .putInt(4 + answer.length)
@@ -134,14 +155,20 @@ public final class ListeningBroker implements AutoCloseable {
                 int head = input.readInt();
                 byte[] bytes = input.readNBytes(head & 0xFF_FFFF);
                 byte[] body = input.readNBytes(length - 4 - bytes.length);
-                boolean plain = head >>> 24 == 0 && body.length == 0;
                 String header = new String(bytes, StandardCharsets.UTF_8);
+                boolean probe =
+                        header.contains("\"code\":46,") && new String(body, StandardCharsets.UTF_8).equals("{}");
+                boolean plain = head >>> 24 == 0 && (body.length == 0 || probe);
+                if (enforcingTls) {
+                    heard.add(header);
+                    return;
+                }
                 if (plain && answering) {
                     answer(socket, header);
                 } else if (plain) {
                     unanswered.add(new Unanswered(socket, header));
                 }
-                if (deafToProbes && header.contains("\"code\":20001,")) {
+                if (deafToProbes && probe) {
                     continue;
                 }
                 heard.add(plain ? header : "type " + (head >>> 24) + ", body of " + body.length + " bytes");
