@@ -85,10 +85,10 @@ final class LivenessE2E {
     private static final int HERD = 1_000;
     private static final String HERD_CLUSTER = "HerdCluster";
     private static final String PAIRS_TOPIC = "OfThePair";
-    private static final Pattern PROBED =
-            Pattern.compile("^(?!.*RequestCode Distribution).*\\b20001\\b|channelActive|channelRegistered");
+    private static final Pattern PROBED = Pattern.compile(
+            "^(?!.*RequestCode Distribution).*(code=|request type )(46|20001)\\b|channelActive|channelRegistered");
     /** What 5.5.0 was asked in a second, by code; a line that a busy broker writes anyway. */
-    private static final Pattern COUNTED = Pattern.compile("RequestCode Distribution: \\{20001:\\d+\\}");
+    private static final Pattern COUNTED = Pattern.compile("RequestCode Distribution: \\{46:\\d+\\}");
 
     /** What a broker says of a question on its channel to a node. */
     private static final Pattern ASKED = Pattern.compile("request type 20001 not supported");
@@ -149,15 +149,13 @@ final class LivenessE2E {
         lab.figures()
                 .value(
                         "steady",
-                        "extra log lines a day of a broker that cannot be dialled",
-                        asked * 86_400.0 / steady.toSeconds());
-        lab.figures()
-                .value(
-                        "steady",
                         "extra lines a day in the traffic statistics of an idle 5.5.0 broker",
                         counted * 86_400.0 / steady.toSeconds());
         lab.figures().round("steady", 1, said);
         assertThat(after).as(said).isEqualTo(before);
+        assertThat(asked)
+                .as("probes logged by the broker that cannot be dialled")
+                .isZero();
         assertThat(beats[1] - beatsBefore[1]).as(said).isGreaterThan(seconds * HERD * 3 * 8 / 10);
         assertThat(beats[2] - beatsBefore[2]).as(said).isZero();
         assertThat(beats[3] - beatsBefore[3]).as(said).isZero();
@@ -295,9 +293,9 @@ final class LivenessE2E {
         long begun = System.nanoTime();
         long toldBefore = lab.broker(Role.SLAVE).linesLogged(told(1));
         long changesBefore = changes();
-        Set<Role> fenced = EnumSet.of(Role.HUNG_4, Role.HUNG_5, Role.UNDIALABLE);
+        Set<Role> fenced = EnumSet.of(Role.HUNG_4, Role.HUNG_5);
         Set<Role> stopped = EnumSet.of(Role.HUNG_4, Role.HUNG_5, Role.UNDIALABLE, Role.MASTER);
-        Set<Role> silent = EnumSet.copyOf(stopped);
+        Set<Role> silent = EnumSet.of(Role.HUNG_4, Role.HUNG_5, Role.MASTER);
         Map<Role, Long> since = new EnumMap<>(Role.class);
         Map<Role, Long> until = new EnumMap<>(Role.class);
         try (GarbageCollections pauses =
@@ -368,6 +366,9 @@ final class LivenessE2E {
                         .as("%s keeps its registration", role)
                         .containsExactly("fence", "unfence");
             }
+            assertThat(lab.events(begun))
+                    .as("a stock broker that cannot be dialled is not probed, and so not fenced")
+                    .noneMatch(event -> event.isAbout(lab.address(Role.UNDIALABLE)));
             assertThat(lab.routes().latest(lab.address(Role.MASTER), false, since.get(Role.MASTER)))
                     .as("its own timeout, and two seconds")
                     .isLessThanOrEqualTo(LivenessLab.ANNOUNCED.plusSeconds(2));

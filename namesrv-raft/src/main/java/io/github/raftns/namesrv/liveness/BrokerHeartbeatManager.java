@@ -294,8 +294,8 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             }
             unfencer.unfenceIfAlive(state);
         } else {
-            // Without contact in this term, its connections may have closed before the term began.
-            boolean closed = state.disconnected() || (!state.contacted() && result == ProbeResult.REFUSED);
+            // A refusal needs no disconnect: the connections may have closed before the term, or while nodes lagged.
+            boolean closed = state.disconnected() || result == ProbeResult.REFUSED;
             if (closed && path == ProbePath.ADDRESS && reachability.isProven(state.registered())) {
                 state.onStoppedAnswering(brokers.now());
             }

@@ -296,7 +296,7 @@ final class BrokerHeartbeatState {
         aliveAfter(sentNanos);
     }
 
-    /** The broker closed a connection, and then its address did not answer. Whatever answers later may be new. */
+    /** The address refused a connection, or did not answer after a disconnect. Whatever answers later may be new. */
     void onStoppedAnswering(long nowNanos) {
         restartUntilNanos = nowNanos + RESTART_MAX.toNanos();
     }

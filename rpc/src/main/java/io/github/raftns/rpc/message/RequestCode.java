@@ -59,8 +59,8 @@ public final class RequestCode {
     public static final int MIN_BROKER_ID_CHANGED = 905;
 
     /**
-     * Sent to brokers as a liveness probe. No release knows this code, so a working broker at once answers code 3 (not
-     * supported). On its own listening port it does so without a log line.
+     * Sent as a liveness probe on a broker's own connection. No release knows this code, so a working broker at once
+     * answers code 3 (not supported). A stock broker also logs an error.
      */
     public static final int PROBE = 20_001;
 
