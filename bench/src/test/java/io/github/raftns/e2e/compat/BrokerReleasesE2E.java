@@ -3,6 +3,7 @@ package io.github.raftns.e2e.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.bench.lab.node.Ns;
 import io.github.raftns.bench.lab.node.RaftnsCluster;
 import io.github.raftns.bench.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.bench.lab.process.Lab;
@@ -43,6 +44,7 @@ final class BrokerReleasesE2E {
     private static final int NODES = 3;
     private static final int PERIODS = 3;
     private static final int GET_MAX_OFFSET = 30;
+    private static final String NO_FENCE = "cannot be fenced early";
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(2);
 
@@ -98,6 +100,23 @@ final class BrokerReleasesE2E {
 
     @Test
     @Order(2)
+    void nsBrokersSaysWhichBrokerCannotBeFencedEarly() throws Exception {
+        List<String> rows = Ns.run(lab, cluster, "brokers").output().lines().toList();
+
+        assertThat(rows)
+                .filteredOn(row -> row.contains("v4-9-7-acl"))
+                .singleElement()
+                .asString()
+                .contains(NO_FENCE);
+        assertThat(rows)
+                .filteredOn(row -> row.contains("v5-5-0-plain"))
+                .singleElement()
+                .asString()
+                .doesNotContain(NO_FENCE);
+    }
+
+    @Test
+    @Order(3)
     void messagesPassThroughTheOldBrokers() throws Exception {
         List<String> topics = brokers.stream()
                 .map(StockBroker::spec)
@@ -111,7 +130,7 @@ final class BrokerReleasesE2E {
 
     /** Without this, the first test would also pass on log files that it cannot read. */
     @Test
-    @Order(3)
+    @Order(4)
     void aRepeatedRequestThatABrokerRefusesIsFoundInItsLog() throws Exception {
         for (StockBroker broker : brokers) {
             Map<String, Long> before = BrokerLogs.warningsAndErrors(broker);
@@ -127,7 +146,7 @@ final class BrokerReleasesE2E {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void everyKilledBrokerLeavesTheRoutesBeforeItsLeaseEnds() throws Exception {
         for (StockBroker broker : brokers) {
             broker.process().kill();

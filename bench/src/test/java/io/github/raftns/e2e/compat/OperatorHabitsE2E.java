@@ -3,6 +3,7 @@ package io.github.raftns.e2e.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.bench.lab.node.Ns;
 import io.github.raftns.bench.lab.node.RaftnsCluster;
 import io.github.raftns.bench.lab.node.RaftnsNode;
 import io.github.raftns.bench.lab.node.ReadyzLeaderLookup;
@@ -160,6 +161,7 @@ final class OperatorHabitsE2E {
         broker.awaitReady();
 
         Routes.awaitWritable(cluster, topic, broker);
+        assertThat(Ns.run(lab, cluster, "brokers").output()).containsPattern("SKIPPED TOPIC.*\\nold +0 +\"\"");
     }
 
     /** A broker's first check of transactions creates a topic, and that new data version would heal routes by itself. */
