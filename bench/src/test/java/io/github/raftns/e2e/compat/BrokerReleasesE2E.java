@@ -13,8 +13,8 @@ import io.github.raftns.bench.lab.rocketmq.OldRelease;
 import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.bench.lab.rocketmq.StockBroker;
 import io.github.raftns.bench.lab.rocketmq.StockRelease;
-import io.github.raftns.bench.lab.traffic.RawClient;
 import io.github.raftns.e2e.Group;
+import io.github.raftns.testkit.JsonFrame;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -43,7 +43,6 @@ import org.junit.jupiter.api.Timeout;
 final class BrokerReleasesE2E {
     private static final int NODES = 3;
     private static final int PERIODS = 3;
-    private static final int GET_MAX_OFFSET = 30;
     private static final String NO_FENCE = "cannot be fenced early";
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(2);
@@ -131,7 +130,7 @@ final class BrokerReleasesE2E {
     /** Without this, the first test would also pass on log files that it cannot read. */
     @Test
     @Order(4)
-    void aRepeatedRequestThatABrokerRefusesIsFoundInItsLog() throws Exception {
+    void aRepeatedRequestThatABrokerCannotReadIsFoundInItsLog() throws Exception {
         for (StockBroker broker : brokers) {
             Map<String, Long> before = BrokerLogs.warningsAndErrors(broker);
 
@@ -139,7 +138,7 @@ final class BrokerReleasesE2E {
                     .atMost(Routes.TIMEOUT)
                     .pollInterval(Routes.POLL)
                     .until(() -> {
-                        askForAnOffsetWithoutATopic(broker);
+                        sendUnreadableFrame(broker);
                         return !BrokerLogs.recurringSince(before, broker).isEmpty();
                     });
         }
@@ -178,12 +177,12 @@ final class BrokerReleasesE2E {
         return "Topic-" + spec.name();
     }
 
-    /** Waits for the first byte of an answer, or for the end of the connection where the broker enforces TLS. */
-    private static void askForAnOffsetWithoutATopic(StockBroker broker) throws IOException {
+    /** Every release logs such a frame, with or without ACL or TLS. Waits until it has closed the connection. */
+    private static void sendUnreadableFrame(StockBroker broker) throws IOException {
         try (Socket socket =
                 new Socket(broker.address().host(), broker.address().port())) {
             socket.setSoTimeout(Math.toIntExact(Routes.TIMEOUT.toMillis()));
-            socket.getOutputStream().write(RawClient.frame(GET_MAX_OFFSET, Map.of()));
+            socket.getOutputStream().write(JsonFrame.of("not JSON", new byte[0]));
             socket.getInputStream().readNBytes(1);
         }
     }
