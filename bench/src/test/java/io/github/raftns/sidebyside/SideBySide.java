@@ -4,12 +4,14 @@ import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.bench.lab.rocketmq.StockNameServer;
 import io.github.raftns.namesrv.it.Cluster;
+import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -85,6 +87,15 @@ public final class SideBySide implements AutoCloseable {
     /** Does the same with {@link Corpus#sample()}. */
     public List<String> playCorpusSample() throws InterruptedException {
         return playSections(Corpus.sample());
+    }
+
+    /** Runs a {@link BrokerScenario} with this many pairs of broker names, and this many steps for each pair. */
+    void runBrokers(long seed, int pairs, int steps) throws IOException, InterruptedException {
+        SortedMap<RocketmqVersion, HostPort> addresses = new TreeMap<>();
+        stocks.forEach((version, stock) -> addresses.put(version, stock.address()));
+        Servers servers = new Servers(
+                addresses, nodes.values().stream().map(Target::address).toList());
+        BrokerScenario.run(servers, threads, seed, pairs, steps);
     }
 
     private List<String> playSections(List<Section> sections) throws InterruptedException {

@@ -20,9 +20,10 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Checks that stock NameServers and raftns give the same replies to the whole corpus and to random sequences, except
- * for {@link ToleratedDifferences}.
+ * for {@link ToleratedDifferences}, and the same routes after a {@link BrokerScenario}.
  *
- * <p>{@code -Draftns.sidebyside.seeds=N} plays N random sequences, 6 without it. {@code -Draftns.sidebyside.seed=S}
+ * <p>{@code -Draftns.sidebyside.seeds=N} plays N random sequences, 6 without it.
+ * {@code -Draftns.sidebyside.scenarios=N} runs N scenarios, 2 without it. {@code -Draftns.sidebyside.seed=S}
  * begins with another seed.
  */
 @Tag(Group.COMPAT)
@@ -34,6 +35,10 @@ final class SideBySideE2E {
     private static final int SEEDS = Integer.getInteger("raftns.sidebyside.seeds", 6);
     /** Sequences that are also sent to a node drawn for each request: a few in a build, all when a number is given. */
     private static final int EVERYWHERE = Integer.getInteger("raftns.sidebyside.seeds", 2);
+
+    private static final int SCENARIOS = Integer.getInteger("raftns.sidebyside.scenarios", 2);
+    private static final int PAIRS = 32;
+    private static final int STEPS_PER_PAIR = 20;
 
     private static final long FIRST_SEED = Long.getLong("raftns.sidebyside.seed", 1);
     /** Enough for most sequences to become short; each try plays the rest of the sequence anew. */
@@ -100,6 +105,15 @@ final class SideBySideE2E {
     @Order(4)
     void hardlyAnyRequestHasAnUnknownOutcome() {
         assertThat(all.askedAgain()).hasSizeLessThan(3);
+    }
+
+    /** Runs last, because a failure leaves brokers behind that the other tests would see. */
+    @Test
+    @Order(5)
+    void routesEqualThoseOfStockOnceRestartedBrokersHaveRegisteredAgain() throws IOException, InterruptedException {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SCENARIOS; seed++) {
+            all.runBrokers(seed, PAIRS, STEPS_PER_PAIR);
+        }
     }
 
     /** The requests of a seed and, as part of the same history, every final table. */

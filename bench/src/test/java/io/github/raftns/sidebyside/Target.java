@@ -16,6 +16,10 @@ sealed class Target implements AutoCloseable permits StockTarget {
         this.address = address;
     }
 
+    HostPort address() {
+        return address;
+    }
+
     Answer ask(Ask ask) {
         Line line = lines.computeIfAbsent(ask.speaker(), speaker -> new Line(address));
         Answer answer = answer(line, ask);
