@@ -278,8 +278,8 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "queries-ask-for-a-table",
                 BOTH,
-                "QUERY_DATA_VERSION is answered 'changed' while only a table can show whether a deleted or former "
-                        + "topic exists. Stock compares the versions alone.",
+                "QUERY_DATA_VERSION is answered 'changed' while only a table can show whether a deleted, former or "
+                        + "missed topic exists. Stock compares the versions alone.",
                 settling((exchange, replies) -> exchange.ask().code() == Codes.QUERY_VERSION
                         && exchange.history()
                                 .group(exchange.ask().field("brokerName"))
