@@ -61,9 +61,14 @@ final class BrokerRequests {
         return write(RequestCode.QUERY_DATA_VERSION, fields, DataVersionBody.encode(version), timeout);
     }
 
-    /** @param epoch {@link Epoch#NONE}: whatever the broker is registered under now */
-    static Call unregister(BrokerIdentity broker, Epoch epoch, Duration timeout) {
-        return write(RequestCode.UNREGISTER_BROKER, fields(broker, epoch), EncodedBody.EMPTY, timeout);
+    /**
+     * @param epoch {@link Epoch#NONE} if it is not known
+     * @param timestamp that of all data versions of the registration
+     */
+    static Call unregister(BrokerIdentity broker, Epoch epoch, long timestamp, Duration timeout) {
+        SortedMap<String, String> fields = fields(broker, epoch);
+        fields.put(Marker.TIMESTAMP, Long.toString(timestamp));
+        return write(RequestCode.UNREGISTER_BROKER, fields, EncodedBody.EMPTY, timeout);
     }
 
     private static SortedMap<String, String> fields(BrokerIdentity broker, Epoch epoch) {

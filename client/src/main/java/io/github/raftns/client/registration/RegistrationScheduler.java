@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * not registered, or topics  REPORT of all topics, in parts, or of those that changed. A failed report is retried
  * unacknowledged             with backoff and delays no heartbeat
  * registered                 HEARTBEAT. A reply of "unknown epoch" or "changed" makes all topics unacknowledged
- * leaving                    UNREGISTER, unless the broker certainly is not registered
+ * leaving                    UNREGISTER, unless no report can have reached a node
  * </pre>
  *
  * <p>A node that was paused may still apply a report that was given up long ago, which leaves the cluster with an old
@@ -62,6 +62,9 @@ final class RegistrationScheduler {
     private Epoch epoch = Epoch.NONE;
     /** Whether a report may have been taken that nobody has acknowledged: then its epoch is unknown. */
     private boolean maybeApplied;
+
+    /** Whether a node has replied to a report. An earlier attempt at another node may then still be on its way. */
+    private boolean everAnswered;
 
     /** Whether there is something to report also when there are no topics to send. */
     private boolean again;
@@ -149,20 +152,22 @@ final class RegistrationScheduler {
 
     /** Empty when there is nothing to take back. */
     Optional<Step> unregister(Duration within) {
-        if (!isRegistered() && !maybeApplied) {
+        if (!everAnswered && !maybeApplied) {
             return Optional.empty();
         }
         Epoch known = maybeApplied ? Epoch.NONE : epoch;
+        long timestamp = version.timestamp();
         return Optional.of(new Step(
                 Kind.UNREGISTER,
                 List.of(),
                 known,
                 acknowledgedVersion,
-                () -> BrokerRequests.unregister(profile.identity(), known, within)));
+                () -> BrokerRequests.unregister(profile.identity(), known, timestamp, within)));
     }
 
     /** What a node answered to a report or a heartbeat. */
     void answered(Step step, Reply reply, long now) {
+        everAnswered = true;
         if (reply.code() == ResponseCode.UNKNOWN_EPOCH && !step.epoch().equals(Epoch.NONE)) {
             epoch = Epoch.NONE;
             resendAll(now);
@@ -233,6 +238,7 @@ final class RegistrationScheduler {
     void startAnew(long now) {
         epoch = Epoch.NONE;
         maybeApplied = false;
+        everAnswered = false;
         resendAll(now);
     }
 

@@ -9,12 +9,22 @@ import java.util.Objects;
  * @param newConnection whether no registration of this broker has been acknowledged on the connection yet
  * @param nativeBroker whether the sender is the raftns client
  * @param endedDeletions the topic deletions up to this index no longer held when the registration arrived
+ * @param sentAfter how old the registration can be; null if no unregistration is to refuse it
  */
-public record Arrival(boolean newConnection, boolean nativeBroker, LogIndex endedDeletions) {
+public record Arrival(boolean newConnection, boolean nativeBroker, LogIndex endedDeletions, SentAfter sentAfter) {
     /** A stock broker on a connection that it has used before, with no deletion that has ended. */
     public static final Arrival USUAL = new Arrival(false, false, LogIndex.NONE);
 
     public Arrival {
         Objects.requireNonNull(endedDeletions, "endedDeletions");
+    }
+
+    /** The arrival of a registration that no unregistration refuses. */
+    public Arrival(boolean newConnection, boolean nativeBroker, LogIndex endedDeletions) {
+        this(newConnection, nativeBroker, endedDeletions, null);
+    }
+
+    public Arrival with(SentAfter other) {
+        return new Arrival(newConnection, nativeBroker, endedDeletions, other);
     }
 }

@@ -96,7 +96,22 @@ public final class CommandCodec {
                 wire.getComplete(),
                 wire.getLeaderTimeMillis(),
                 wire.hasNewProcess() ? BrokerProcess.ofNew(wire.getNewProcess()) : BrokerProcess.SAME,
-                new LogIndex(wire.getEndedDeletions()));
+                new LogIndex(wire.getEndedDeletions()),
+                wire.hasSentAfter() ? fromWire(wire.getSentAfter()) : null);
+    }
+
+    static CommandWire.SentAfter toWire(SentAfter sent) {
+        return CommandWire.SentAfter.newBuilder()
+                .setNode(sent.node().value())
+                .setBroker(sent.broker().value())
+                .build();
+    }
+
+    static SentAfter fromWire(CommandWire.SentAfter wire) {
+        StrictWire.known(wire);
+        StrictWire.present(wire.hasNode(), "SentAfter.node");
+        StrictWire.present(wire.hasBroker(), "SentAfter.broker");
+        return new SentAfter(new LogIndex(wire.getNode()), new LogIndex(wire.getBroker()));
     }
 
     static CommandWire.Base toWire(Base base) {
@@ -117,7 +132,11 @@ public final class CommandCodec {
         StrictWire.known(wire);
         StrictWire.present(wire.hasBroker(), "UnregisterBroker.broker");
         StrictWire.present(wire.hasEpoch(), "UnregisterBroker.epoch");
-        return new UnregisterBroker(ValueCodec.fromWire(wire.getBroker()), new Epoch(wire.getEpoch()));
+        return new UnregisterBroker(
+                ValueCodec.fromWire(wire.getBroker()),
+                new Epoch(wire.getEpoch()),
+                StrictWire.flag(wire.hasRecorded(), wire.getRecorded(), "UnregisterBroker.recorded"),
+                wire.hasTimestamp() ? wire.getTimestamp() : null);
     }
 
     private static ExpireBroker fromWire(CommandWire.ExpireBroker wire) {
@@ -297,16 +316,24 @@ public final class CommandCodec {
             if (!command.endedDeletions().equals(LogIndex.NONE)) {
                 wire.setEndedDeletions(command.endedDeletions().value());
             }
+            if (command.sentAfter() != null) {
+                wire.setSentAfter(toWire(command.sentAfter()));
+            }
             return envelope().setRegisterBroker(wire).build();
         }
 
         @Override
         public CommandWire.CommandEnvelope on(UnregisterBroker command) {
-            return envelope()
-                    .setUnregisterBroker(CommandWire.UnregisterBroker.newBuilder()
-                            .setBroker(ValueCodec.toWire(command.broker()))
-                            .setEpoch(command.epoch().index()))
-                    .build();
+            CommandWire.UnregisterBroker.Builder wire = CommandWire.UnregisterBroker.newBuilder()
+                    .setBroker(ValueCodec.toWire(command.broker()))
+                    .setEpoch(command.epoch().index());
+            if (command.recorded()) {
+                wire.setRecorded(true);
+            }
+            if (command.timestamp() != null) {
+                wire.setTimestamp(command.timestamp());
+            }
+            return envelope().setUnregisterBroker(wire).build();
         }
 
         @Override

@@ -76,6 +76,9 @@ public final class ControllerRequestCodec {
                     .setNativeBroker(arrival.nativeBroker())
                     .setEndedDeletions(arrival.endedDeletions().value()));
         }
+        if (arrival.sentAfter() != null) {
+            envelope.getArrivalBuilder().setSentAfter(CommandCodec.toWire(arrival.sentAfter()));
+        }
     }
 
     private static Arrival fromWire(ControllerRequestWire.Arrival wire) {
@@ -83,7 +86,11 @@ public final class ControllerRequestCodec {
         StrictWire.present(wire.hasNewConnection(), "Arrival.new_connection");
         StrictWire.present(wire.hasNativeBroker(), "Arrival.native_broker");
         StrictWire.present(wire.hasEndedDeletions(), "Arrival.ended_deletions");
-        return new Arrival(wire.getNewConnection(), wire.getNativeBroker(), new LogIndex(wire.getEndedDeletions()));
+        return new Arrival(
+                wire.getNewConnection(),
+                wire.getNativeBroker(),
+                new LogIndex(wire.getEndedDeletions()),
+                wire.hasSentAfter() ? CommandCodec.fromWire(wire.getSentAfter()) : null);
     }
 
     private static ControllerRequest update(ControllerRequestWire.Update wire, Arrival arrival) {

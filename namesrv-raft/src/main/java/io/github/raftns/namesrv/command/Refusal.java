@@ -32,7 +32,9 @@ public enum Refusal {
      */
     SESSION_EXPIRED(9),
     /** The leader needs the whole registration, of which it was sent only the hash or a difference. */
-    BODY_REQUIRED(10);
+    BODY_REQUIRED(10),
+    /** An unregistration may have overtaken the registration. One that is still wanted is sent anew. */
+    OVERTAKEN(11);
 
     private final int number;
 

@@ -18,6 +18,7 @@ import java.util.Objects;
  * @param leaderTimeMillis wall clock of the leader, for display only; decides nothing
  * @param process whether the broker starts afresh; only the first part says so
  * @param endedDeletions the tombstones up to this index go before the topics are stored; {@link LogIndex#NONE} for none
+ * @param sentAfter how old the registration can be; null if no unregistration is to refuse it
  */
 public record RegisterBroker(
         Registration registration,
@@ -25,12 +26,24 @@ public record RegisterBroker(
         boolean complete,
         long leaderTimeMillis,
         BrokerProcess process,
-        LogIndex endedDeletions)
+        LogIndex endedDeletions,
+        SentAfter sentAfter)
         implements Command {
     public RegisterBroker {
         Objects.requireNonNull(registration, "registration");
         Objects.requireNonNull(process, "process");
         Objects.requireNonNull(endedDeletions, "endedDeletions");
+    }
+
+    /** A registration that no unregistration refuses. */
+    public RegisterBroker(
+            Registration registration,
+            Base base,
+            boolean complete,
+            long leaderTimeMillis,
+            BrokerProcess process,
+            LogIndex endedDeletions) {
+        this(registration, base, complete, leaderTimeMillis, process, endedDeletions, null);
     }
 
     /** A registration of the same process that ends no deletion. */

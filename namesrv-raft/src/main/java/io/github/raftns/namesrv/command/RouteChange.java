@@ -26,6 +26,7 @@ public sealed interface RouteChange
                 RouteChange.NamespacePut,
                 RouteChange.SettingPut,
                 RouteChange.MembershipPut,
+                RouteChange.UnregisterPut,
                 RouteChange.SessionPut,
                 RouteChange.SessionRemoved {
     void accept(Visitor visitor);
@@ -57,6 +58,8 @@ public sealed interface RouteChange
         void on(SettingPut change);
 
         void on(MembershipPut change);
+
+        void on(UnregisterPut change);
 
         void on(SessionPut change);
 
@@ -225,6 +228,17 @@ public sealed interface RouteChange
     record SessionRemoved(SessionId session) implements RouteChange {
         public SessionRemoved {
             Objects.requireNonNull(session, "session");
+        }
+
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.on(this);
+        }
+    }
+
+    record UnregisterPut(UnregisterRecord record) implements RouteChange {
+        public UnregisterPut {
+            Objects.requireNonNull(record, "record");
         }
 
         @Override

@@ -516,8 +516,8 @@ public final class Controller implements ControllerApi {
         TopicTable whole = job.registration().table();
         Registration reduced =
                 job.registration().withTable(new TopicTable(whole.version(), part, whole.filterServers()));
-        RegisterBroker command =
-                new RegisterBroker(reduced, base, last, ports.wallClock().millis(), process, endedDeletions);
+        RegisterBroker command = new RegisterBroker(
+                reduced, base, last, ports.wallClock().millis(), process, endedDeletions, job.sentAfter());
         recordHeartbeat(job); // also before the write: a pending eviction would enter the log right behind it
         Registration rest =
                 last ? reduced : reduced.withTable(new TopicTable(whole.version(), topics, whole.filterServers()));

@@ -11,6 +11,7 @@ import io.github.raftns.namesrv.command.SequencedWrite;
 import io.github.raftns.namesrv.command.SessionRecord;
 import io.github.raftns.namesrv.command.UnregisterBroker;
 import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.WriteNumber;
 import java.util.Optional;
@@ -20,7 +21,8 @@ import java.util.Optional;
  * commands arrive through every node that a broker or client talks to, and only the first needs a log entry.
  *
  * <ul>
- *   <li>An unregister of a registration that existed and is gone: an epoch is never reused.
+ *   <li>An unregister of a registration that existed and is gone: an epoch is never reused. If it is to be recorded,
+ *       another one must have been recorded since that registration began.
  *   <li>A removal of topics that was computed at an older revision: revisions only grow.
  *   <li>A session write that has a result or can no longer get one: results never change, a closed session never
  *       returns, and its lowest sequence only grows.
@@ -61,7 +63,7 @@ public final class FinalOutcomes {
 
     /** Answers only if this view has reached the entry that created the registration. */
     private static Optional<Outcome> unregister(RouteView view, UnregisterBroker unregister) {
-        if (unregister.epoch().index() > view.at().index().value()) {
+        if (unregister.epoch().index() > view.at().index().value() || needsRecord(view, unregister)) {
             return Optional.empty();
         }
         MemberRecord member = view.memberByAddress(
@@ -70,6 +72,14 @@ public final class FinalOutcomes {
         return stillRegistered
                 ? Optional.empty()
                 : Optional.of(new Outcome.Unchanged(view.at().index()));
+    }
+
+    private static boolean needsRecord(RouteView view, UnregisterBroker unregister) {
+        return unregister.recorded()
+                && (unregister.timestamp() != null
+                        || unregister.epoch().equals(Epoch.NONE)
+                        || view.lastUnregister(unregister.broker()).value()
+                                < unregister.epoch().index());
     }
 
     private static Optional<Outcome> drop(RouteView view, DropTopics drop) {

@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.command.Base;
 import io.github.raftns.namesrv.command.BrokerProcess;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.SentAfter;
 import io.github.raftns.namesrv.command.Tombstone;
 import io.github.raftns.namesrv.view.GroupView;
 import io.github.raftns.namesrv.view.RouteView;
@@ -90,12 +91,17 @@ final class RegistrationJob {
         return enteredNanos;
     }
 
-    /** Whether both jobs request exactly the same change. */
+    /** Whether both jobs request exactly the same change, whenever they were sent. */
     boolean isIdenticalTo(RegistrationJob other) {
         return registration.equals(other.registration)
                 && Objects.equals(base, other.base)
                 && updatedEpoch.equals(other.updatedEpoch)
-                && arrival.equals(other.arrival);
+                && arrival.with(null).equals(other.arrival.with(null));
+    }
+
+    /** Returns how old the registration can be, or null for an update, which its epoch protects. */
+    SentAfter sentAfter() {
+        return needsBase() ? null : arrival.sentAfter();
     }
 
     /** Whether the registration omits topics, so that only its sender knows the full table. */

@@ -29,6 +29,9 @@ final class BrokerRegistry {
     static Outcome register(Entry entry, RegisterBroker command) {
         Registration registration = command.registration();
         BrokerIdentity broker = registration.broker();
+        if (UnregisterTable.hasOvertaken(entry, command)) {
+            return Entry.refused(Refusal.OVERTAKEN, broker.key() + " at " + broker.address());
+        }
         GroupEdit group = entry.edit(broker.name());
         Optional<MemberRecord> holder = group.member(broker.id());
 
@@ -70,6 +73,15 @@ final class BrokerRegistry {
     }
 
     static Outcome unregister(Entry entry, UnregisterBroker command) {
+        Outcome removal = remove(entry, command);
+        if (!command.recorded()) {
+            return removal;
+        }
+        UnregisterTable.add(entry, command);
+        return entry.applied(0);
+    }
+
+    private static Outcome remove(Entry entry, UnregisterBroker command) {
         GroupEdit group = entry.edit(command.broker().name());
         Optional<MemberRecord> leaving = group.memberAt(command.broker().address());
         if (leaving.isEmpty()) {
@@ -78,7 +90,7 @@ final class BrokerRegistry {
                     "no member of " + command.broker().name() + " is at "
                             + command.broker().address());
         }
-        if (!leaving.get().epoch().equals(command.epoch())) {
+        if (!command.removes(leaving.get())) {
             return EvictionGuard.stale(leaving.get(), command.epoch());
         }
         leave(group, leaving.get());

@@ -8,6 +8,7 @@ import io.github.raftns.rpc.model.Term;
 import io.github.raftns.store.KeyValueStore;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.WriteBatch;
+import java.util.List;
 import java.util.SortedMap;
 
 /**
@@ -58,14 +59,19 @@ public final class FirstState {
         return new StateMachine(store);
     }
 
-    /** Drops the write sessions, replaces the membership, recounts the digest and moves the state to this entry. */
+    /**
+     * Drops the write sessions and the records of unregistrations, whose indexes belong to the old history. Then
+     * replaces the membership, recounts the digest and moves the state to this entry.
+     */
     public AppliedPoint finish(LogIndex index, Term term, Membership membership) {
         put(RowKeys.membership(), RowValues.of(membership));
         flush();
-        store.scan(RowKeys.table(Table.SESSION), (key, value) -> {
-            batch.delete(key);
-            return true;
-        });
+        for (Table table : List.of(Table.SESSION, Table.UNREGISTER)) {
+            store.scan(RowKeys.table(table), (key, value) -> {
+                batch.delete(key);
+                return true;
+            });
+        }
         flush();
         AppliedPoint point = new AppliedPoint(index, term, StateRows.recount(store));
         put(RowKeys.applied(), RowValues.of(point));

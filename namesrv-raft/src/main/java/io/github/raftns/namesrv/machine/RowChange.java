@@ -27,6 +27,7 @@ final class RowChange {
             case NAMESPACE -> new RouteChange.NamespacePut(RowValues.namespace(key, value));
             case KV -> new RouteChange.KvPut(RowKeys.kvKey(key), RowValues.kv(key, value));
             case SETTING -> RowValues.setting(key, value);
+            case UNREGISTER -> new RouteChange.UnregisterPut(UnregisterTable.record(key, value));
             case SESSION -> new RouteChange.SessionPut(SessionValues.session(key, value));
             case APPLIED -> throw new IllegalArgumentException("the applied point is no change of routes");
         };
@@ -101,6 +102,11 @@ final class RowChange {
         @Override
         public void on(RouteChange.MembershipPut change) {
             row = new Row(RowKeys.membership(), RowValues.of(change.membership()));
+        }
+
+        @Override
+        public void on(RouteChange.UnregisterPut change) {
+            row = new Row(RowKeys.unregister(change.record().slot()), UnregisterTable.value(change.record()));
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.machine;
 
 import io.github.raftns.namesrv.command.ClusterSetting;
+import io.github.raftns.namesrv.command.UnregisterRecord;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
@@ -23,6 +24,7 @@ import java.util.function.Function;
  * n namespace                    key-value namespace
  * k namespace. key               key-value item
  * s number                       setting of the cluster
+ * u slot                         unregistrations of the brokers in a slot
  * w number                       session of a writer
  * </pre>
  *
@@ -85,6 +87,10 @@ final class RowKeys {
         return KeyBytes.of(Table.SETTING).number(setting.number()).toByteArray();
     }
 
+    static byte[] unregister(int slot) {
+        return KeyBytes.of(Table.UNREGISTER).number(slot).toByteArray();
+    }
+
     static byte[] session(SessionId session) {
         return KeyBytes.of(Table.SESSION).number(session.index()).toByteArray();
     }
@@ -134,6 +140,17 @@ final class RowKeys {
         });
     }
 
+    static int slot(byte[] key) {
+        return read(key, reader -> {
+            long slot = reader.number();
+            reader.end();
+            if (slot < 0 || slot >= UnregisterRecord.SLOTS) {
+                throw new IllegalArgumentException("there is no slot " + slot);
+            }
+            return (int) slot;
+        });
+    }
+
     static SessionId session(byte[] key) {
         return read(key, reader -> {
             SessionId session = new SessionId(reader.number());
@@ -162,6 +179,7 @@ final class RowKeys {
             case NAMESPACE -> table.title() + "/" + namespace(key);
             case KV -> table.title() + "/" + kvKey(key);
             case SETTING -> table.title() + "/" + setting(key).key();
+            case UNREGISTER -> table.title() + "/" + slot(key);
             case SESSION -> table.title() + "/" + session(key);
         };
     }

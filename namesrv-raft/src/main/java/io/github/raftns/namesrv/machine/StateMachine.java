@@ -41,8 +41,10 @@ import java.util.Objects;
  *                    any other reported topic                     row = report, tombstone goes
  *                    reported without a mapping                   the mapping known stays
  *                    topic not reported                           stays
- * UnregisterBroker   no member of the name at the address         refused UNKNOWN_BROKER
- *                    that member has another epoch                refused STALE_EPOCH
+ *                    sent before a recorded unregistration        refused OVERTAKEN, before any other check
+ * UnregisterBroker   recorded                                     its slot's record is written; it is never refused
+ *                    no member of the name at the address         refused UNKNOWN_BROKER
+ *                    it has another epoch, and a later timestamp  refused STALE_EPOCH
  *                    others remain                                member goes, topics stay
  *                    others remain, and it was the master         the master counts as unregistered
  *                    last member                                  member, topics, tombstones, mask and group go

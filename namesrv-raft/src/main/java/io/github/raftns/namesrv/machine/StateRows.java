@@ -34,8 +34,8 @@ public final class StateRows {
 
     /**
      * All rows but the applied point as the changes that would make them, in key order: table by table in the order of
-     * their letters ({@link Table}: the membership, groups, key-value items, members, namespaces, switches, topics, sessions,
-     * tombstones), within a table by the names' UTF-8 bytes.
+     * their letters ({@link Table}: the membership, groups, key-value items, members, namespaces, switches, topics,
+     * unregistrations, sessions, tombstones), within a table by the names' UTF-8 bytes.
      */
     public static void forEach(Reads state, Consumer<RouteChange> consumer) {
         state.scan(EVERYTHING, (key, value) -> {

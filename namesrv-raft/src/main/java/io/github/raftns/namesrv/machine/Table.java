@@ -11,6 +11,7 @@ enum Table {
     NAMESPACE('n', "namespace"),
     KV('k', "kv"),
     SETTING('s', "setting"),
+    UNREGISTER('u', "unregister"),
     SESSION('w', "session");
 
     private final byte letter;

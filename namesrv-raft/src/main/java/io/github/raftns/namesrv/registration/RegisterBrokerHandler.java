@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.RegistrationHash;
+import io.github.raftns.namesrv.command.SentAfter;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.liveness.BrokerActivity;
 import io.github.raftns.namesrv.request.BrokerConnection;
@@ -147,11 +148,12 @@ public final class RegisterBrokerHandler {
                 ? ByteBuffer.allocate(bytes).put(request.body().duplicate()).flip()
                 : null;
         GrowingPermit granted = permit.get();
-        context.connection(); // from here on other threads use the context
+        SentAfter sentAfter = new SentAfter(LogIndex.NONE, context.connection().sentAfter());
+        // From here on other threads use the context.
         queues.add(sender, context.peer(), entry -> {
             boolean newConnection =
                     !liveness.hasRegisteredOn(broker, context.peer().connectionId());
-            Arrival arrival = new Arrival(newConnection, context.header().marked(), endedDeletions);
+            Arrival arrival = new Arrival(newConnection, context.header().marked(), endedDeletions, sentAfter);
             boolean confirm = needsConfirmation || (entry.waited() && needsConfirmationNow(context, broker));
             atHeadOfQueue(new PendingRegistration(
                     context, request, body, fingerprint, confirm, arrival, granted, hash, entry));

@@ -160,7 +160,11 @@ public final class RegistrationProcessor {
             fingerprints.remember(pending.broker(), revision, pending.fingerprint());
             tables.markApplied(revision, report);
         }
-        boolean renewal = difference.isEmpty() || (versionOnly && difference.versionAlone());
+        // On a new connection another version may show a new process, which only the leader can decide.
+        boolean renewal = difference.isEmpty()
+                || (versionOnly
+                        && difference.versionAlone()
+                        && !pending.arrival().newConnection());
         if (renewal && canAnswerLocally(pending, view)) {
             return answer(
                     pending, report, difference, new Outcome.Unchanged(view.at().index()));
@@ -191,7 +195,12 @@ public final class RegistrationProcessor {
                         new ControllerRequest.Update(report.registration(), updated, write.arrival()),
                         submitter.limits().registrationTimeout(),
                         write::isWanted);
-        return outcome.thenCompose(result -> answer(pending, write.report, difference, result));
+        return outcome.thenCompose(result -> OvertakenRegistrations.isOvertaken(result)
+                                && context.header().marked()
+                        ? OvertakenRegistrations.admitRetry(context.peer(), submitter, views)
+                                .thenApply(admitted -> result)
+                        : CompletableFuture.completedStage(result))
+                .thenCompose(result -> answer(pending, write.report, difference, result));
     }
 
     /** Replies, after any topics that a successful registration shows to be omitted have been removed. */
@@ -290,7 +299,8 @@ public final class RegistrationProcessor {
 
         @Override
         public Arrival arrival() {
-            return RegistrationProcessor.arrival(views.view(), pending, report);
+            RouteView view = views.view();
+            return OvertakenRegistrations.sentAt(view, RegistrationProcessor.arrival(view, pending, report));
         }
 
         @Override

@@ -105,7 +105,18 @@ public final class RegistrationSubmitter {
         long hold = submitter.limits().registrationTimeout().toNanos();
         long left = Math.min(hold, write.deadlineNanos() - now);
         long deadline = now + Math.max(left, MIN_TIMEOUT.toNanos());
-        return send(new TimedWrite(write, deadline), difference, 1).exceptionally(RegistrationSubmitter::overloaded);
+        TimedWrite timed = new TimedWrite(write, deadline);
+        return send(timed, difference, 1)
+                .thenCompose(outcome -> retryIfOvertaken(timed, outcome))
+                .exceptionally(RegistrationSubmitter::overloaded);
+    }
+
+    /** See {@link OvertakenRegistrations}. */
+    private CompletionStage<Outcome> retryIfOvertaken(TimedWrite timed, Outcome outcome) {
+        Write write = timed.write();
+        return OvertakenRegistrations.isOvertaken(outcome) && !write.arrival().nativeBroker() && write.isWanted()
+                ? catchUpAndRetry(timed, 1).thenCompose(next -> retryIfOvertaken(timed, next))
+                : CompletableFuture.completedStage(outcome);
     }
 
     /** @param attempt 1 at first, and one more each time the diff's base turned out to be outdated */

@@ -5,14 +5,15 @@ import io.github.raftns.namesrv.admission.Permit;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.UnregisterBroker;
+import io.github.raftns.namesrv.controller.FinalOutcomes;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
@@ -26,7 +27,10 @@ import java.util.function.Consumer;
  * Handles {@code UNREGISTER_BROKER} (code 104), which removes a broker from the routes. The request targets exactly one
  * registration epoch, so that a late request from a replaced process removes nothing. That epoch is the one that a
  * native broker names, or else the last one acknowledged on the connection, or else the one that this node has at the
- * broker's address.
+ * broker's address. A native broker may also name its registration by the timestamp of its data version.
+ *
+ * <p>The unregister leaves an {@link UnregisterRecord}, even if nothing is registered, because a registration that was
+ * given up may still be on its way to the log.
  *
  * <p>The unregister takes its place in the broker's queue ({@link BrokerRequestQueues}), so it targets the result of
  * earlier registrations, and later ones wait for it. Those ahead of it on its connection are no longer retried.
@@ -65,6 +69,7 @@ public final class UnregisterBrokerHandler {
         context.releaseView();
         // Probe now: if the request was delivered late, the close of its connection is right behind it.
         CompletionStage<Boolean> wasConnected = context.namedEpoch() != null
+                        || timestamp(context) != null
                         || connection.acknowledged(request.broker()).isPresent()
                 ? CompletableFuture.completedStage(true)
                 : staleRequests.isConnected(context);
@@ -84,12 +89,18 @@ public final class UnregisterBrokerHandler {
     /** Runs on the connection's event loop. The stage never fails. */
     private CompletionStage<Response> unregister(
             RequestContext context, UnregisterBrokerRequest request, CompletionStage<Boolean> wasConnected) {
-        Optional<Epoch> acknowledged = Optional.ofNullable(context.namedEpoch())
-                .or(() -> context.connection().acknowledged(request.broker()));
-        return CompletableFuture.completedStage(request)
-                .thenCompose(asked -> acknowledged.isPresent()
-                        ? submit(context, asked, acknowledged)
-                        : afterCatchingUp(context, asked, wasConnected))
+        return CompletableFuture.completedStage(request.broker())
+                .thenCompose(broker -> {
+                    Optional<Epoch> named = Optional.ofNullable(context.namedEpoch());
+                    if (timestamp(context) != null) {
+                        return submit(
+                                context,
+                                new UnregisterBroker(broker, named.orElse(Epoch.NONE), true, timestamp(context)));
+                    }
+                    return named.or(() -> context.connection().acknowledged(broker))
+                            .map(epoch -> remove(context, broker, epoch))
+                            .orElseGet(() -> afterCatchingUp(context, broker, wasConnected));
+                })
                 .exceptionally(fault -> context.failure(new Outcome.Unknown("fault: " + fault)));
     }
 
@@ -107,7 +118,7 @@ public final class UnregisterBrokerHandler {
      * applied here yet, and unregistering an older epoch would remove nothing.
      */
     private CompletionStage<Response> afterCatchingUp(
-            RequestContext context, UnregisterBrokerRequest request, CompletionStage<Boolean> wasConnected) {
+            RequestContext context, BrokerIdentity broker, CompletionStage<Boolean> wasConnected) {
         Optional<Permit> permit = admission.control(0);
         if (permit.isEmpty()) {
             return CompletableFuture.completedStage(OutcomeReply.overloaded());
@@ -119,26 +130,54 @@ public final class UnregisterBrokerHandler {
                     return late == null;
                 })
                 .thenCompose(caughtUp -> {
-                    context.refreshView();
-                    if (targetEpoch(context, request.broker(), Optional.empty()).isPresent()) {
-                        // If the sender has disconnected, the registration may belong to its successor.
-                        return wasConnected.thenCompose(
-                                connected -> connected && !context.connection().isClosed()
-                                        ? submit(context, request, Optional.empty())
-                                        : CompletableFuture.completedStage(StaleRequestGuard.staleReply(context)));
+                    if (member(context, broker).isPresent()) {
+                        return removeIfConnected(context, broker, wasConnected);
                     }
-                    return CompletableFuture.completedStage(
-                            caughtUp ? nothingToRemove(context) : context.failure(new Outcome.NotLeader("")));
+                    return caughtUp
+                            ? recordOnly(context, broker, wasConnected)
+                            : CompletableFuture.completedStage(context.failure(new Outcome.NotLeader("")));
                 });
     }
 
-    private CompletionStage<Response> submit(
-            RequestContext context, UnregisterBrokerRequest request, Optional<Epoch> acknowledged) {
-        context.refreshView();
-        Optional<Epoch> target = targetEpoch(context, request.broker(), acknowledged);
-        if (target.isEmpty()) {
-            return CompletableFuture.completedStage(nothingToRemove(context));
-        }
+    /** Nothing is registered, but a registration may be on its way. If it gets in before the record, it is removed. */
+    private CompletionStage<Response> recordOnly(
+            RequestContext context, BrokerIdentity broker, CompletionStage<Boolean> wasConnected) {
+        return submit(context, new UnregisterBroker(broker, Epoch.NONE, true, null))
+                .thenCompose(response -> response.code() == ResponseCode.SUCCESS
+                                && member(context, broker).isPresent()
+                        ? removeIfConnected(context, broker, wasConnected)
+                        : CompletableFuture.completedStage(response));
+    }
+
+    /** If the sender has disconnected, the registration may belong to its successor. */
+    private CompletionStage<Response> removeIfConnected(
+            RequestContext context, BrokerIdentity broker, CompletionStage<Boolean> wasConnected) {
+        return wasConnected.thenCompose(connected -> {
+            if (!connected || context.connection().isClosed()) {
+                return CompletableFuture.completedStage(StaleRequestGuard.staleReply(context));
+            }
+            return member(context, broker)
+                    .map(member -> remove(context, broker, member.epoch()))
+                    .orElseGet(() -> CompletableFuture.completedStage(Response.ok()));
+        });
+    }
+
+    /** The epoch was applied here earlier, so if the view lacks it, it has been removed or replaced. */
+    private CompletionStage<Response> remove(RequestContext context, BrokerIdentity broker, Epoch epoch) {
+        Optional<MemberRecord> member =
+                member(context, broker).filter(found -> found.epoch().equals(epoch));
+        // An older client does not give the timestamp of its registration.
+        Long timestamp = member.filter(found -> context.header().marked())
+                .map(found -> found.dataVersion().timestamp())
+                .orElse(null);
+        UnregisterBroker command = new UnregisterBroker(broker, epoch, true, timestamp);
+        boolean done = member.isEmpty()
+                && (context.namedEpoch() != null
+                        || FinalOutcomes.find(context.view(), command).isPresent());
+        return done ? CompletableFuture.completedStage(nothingToRemove(context)) : submit(context, command);
+    }
+
+    private CompletionStage<Response> submit(RequestContext context, UnregisterBroker command) {
         if (context.shouldTryAnotherNode()) {
             return CompletableFuture.completedStage(context.failure(new Outcome.NotLeader("")));
         }
@@ -149,16 +188,11 @@ public final class UnregisterBrokerHandler {
         context.releaseView();
         return submitter
                 .submit(
-                        new ControllerRequest.Direct(new UnregisterBroker(request.broker(), target.get())),
+                        new ControllerRequest.Direct(command),
                         submitter.limits().adminTimeout(),
                         () -> isWithinTimeout(context))
                 .whenComplete((outcome, fault) -> permit.get().close())
-                .thenApply(outcome -> {
-                    if (outcome.isSuccess()) {
-                        return Response.ok();
-                    }
-                    return isGone(outcome) ? nothingToRemove(context) : context.failure(outcome);
-                });
+                .thenApply(outcome -> outcome.isSuccess() ? Response.ok() : context.failure(outcome));
     }
 
     /** Returns success, as stock RocketMQ does, unless the sender named an epoch. */
@@ -166,19 +200,13 @@ public final class UnregisterBrokerHandler {
         return context.namedEpoch() == null ? Response.ok() : NativeHeartbeats.unknownEpoch(context.namedEpoch());
     }
 
-    /**
-     * Returns the epoch to remove, or empty if the view lacks it. An acknowledged epoch was applied here earlier, so in
-     * that case it has been removed or replaced.
-     */
-    private static Optional<Epoch> targetEpoch(
-            RequestContext context, BrokerIdentity broker, Optional<Epoch> acknowledged) {
-        Optional<Epoch> applied = Optional.ofNullable(context.view().memberByAddress(broker.name(), broker.address()))
-                .map(MemberRecord::epoch);
-        return acknowledged.isEmpty() ? applied : applied.filter(acknowledged.get()::equals);
+    /** Returns the member at the broker's address in the newest view. */
+    private static Optional<MemberRecord> member(RequestContext context, BrokerIdentity broker) {
+        return Optional.ofNullable(context.refreshView().memberByAddress(broker.name(), broker.address()));
     }
 
-    private static boolean isGone(Outcome outcome) {
-        return outcome instanceof Outcome.Refused refused
-                && (refused.reason() == Refusal.STALE_EPOCH || refused.reason() == Refusal.UNKNOWN_BROKER);
+    /** Returns the timestamp by which a native broker names its registration, or null. */
+    private static Long timestamp(RequestContext context) {
+        return context.header().marked() ? context.header().marks().timestamp() : null;
     }
 }

@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.server.Peer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -50,6 +51,7 @@ public final class BrokerConnection {
     private boolean closeSuggestsFailure;
     private CompletionStage<Boolean> senderProbe; // null until the sender is probed
     private long senderProbeNanos;
+    private LogIndex sentAfter = LogIndex.NONE;
 
     /** Returns the peer's state, or null if it has never sent a broker request, as producers and consumers do not. */
     public static BrokerConnection find(Peer peer) {
@@ -158,6 +160,16 @@ public final class BrokerConnection {
 
     public MissedTopics missedTopics() {
         return missedTopics;
+    }
+
+    /** Returns a log index that was committed before the peer sent the request that is being read now. */
+    public LogIndex sentAfter() {
+        return sentAfter;
+    }
+
+    /** Records that the peer has answered a probe which was sent after this index was applied. */
+    public void answeredProbeAfter(LogIndex applied) {
+        sentAfter = applied;
     }
 
     /** Returns the history of this connection's replies. May be called from any thread. */

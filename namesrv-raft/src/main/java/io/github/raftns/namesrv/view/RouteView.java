@@ -5,15 +5,18 @@ import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.namesrv.command.SessionRecord;
 import io.github.raftns.namesrv.command.Tombstone;
+import io.github.raftns.namesrv.command.UnregisterRecord;
 import io.github.raftns.rpc.codec.BodyDialect;
 import io.github.raftns.rpc.codec.MemberGroupBody;
 import io.github.raftns.rpc.message.UnitTopicsRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.TopicName;
@@ -41,6 +44,7 @@ public final class RouteView {
             TopicIndex.EMPTY,
             ShardedMap.empty(RowKey::secretHash),
             ShardedMap.empty(ShardedMap::spread),
+            ShardedMap.empty(ShardedMap::spread),
             0,
             0,
             new RouteBasis(),
@@ -53,6 +57,7 @@ public final class RouteView {
     private final TopicIndex topics;
     private final ShardedMap<RowKey, Tombstone> tombstones;
     private final ShardedMap<SessionId, SessionRecord> sessions;
+    private final ShardedMap<Integer, UnregisterRecord> unregisters;
     private final int brokerCount;
     private final long weightBytes;
     private final RouteBasis routeBasis;
@@ -66,6 +71,7 @@ public final class RouteView {
             TopicIndex topics,
             ShardedMap<RowKey, Tombstone> tombstones,
             ShardedMap<SessionId, SessionRecord> sessions,
+            ShardedMap<Integer, UnregisterRecord> unregisters,
             int brokerCount,
             long weightBytes,
             RouteBasis routeBasis,
@@ -77,6 +83,7 @@ public final class RouteView {
         this.topics = topics;
         this.tombstones = tombstones;
         this.sessions = sessions;
+        this.unregisters = unregisters;
         this.brokerCount = brokerCount;
         this.weightBytes = weightBytes;
         this.routeBasis = routeBasis;
@@ -261,8 +268,8 @@ public final class RouteView {
 
     /**
      * About how many bytes the rows take, key-value items included, in memory or on disk, whichever is more; without
-     * cached bodies, and without sessions, which have a bound of their own. Views of equal rows have equal weights.
-     * Takes constant time.
+     * cached bodies, sessions and records of unregistrations, which have bounds of their own. Views of equal rows have
+     * equal weights. Takes constant time.
      */
     public long weightBytes() {
         return weightBytes;
@@ -292,6 +299,12 @@ public final class RouteView {
         sessions.forEach((id, session) -> action.accept(session));
     }
 
+    /** Returns the index of the last recorded unregistration in this broker's slot, or {@link LogIndex#NONE}. */
+    public LogIndex lastUnregister(BrokerIdentity broker) {
+        UnregisterRecord record = unregisters.get(UnregisterRecord.slotOf(broker));
+        return record == null ? LogIndex.NONE : record.last();
+    }
+
     /** Key-value items and cluster-wide settings. */
     public Configuration configuration() {
         return configuration;
@@ -310,6 +323,7 @@ public final class RouteView {
                 rows.forEach(topic, (broker, report) -> sink.accept(new RouteChange.TopicPut(broker, report))));
         tombstones.forEach((key, tombstone) -> sink.accept(new RouteChange.TombstonePut(tombstone)));
         sessions.forEach((id, session) -> sink.accept(new RouteChange.SessionPut(session)));
+        unregisters.forEach((slot, record) -> sink.accept(new RouteChange.UnregisterPut(record)));
         configuration.forEachRow(sink);
     }
 
@@ -333,6 +347,10 @@ public final class RouteView {
 
     ShardedMap<RowKey, Tombstone> tombstones() {
         return tombstones;
+    }
+
+    ShardedMap<Integer, UnregisterRecord> unregisters() {
+        return unregisters;
     }
 
     ShardedMap<SessionId, SessionRecord> sessions() {

@@ -163,6 +163,11 @@ public final class TouchedTopics implements RouteChange.Visitor {
     public void on(RouteChange.MembershipPut change) {}
 
     @Override
+    public void on(RouteChange.UnregisterPut change) {
+        // no route shows the records of unregistrations
+    }
+
+    @Override
     public void on(RouteChange.SessionPut change) {
         // no route shows sessions
     }

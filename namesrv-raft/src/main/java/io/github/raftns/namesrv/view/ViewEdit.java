@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.command.AppliedPoint;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.namesrv.command.SessionRecord;
 import io.github.raftns.namesrv.command.Tombstone;
+import io.github.raftns.namesrv.command.UnregisterRecord;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.TopicName;
@@ -24,6 +25,7 @@ final class ViewEdit implements RouteChange.Visitor {
     private final Map<TopicName, TopicEdit> topics = new HashMap<>();
     private final ShardedMap.Edit<RowKey, Tombstone> tombstones;
     private final ShardedMap.Edit<SessionId, SessionRecord> sessions;
+    private final ShardedMap.Edit<Integer, UnregisterRecord> unregisters;
     private final ConfigurationEdit configuration;
     private long tombstoneWeightChange;
 
@@ -32,6 +34,7 @@ final class ViewEdit implements RouteChange.Visitor {
         this.configuration = new ConfigurationEdit(before.configuration());
         this.tombstones = before.tombstones().edit();
         this.sessions = before.sessions().edit();
+        this.unregisters = before.unregisters().edit();
     }
 
     @Override
@@ -123,6 +126,11 @@ final class ViewEdit implements RouteChange.Visitor {
     }
 
     @Override
+    public void on(RouteChange.UnregisterPut change) {
+        unregisters.put(change.record().slot(), change.record());
+    }
+
+    @Override
     public void on(RouteChange.SessionPut change) {
         sessions.put(change.session().id(), change.session());
     }
@@ -177,6 +185,7 @@ final class ViewEdit implements RouteChange.Visitor {
                 nextTopics.freeze(),
                 nextTombstones,
                 sessions.freeze(),
+                unregisters.freeze(),
                 brokerCount,
                 weight,
                 !summariesChanged && nextConfiguration.sameRouteOptions(before.configuration())

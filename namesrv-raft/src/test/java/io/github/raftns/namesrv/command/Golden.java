@@ -106,6 +106,17 @@ final class Golden {
         commands.put(
                 "command-2-drop-topics-complete",
                 new DropTopics(BROKER.key(), new Base(new Epoch(7), new LogIndex(300)), List.of(TOPIC), true));
+        commands.put(
+                "command-2-register-broker-sent-after",
+                new RegisterBroker(
+                        plainRegistration().registration(),
+                        null,
+                        true,
+                        0,
+                        BrokerProcess.SAME,
+                        LogIndex.NONE,
+                        new SentAfter(new LogIndex(300), new LogIndex(7))));
+        commands.put("command-2-unregister-broker-recorded", new UnregisterBroker(BROKER, new Epoch(7), true, null));
         commands.put("command-1-unregister-broker", new UnregisterBroker(BROKER, new Epoch(7)));
         commands.put(
                 "command-1-expire-broker",
@@ -185,6 +196,16 @@ final class Golden {
                 "intent-2-register-arrival",
                 new ControllerRequest.Register(
                         plainRegistration().registration(), null, null, new Arrival(true, false, new LogIndex(300))));
+        requests.put(
+                "intent-2-register-sent-after",
+                new ControllerRequest.Register(
+                        plainRegistration().registration(),
+                        null,
+                        null,
+                        Arrival.USUAL.with(new SentAfter(new LogIndex(300), new LogIndex(7)))));
+        requests.put(
+                "intent-2-unregister-timestamp",
+                new ControllerRequest.Direct(new UnregisterBroker(BROKER, Epoch.NONE, true, 1_700_000_000_000L)));
         requests.put(
                 "intent-2-confirm-new-connection", new ControllerRequest.Confirm(BROKER.key(), new Epoch(7), true));
         requests.put(

@@ -359,6 +359,9 @@ class StrictDecodingTest {
             "register_broker.base",
             "register_broker.new_process",
             "register_broker.ended_deletions",
+            "register_broker.sent_after",
+            "unregister_broker.recorded",
+            "unregister_broker.timestamp",
             "drop_topics.complete",
             "register_broker.registration.ha_server_address",
             "register_broker.registration.zone",
@@ -463,8 +466,15 @@ class StrictDecodingTest {
     @Test
     void theMutationsReachTheDeepestMessage() throws InvalidProtocolBufferException {
         RegisterBroker full = Golden.fullRegistration();
-        CommandWire.CommandEnvelope whole = CommandWire.CommandEnvelope.parseFrom(CommandCodec.encode(
-                new RegisterBroker(full.registration(), full.base(), true, 0, BrokerProcess.NEW, new LogIndex(3))));
+        CommandWire.CommandEnvelope whole =
+                CommandWire.CommandEnvelope.parseFrom(CommandCodec.encode(new RegisterBroker(
+                        full.registration(),
+                        full.base(),
+                        true,
+                        0,
+                        BrokerProcess.NEW,
+                        new LogIndex(3),
+                        new SentAfter(new LogIndex(2), new LogIndex(1)))));
         assertThat(Mutation.eachFieldTakenAway(whole))
                 .extracting(Mutation::path)
                 .contains("register_broker.registration.topics.settings.mapping.total_queues")

@@ -215,6 +215,9 @@ final class Invariants {
         public void on(RouteChange.MembershipPut change) {}
 
         @Override
+        public void on(RouteChange.UnregisterPut change) {}
+
+        @Override
         public void on(RouteChange.SessionPut change) {}
 
         @Override

@@ -174,14 +174,16 @@ class RandomGamesTest {
             }
         });
 
-        // what is too large or offered never reaches the machine, and a small world fills no table
+        // what is too large or offered never reaches the machine, and a small world fills no table;
+        // the simulation delays registrations and records unregistrations
         assertThat(refusals)
-                .isEqualTo(
-                        EnumSet.complementOf(EnumSet.of(Refusal.TOO_LARGE, Refusal.BODY_REQUIRED, Refusal.TABLE_FULL)));
+                .isEqualTo(EnumSet.complementOf(
+                        EnumSet.of(Refusal.TOO_LARGE, Refusal.BODY_REQUIRED, Refusal.TABLE_FULL, Refusal.OVERTAKEN)));
         // the games change routes; the membership is one row that no other command reads
         assertThat(changes)
                 .containsExactlyInAnyOrderElementsOf(Stream.of(RouteChange.class.getPermittedSubclasses())
-                        .filter(kind -> kind != RouteChange.MembershipPut.class)
+                        .filter(kind ->
+                                kind != RouteChange.MembershipPut.class && kind != RouteChange.UnregisterPut.class)
                         .map(Class::getSimpleName)
                         .toList());
         assertThat(covered[0]).as("a report ignored for its tombstone").isTrue();

@@ -167,6 +167,9 @@ final class ReferenceDiffer implements RegistrationDiffer {
         public void on(RouteChange.MembershipPut change) {}
 
         @Override
+        public void on(RouteChange.UnregisterPut change) {}
+
+        @Override
         public void on(RouteChange.SessionPut change) {}
 
         @Override

@@ -129,7 +129,7 @@ class NativeTableTest {
     }
 
     private Marks marks(Long held) {
-        return new Marks(Freshness.LOCAL, null, epoch, null, held);
+        return new Marks(Freshness.LOCAL, null, epoch, null, held, null);
     }
 
     private List<String> topics() {

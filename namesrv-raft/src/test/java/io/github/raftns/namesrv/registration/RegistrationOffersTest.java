@@ -292,7 +292,7 @@ class RegistrationOffersTest {
 
     private List<ControllerRequest> forwardedRequests() {
         return node.forwarder.forwarded().stream()
-                .map(ScriptedForwarder.Forwarded::intent)
+                .map(ScriptedForwarder.Forwarded::undated)
                 .toList();
     }
 

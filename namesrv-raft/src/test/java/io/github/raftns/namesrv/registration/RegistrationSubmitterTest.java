@@ -234,7 +234,7 @@ class RegistrationSubmitterTest {
 
     private List<ControllerRequest> forwardedRequests() {
         return node.forwarder.forwarded().stream()
-                .map(ScriptedForwarder.Forwarded::intent)
+                .map(ScriptedForwarder.Forwarded::undated)
                 .toList();
     }
 }

@@ -372,7 +372,7 @@ class SuspectRenewalsTest {
 
     private List<ControllerRequest> forwardedRequests() {
         return node.forwarder.forwarded().stream()
-                .map(ScriptedForwarder.Forwarded::intent)
+                .map(ScriptedForwarder.Forwarded::undated)
                 .toList();
     }
 }

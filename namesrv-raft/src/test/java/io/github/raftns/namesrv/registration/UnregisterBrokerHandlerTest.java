@@ -4,8 +4,8 @@ import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.admission.AdmissionLimits;
+import io.github.raftns.namesrv.command.BrokerProcess;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.command.UnregisterBroker;
 import io.github.raftns.namesrv.request.OutcomeReply;
@@ -46,14 +46,14 @@ class UnregisterBrokerHandlerTest {
         node.log.release();
 
         assertThat(node.log.entries().get(1))
-                .isEqualTo(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
+                .isEqualTo(new UnregisterBroker(broker("b").identity(), new Epoch(1), true, null));
     }
 
     @Test
     void aRenewalAcknowledgesItsEpochOnItsConnectionToo() {
         node.register(broker("b"));
         node.ask(TestNode.request(broker("b"), 0), elsewhere);
-        node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
+        node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1), true, null));
         node.register(broker("b")); // a new process, on another connection
         assertThat(node.log.entries()).hasSize(3);
 
@@ -187,9 +187,10 @@ class UnregisterBrokerHandlerTest {
     }
 
     @Test
-    void anUnregisterOfNobodyIsDoneWithoutAnEntry() {
+    void anUnregisterOfNobodyIsDoneAndRecorded() {
         assertThat(unregister(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
-        assertThat(node.log.entries()).isEmpty();
+        assertThat(node.log.entries())
+                .containsExactly(new UnregisterBroker(broker("b").identity(), Epoch.NONE, true, null));
     }
 
     @Test
@@ -204,11 +205,11 @@ class UnregisterBrokerHandlerTest {
     @Test
     void anUnregisterThatFindsANewerRegistrationIsDoneAndRemovesNothing() {
         node.register(broker("b"));
-        node.log.answerNextWith(new Outcome.Refused(Refusal.STALE_EPOCH, "registered at epoch 9"));
-        assertThat(unregister(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
+        node.log.goesBeforeNext(
+                new RegisterBroker(broker("b").registration(), null, true, 0, BrokerProcess.NEW, LogIndex.NONE));
 
-        node.log.answerNextWith(new Outcome.Refused(Refusal.UNKNOWN_BROKER, "gone"));
         assertThat(unregister(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
+        assertThat(node.log.window().view().brokerCount()).isOne();
     }
 
     @Test

@@ -4,8 +4,8 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 
 /**
  * Checks that acknowledgements are true. An acknowledged registration was in the state at that moment, and an
- * acknowledged unregistration is not undone by a registration that the node still held when it read it. A registration
- * already on its way to the leader may be applied later, and its broker then expires.
+ * acknowledged unregistration is not undone by a registration that the node still held when it read it. Those that were
+ * already on their way to the leader are left to {@link LateRegistrationInvariant}.
  */
 final class AcknowledgementInvariant implements Invariant {
     private static final long GONE_AFTER = 10 * EventScheduler.SECOND;

@@ -120,6 +120,11 @@ final class Channel implements Peer {
         }));
     }
 
+    /** The node reads nothing more of it within that time. */
+    void stall(long nanos) {
+        toNode.stall(nanos);
+    }
+
     /** The broker's process closes it, or ends. */
     void closeByPeer() {
         openAtBroker = false;

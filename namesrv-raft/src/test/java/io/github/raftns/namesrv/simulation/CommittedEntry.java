@@ -1,9 +1,22 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.UnregisterBroker;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.model.Term;
+import java.util.Optional;
 
 /** Holds a log entry, its outcome, and the view before and after it. */
-record CommittedEntry(Term term, Command command, Outcome outcome, RouteView before, RouteView after) {}
+record CommittedEntry(Term term, Command command, Outcome outcome, RouteView before, RouteView after) {
+    /** Returns the member that the entry's unregistration removed, if it is one and did. */
+    Optional<MemberRecord> unregistered() {
+        if (!(command instanceof UnregisterBroker unregister)) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(before.memberByAddress(
+                        unregister.broker().name(), unregister.broker().address()))
+                .filter(member -> after.member(member.key()) == null);
+    }
+}

@@ -51,6 +51,7 @@ final class FaultInjector {
         on = false;
         List.copyOf(open).forEach(Runnable::run);
         links.lose(0);
+        links.delayNoRegistration();
         links.delayUpTo(3 * EventScheduler.MILLI);
         scene.raft().slipUpTo(4 * EventScheduler.MILLI);
         for (SimulatedNode node : scene.nodes()) {
@@ -188,8 +189,17 @@ final class FaultInjector {
             }
             case BROKER_LOSES_POWER -> stopped(
                     kind, broker, broker::powerOff, world.between(1_000, 40_000) * EventScheduler.MILLI);
-            case BROKER_UNREGISTERS -> stopped(
-                    kind, broker, broker::sendUnregister, world.between(1_500, 20_000) * EventScheduler.MILLI);
+            case BROKER_UNREGISTERS -> {
+                if (world.chance(0.4)) {
+                    stopped(
+                            kind,
+                            broker,
+                            () -> overtakeRegistration(broker),
+                            world.between(9_000, 20_000) * EventScheduler.MILLI);
+                } else {
+                    stopped(kind, broker, broker::sendUnregister, world.between(1_500, 20_000) * EventScheduler.MILLI);
+                }
+            }
             case BROKER_HANGS -> {
                 if (broker.state() == SimulatedBroker.State.RUNNING) {
                     during(kind, world.between(1_000, 30_000) * EventScheduler.MILLI, broker::hang, broker::goOn);
@@ -245,6 +255,23 @@ final class FaultInjector {
                 }
             }
         }
+    }
+
+    /** The broker restarts and soon unregisters, while its first registration is delayed before or behind a node. */
+    private void overtakeRegistration(SimulatedBroker broker) {
+        long delay = world.between(1_000, 9_000) * EventScheduler.MILLI;
+        if (broker.manner().isNative() && world.chance(0.5)) {
+            broker.stallNextChannel(delay);
+        } else {
+            broker.keys().forEach(key -> links.delayNextRegistration(key.name(), delay));
+        }
+        broker.kill();
+        broker.start(false);
+        world.after(world.between(EventScheduler.MILLI, delay * 3 / 4), () -> {
+            if (on) {
+                broker.sendUnregister();
+            }
+        });
     }
 
     /** The leader is left alone for a while, with that chance: some consequences need time. */

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.command.Base;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.ExpireBroker;
@@ -8,7 +9,9 @@ import io.github.raftns.namesrv.command.FenceBroker;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
+import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.command.RegistrationHash;
+import io.github.raftns.namesrv.command.SentAfter;
 import io.github.raftns.namesrv.command.UnregisterBroker;
 import io.github.raftns.namesrv.leadership.ControllerApi;
 import io.github.raftns.namesrv.leadership.Forwarder;
@@ -320,6 +323,20 @@ final class FaultyPorts {
     static Command ofPresentEpoch(UnregisterBroker goodbye, RouteView before) {
         BrokerIdentity broker = goodbye.broker();
         MemberRecord present = before.memberByAddress(broker.name(), broker.address());
-        return present == null ? goodbye : new UnregisterBroker(broker, present.epoch());
+        return present == null
+                ? goodbye
+                : new UnregisterBroker(broker, present.epoch(), goodbye.recorded(), goodbye.timestamp());
+    }
+
+    /** The registration with another base and age. */
+    static Command with(RegisterBroker real, Base base, SentAfter sentAfter) {
+        return new RegisterBroker(
+                real.registration(),
+                base,
+                real.complete(),
+                real.leaderTimeMillis(),
+                real.process(),
+                real.endedDeletions(),
+                sentAfter);
     }
 }

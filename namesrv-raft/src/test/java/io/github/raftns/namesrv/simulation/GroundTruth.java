@@ -15,6 +15,7 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.store.memory.MemoryStore;
 import java.util.ArrayDeque;
@@ -24,6 +25,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -54,6 +56,9 @@ final class GroundTruth implements PeerTrafficListener {
     /** What a broker and a node have to do with each other. */
     private record Turn(BrokerIdentity broker, int node) {}
 
+    /** One process of a broker. */
+    record Incarnation(BrokerKey broker, int process) {}
+
     private record Question(int leader, Member member, BrokerKey broker, Epoch epoch) {}
 
     private final EventScheduler world;
@@ -66,6 +71,8 @@ final class GroundTruth implements PeerTrafficListener {
     private final Map<BrokerIdentity, Long> left = new HashMap<>();
     private final Map<Turn, Long> unregistrationsRead = new HashMap<>();
     private final Map<Turn, Long> handedOver = new HashMap<>();
+    private final Map<Incarnation, Long> unregisteredAt = new HashMap<>();
+    private final Map<Incarnation, Long> lastHandedOver = new HashMap<>();
     private final Map<BrokerKey, Long> echoes = new HashMap<>();
     private final Map<Question, Long> asked = new HashMap<>();
     private final List<StateDigest> digests = new ArrayList<>();
@@ -189,7 +196,28 @@ final class GroundTruth implements PeerTrafficListener {
         forwarded(request);
         if (request instanceof ControllerRequest.Register register) {
             handedOver.put(new Turn(register.registration().broker(), by.number()), world.now());
+            lastHandedOver.put(senderOf(register.registration()), world.now());
         }
+    }
+
+    Incarnation senderOf(Registration registration) {
+        BrokerKey key = registration.broker().key();
+        return new Incarnation(key, owner(key).processOf(registration.table().version()));
+    }
+
+    /** Returns when a node last gave a registration of that process to the leader, or a negative number. */
+    long lastHandedOver(Incarnation sender) {
+        return lastHandedOver.getOrDefault(sender, -1L);
+    }
+
+    /** Records that the unregistration of the broker's latest process was committed or acknowledged. */
+    void unregistered(BrokerKey key) {
+        unregisteredAt.putIfAbsent(new Incarnation(key, owner(key).processNumber()), world.now());
+    }
+
+    /** Returns when that first happened to the process. */
+    Optional<Long> unregisteredAt(Incarnation process) {
+        return Optional.ofNullable(unregisteredAt.get(process));
     }
 
     void unregistrationRead(BrokerIdentity identity, SimulatedNode by) {
@@ -240,6 +268,14 @@ final class GroundTruth implements PeerTrafficListener {
 
     void unregistrationAnswered(BrokerIdentity identity) {
         unregistrations.putIfAbsent(identity, world.now());
+        unregistered(identity.key());
+        MemberRecord member = view().member(identity.key());
+        SimulatedBroker broker = owner(identity.key());
+        if (broker.manner().isNative()
+                && member != null
+                && member.dataVersion().timestamp() == broker.dataVersion().timestamp()) {
+            answersContradicted.add(identity + " was told that it is unregistered, and has epoch " + member.epoch());
+        }
     }
 
     void left(List<BrokerIdentity> gone) {

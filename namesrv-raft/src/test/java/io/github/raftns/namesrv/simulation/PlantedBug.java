@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.command.Base;
+import io.github.raftns.namesrv.command.BrokerProcess;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.DropTopics;
@@ -9,6 +10,7 @@ import io.github.raftns.namesrv.command.FenceBroker;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.RegisterBroker;
+import io.github.raftns.namesrv.command.SentAfter;
 import io.github.raftns.namesrv.command.UnregisterBroker;
 import io.github.raftns.namesrv.leadership.ControllerApi;
 import io.github.raftns.namesrv.leadership.Forwarder;
@@ -22,6 +24,7 @@ import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.Term;
@@ -154,8 +157,59 @@ enum PlantedBug {
     BASE_UNCHECKED(() -> new NodeOverrides() {
         @Override
         public Command read(Command command, Term term, RouteView before) {
-            return command instanceof RegisterBroker each
-                    ? new RegisterBroker(each.registration(), null, each.complete(), each.leaderTimeMillis())
+            return command instanceof RegisterBroker each ? FaultyPorts.with(each, null, each.sentAfter()) : command;
+        }
+    }),
+    /** The machine takes a registration however long it was on its way to the leader. */
+    OVERTAKEN_REGISTRATION_APPLIED(() -> new NodeOverrides() {
+        @Override
+        public Command read(Command command, Term term, RouteView before) {
+            return command instanceof RegisterBroker each ? FaultyPorts.with(each, each.base(), null) : command;
+        }
+    }),
+    /** The machine takes a native registration that a node read only after it was closed. */
+    CLOSED_REGISTRATION_APPLIED(() -> new NodeOverrides() {
+        @Override
+        public boolean nativeBrokers() {
+            return true;
+        }
+
+        @Override
+        public Command read(Command command, Term term, RouteView before) {
+            return command instanceof RegisterBroker each && each.sentAfter() != null
+                    ? FaultyPorts.with(
+                            each,
+                            each.base(),
+                            new SentAfter(each.sentAfter().node(), before.at().index()))
+                    : command;
+        }
+    }),
+    /** Every registration on a new connection counts as a new process. */
+    NEW_CONNECTION_MEANS_NEW_PROCESS(() -> new NodeOverrides() {
+        @Override
+        public ControllerApi desk(ControllerApi real, Proposer proposer, RouteViewHolder views) {
+            return FaultyPorts.desk(
+                    (controller, log, shown, request) -> request instanceof ControllerRequest.Register register
+                                    && register.arrival().newConnection()
+                                    && register.base() != null
+                            ? log.propose(new RegisterBroker(
+                                    register.registration(),
+                                    register.base(),
+                                    true,
+                                    0,
+                                    BrokerProcess.NEW,
+                                    LogIndex.NONE))
+                            : controller.handle(request),
+                    real,
+                    proposer,
+                    views);
+        }
+    }),
+    FORMER_TOPICS_KEPT(() -> new NodeOverrides() {
+        @Override
+        public Command read(Command command, Term term, RouteView before) {
+            return command instanceof DropTopics drop
+                    ? new DropTopics(drop.broker(), drop.base(), List.of(), drop.complete())
                     : command;
         }
     }),
@@ -283,6 +337,11 @@ enum PlantedBug {
             @Override
             public long restartNanos() {
                 return planted.restartNanos();
+            }
+
+            @Override
+            public boolean nativeBrokers() {
+                return planted.nativeBrokers();
             }
         };
         return !failure(seed, planted).isEmpty() && failure(seed, sound).isEmpty();

@@ -72,6 +72,7 @@ final class SimulatedBroker {
     private State state = State.DEAD;
     private long since;
     private long notBefore;
+    private long nextStall;
     private int moves;
     private long version = FIRST_VERSION;
     private long lowestVersion = FIRST_VERSION;
@@ -278,6 +279,16 @@ final class SimulatedBroker {
         return new DataVersion(0, manner.isNative() ? processNumber : 1, version);
     }
 
+    /** Returns the number of its process, or of the last one. */
+    int processNumber() {
+        return processNumber;
+    }
+
+    /** Returns whether that process has sent its unregistration. */
+    boolean hasUnregistered() {
+        return brokers.isEmpty();
+    }
+
     /** Returns the number of the process that reported this data version. */
     int processOf(DataVersion reported) {
         return processesByVersion.get(reported.counter());
@@ -406,8 +417,15 @@ final class SimulatedBroker {
             return null;
         }
         channels[node.number()] = new Channel(truth.nextConnection(), links, this, node);
+        channels[node.number()].stall(nextStall);
+        nextStall = 0;
         all.add(channels[node.number()]);
         return channels[node.number()];
+    }
+
+    /** The node at its next connection begins to read only after that time. */
+    void stallNextChannel(long nanos) {
+        nextStall = nanos;
     }
 
     /** Closes its channels, as a client library does that gave them up, and opens new ones when it speaks next. */

@@ -35,10 +35,21 @@ final class SimulatedForwarder implements Forwarder {
     @Override
     public CompletionStage<Outcome> forward(Member leader, ControllerRequest request, Duration timeout) {
         listener.handedOver(self, request);
-        return call(leader, timeout, new Outcome.Unknown("no word of the leader"), node -> {
-            listener.forwarded(request);
-            return node.desk().handle(request);
-        });
+        long delay = links.takeDelayOf(request);
+        return call(leader, timeout, new Outcome.Unknown("no word of the leader"), node -> arrival(node, delay)
+                .thenCompose(arrived -> {
+                    listener.forwarded(request);
+                    return node.desk().handle(request);
+                }));
+    }
+
+    private static CompletionStage<Void> arrival(SimulatedNode at, long delay) {
+        if (delay == 0) {
+            return CompletableFuture.completedStage(null);
+        }
+        CompletableFuture<Void> arrived = new CompletableFuture<>();
+        at.time().after(Duration.ofNanos(delay), () -> arrived.complete(null));
+        return arrived;
     }
 
     @Override

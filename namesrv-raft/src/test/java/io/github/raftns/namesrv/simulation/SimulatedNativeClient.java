@@ -18,13 +18,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Simulates the native client of one broker. It talks to one node and moves to the next after any failure. It registers
+ * Simulates the native client of one broker. It talks to one node and moves to the next when that fails. It registers
  * once, sends heartbeats and changes, and sends its table again only when a node tells it to.
  *
  * <pre>
  * state                  request
- * no epoch               a registration with the whole table, or with no topic if the table needs several parts
  * leaving                an unregistration, and nothing after its reply
+ * no epoch               a registration with the whole table, or with no topic if the table needs several parts
  * unacknowledged topics  the next part of them, for its epoch
  * otherwise              a query of its data version, for its epoch
  * </pre>
@@ -44,6 +44,7 @@ final class SimulatedNativeClient {
     private int at;
     private Epoch epoch; // null while it has none
     private boolean leaving;
+    private boolean awaitsReply;
     private long turn; // what belongs to an earlier one comes too late
 
     SimulatedNativeClient(
@@ -67,9 +68,14 @@ final class SimulatedNativeClient {
         speak();
     }
 
+    /** A request that has no reply yet is given up, as if its timeout had just passed. */
     void sendUnregister() {
         leaving = true;
-        speak();
+        if (awaitsReply) {
+            goElsewhere();
+        } else {
+            speak();
+        }
     }
 
     private void speak() {
@@ -82,6 +88,7 @@ final class SimulatedNativeClient {
             return;
         }
         long sent = process.now();
+        awaitsReply = true;
         Request request = request();
         BrokerIdentity identity = broker.identity();
         channel.send(request, marks(), identity, () -> truth.sign(identity, node), response -> {
@@ -98,7 +105,7 @@ final class SimulatedNativeClient {
     }
 
     private Request request() {
-        if (leaving && epoch != null) {
+        if (leaving) {
             return new UnregisterBrokerRequest(broker.identity());
         }
         return epoch == null || !unacknowledged.isEmpty()
@@ -108,7 +115,12 @@ final class SimulatedNativeClient {
 
     private Marks marks() {
         return new Marks(
-                Freshness.LOCAL, null, epoch, null, (long) broker.topics().size());
+                Freshness.LOCAL,
+                null,
+                epoch,
+                null,
+                (long) broker.topics().size(),
+                leaving ? broker.version().timestamp() : null);
     }
 
     private List<ReportedTopic> part() {
@@ -118,6 +130,7 @@ final class SimulatedNativeClient {
 
     private void hear(Request request, Response response, SimulatedNode node, long sent) {
         turn++;
+        awaitsReply = false;
         if (response.code() == ResponseCode.UNKNOWN_EPOCH) {
             truth.goneAnswered(broker.identity(), epoch, node);
             epoch = null;
@@ -125,6 +138,8 @@ final class SimulatedNativeClient {
             if (!leaving) {
                 speak();
             }
+        } else if (response.code() == ResponseCode.SYSTEM_ERROR) {
+            speakAfter(PAUSE); // another node would refuse it too
         } else if (response.code() != ResponseCode.SUCCESS) {
             goElsewhere();
         } else if (request instanceof UnregisterBrokerRequest) {

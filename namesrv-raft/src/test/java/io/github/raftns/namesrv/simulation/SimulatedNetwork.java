@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.rpc.model.BrokerName;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -16,6 +18,7 @@ final class SimulatedNetwork {
     private final EventScheduler world;
     private final Map<Way, Integer> cuts = new HashMap<>();
     private final Map<Way, Long> openSince = new HashMap<>();
+    private final Map<BrokerName, Long> lateRegistrations = new HashMap<>();
     private double loss;
     private long lossChanged;
     private long slowUntil = -1;
@@ -97,6 +100,24 @@ final class SimulatedNetwork {
         }
     }
 
+    /** Delays the next registration of that broker between two nodes, while other messages overtake it. */
+    void delayNextRegistration(BrokerName broker, long nanos) {
+        lateRegistrations.put(broker, nanos);
+    }
+
+    /** Returns how much longer than other messages this request to the leader takes. */
+    long takeDelayOf(ControllerRequest request) {
+        Long delay = request instanceof ControllerRequest.Register register
+                ? lateRegistrations.remove(register.registration().broker().name())
+                : null;
+        return delay == null ? 0 : delay;
+    }
+
+    /** Ends the delays that no registration has taken. */
+    void delayNoRegistration() {
+        lateRegistrations.clear();
+    }
+
     Stream stream(int from, int to) {
         return new Stream(from, to);
     }
@@ -111,6 +132,11 @@ final class SimulatedNetwork {
         private Stream(int from, int to) {
             this.from = from;
             this.to = to;
+        }
+
+        /** Nothing that is sent from now on arrives within that time. */
+        void stall(long nanos) {
+            lastArrival = Math.max(lastArrival, world.now() + nanos);
         }
 
         /** Whether a part of it was lost, so that nothing arrives any more. */

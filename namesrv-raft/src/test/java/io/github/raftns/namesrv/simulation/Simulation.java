@@ -75,6 +75,7 @@ final class Simulation {
                 new AcknowledgementInvariant(scene),
                 new TopicRetentionInvariant(truth),
                 new SameProcessInvariant(scene),
+                new LateRegistrationInvariant(truth),
                 new SteadyStateInvariant(scene),
                 routes);
         faults = new FaultInjector(scene, this::felt);

@@ -33,8 +33,10 @@ final class StaleCommandInvariant implements Invariant {
         } else if (command instanceof UnfenceBroker verdict) {
             verdict(entry, verdict.broker(), verdict.epoch(), verdict.term());
         } else if (command instanceof UnregisterBroker goodbye) {
-            GroupView group = before.group(goodbye.broker().name());
-            epoch(entry, group.memberByAddress(goodbye.broker().address()), goodbye.epoch());
+            entry.unregistered()
+                    .filter(member -> goodbye.timestamp() == null
+                            || goodbye.timestamp() < member.dataVersion().timestamp())
+                    .ifPresent(member -> epoch(entry, member, goodbye.epoch()));
         } else if (command instanceof RegisterBroker registration && registration.base() != null) {
             Base found = base(before, registration.registration().broker().key());
             if (!registration.base().equals(found)) {

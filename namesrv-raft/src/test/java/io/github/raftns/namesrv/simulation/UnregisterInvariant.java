@@ -14,7 +14,7 @@ final class UnregisterInvariant implements Invariant {
     @Override
     public void committed(CommittedEntry entry) {
         if (entry.command() instanceof UnregisterBroker goodbye
-                && entry.outcome().isSuccess()) {
+                && entry.unregistered().isPresent()) {
             BrokerIdentity gone = goodbye.broker();
             if (truth.owner(gone.key()).wasTold(gone)) {
                 throw new Violation(

@@ -19,7 +19,18 @@ import java.util.concurrent.CompletionStage;
 public final class ScriptedForwarder implements Forwarder {
     /** @param timeout what the sender would wait */
     public record Forwarded(
-            Member leader, ControllerRequest intent, Duration timeout, CompletableFuture<Outcome> word) {}
+            Member leader, ControllerRequest intent, Duration timeout, CompletableFuture<Outcome> word) {
+        /** Returns the request without the log indexes after which it was sent. */
+        public ControllerRequest undated() {
+            return intent instanceof ControllerRequest.Register register
+                    ? new ControllerRequest.Register(
+                            register.registration(),
+                            register.base(),
+                            register.hash(),
+                            register.arrival().with(null))
+                    : intent;
+        }
+    }
 
     /** @param word to be completed by the test */
     public record Reported(Member leader, HeartbeatReport signs, CompletableFuture<HeartbeatReportResult> word) {}

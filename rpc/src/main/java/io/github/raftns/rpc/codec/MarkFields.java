@@ -19,7 +19,8 @@ final class MarkFields {
         Epoch epoch = fields.has(Marker.EPOCH) ? epoch(fields) : null;
         String cluster = fields.text(Marker.CLUSTER);
         Long topics = fields.has(Marker.TOPICS) ? number(fields, Marker.TOPICS, 0) : null;
-        Marks marks = new Marks(freshness, tag, epoch, cluster, topics);
+        Long timestamp = fields.has(Marker.TIMESTAMP) ? fields.number(Marker.TIMESTAMP) : null;
+        Marks marks = new Marks(freshness, tag, epoch, cluster, topics, timestamp);
         return marks.equals(Marks.PLAIN) ? Marks.PLAIN : marks;
     }
 

@@ -74,6 +74,13 @@ public final class Marker {
     public static final String TOPICS = "raftnsTopics";
 
     /**
+     * In {@code UNREGISTER_BROKER} (code 104): the timestamp of the data version of the registration that is closed,
+     * decimal. That registration or an earlier one is removed whatever its epoch, and its requests that are still on
+     * their way are refused. The reply is a success even if there was nothing to remove.
+     */
+    public static final String TIMESTAMP = "raftnsTimestamp";
+
+    /**
      * In the reply to a marked registration or heartbeat: milliseconds until the next heartbeat, as the node suggests;
      * never more than a third of the silence that the broker asks to be tolerated.
      */

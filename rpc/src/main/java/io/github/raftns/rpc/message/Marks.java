@@ -12,8 +12,9 @@ import java.util.Objects;
  * @param epoch the registration that the sender speaks for; null when it names none
  * @param cluster id of the one that the request is for; null when it names none
  * @param topics how many topics the broker holds; null when it does not say
+ * @param timestamp of the data version of the registration that the broker closes; null when it does not say
  */
-public record Marks(Freshness freshness, String tag, Epoch epoch, String cluster, Long topics) {
+public record Marks(Freshness freshness, String tag, Epoch epoch, String cluster, Long topics, Long timestamp) {
     /** The mark alone. */
     public static final Marks PLAIN = new Marks(Freshness.LOCAL, null, null, null);
 
@@ -23,6 +24,6 @@ public record Marks(Freshness freshness, String tag, Epoch epoch, String cluster
 
     /** Marks that say nothing about a broker's table. */
     public Marks(Freshness freshness, String tag, Epoch epoch, String cluster) {
-        this(freshness, tag, epoch, cluster, null);
+        this(freshness, tag, epoch, cluster, null, null);
     }
 }

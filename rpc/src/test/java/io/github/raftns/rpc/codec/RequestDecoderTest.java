@@ -503,6 +503,14 @@ class RequestDecoderTest {
     }
 
     @Test
+    void aMarkedRequestMaySayHowManyTopicsItsBrokerHoldsAndWhichRegistrationItCloses() throws FrameException {
+        Frame frame = marked("\"raftnsTopics\":\"0\",\"raftnsTimestamp\":\"1700000000000\"");
+
+        assertThat(RequestDecoder.header(frame.header()).marks())
+                .isEqualTo(new Marks(Freshness.LOCAL, null, null, null, 0L, 1_700_000_000_000L));
+    }
+
+    @Test
     void aMarkedRequestMayNameItsCluster() throws FrameException {
         Frame frame = marked("\"raftnsCluster\":\"c-1\"");
 
@@ -516,6 +524,8 @@ class RequestDecoderTest {
                 "raftnsRead;     soon; raftnsRead is 'soon', expected a decimal number",
                 "raftnsRead;     -1;   raftnsRead is -1, expected 0 or more",
                 "raftnsEpoch;    new;  raftnsEpoch is 'new', expected a decimal number",
+                "raftnsTopics;   -1;   raftnsTopics is -1, expected 0 or more",
+                "raftnsTimestamp; now; raftnsTimestamp is 'now', expected a decimal number",
                 "raftnsEpoch;    0;    raftnsEpoch is 0, expected 1 or more"
             })
     void aMarkThatCannotBeReadIsNamedAndCountsForNothingWithoutTheMarker(String name, String value, String problem)
