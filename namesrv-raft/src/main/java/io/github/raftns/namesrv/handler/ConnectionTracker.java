@@ -86,7 +86,7 @@ final class ConnectionTracker {
      * if a live broker had a reason to give up on this node:
      *
      * <ul>
-     *   <li>a reply is overdue, or a recent one was late or an error;
+     *   <li>a reply is overdue, or a recent one was late or busy;
      *   <li>this process was paused, or an event loop was seconds behind;
      *   <li>this node has no contact with a leader, and may itself be the one that is cut off.
      * </ul>

@@ -5,15 +5,16 @@ import io.github.raftns.rpc.message.ResponseCode;
 import java.time.Duration;
 
 /**
- * Tracks whether the recent requests on one connection were answered promptly and without errors. If they were not, a
- * broker may close the connection for that reason, so the close does not suggest that it died. Thread-safe.
+ * Tracks whether this node failed to serve a recent request on one connection, by answering late or busy. A broker may
+ * close the connection for that reason, so the close does not suggest that it died. A refusal is no such reason.
+ * Thread-safe.
  */
 public final class ReplyHistory {
     /** A reply is late after this time. Brokers wait at least 3 s; the margin is for the network and for queues. */
     public static final Duration LATE = Duration.ofSeconds(2);
 
     /**
-     * How long a late or failed reply is remembered. A 4.9 broker times out after 6 s on requests that it had sent by
+     * How long a late or busy reply is remembered. A 4.9 broker times out after 6 s on requests that it had sent by
      * then and that this node has not even read. A later close has another cause.
      */
     public static final Duration MEMORY = Duration.ofSeconds(6);
@@ -34,8 +35,7 @@ public final class ReplyHistory {
 
     synchronized void replySent(Response response, long askedNanos, long nowNanos) {
         awaited--;
-        boolean failed = response.code() == ResponseCode.SYSTEM_ERROR || response.code() == ResponseCode.SYSTEM_BUSY;
-        if (failed || nowNanos - askedNanos > LATE.toNanos()) {
+        if (response.code() == ResponseCode.SYSTEM_BUSY || nowNanos - askedNanos > LATE.toNanos()) {
             lastFailureNanos = nowNanos;
             anyFailure = true;
         }
@@ -46,7 +46,7 @@ public final class ReplyHistory {
         awaited--;
     }
 
-    /** Returns whether a recent reply was late or an error, or a pending one is overdue. */
+    /** Returns whether a recent reply was late or busy, or a pending one is overdue. */
     public synchronized boolean hasRecentFailure(long nowNanos) {
         return (anyFailure && nowNanos - lastFailureNanos <= MEMORY.toNanos())
                 || (awaited > 0 && nowNanos - awaitedSinceNanos > LATE.toNanos());

@@ -70,23 +70,23 @@ class ClosedConnectionsTest {
     }
 
     @Test
-    void afterAFailedAnswerItDoesNotForAWhile() {
+    void afterARefusalItDoes() {
         register();
         node.ask(TestNode.request(broker("b"), "nonsense", 0), peer);
+
+        assertThat(countsWhenEnded(BY_PEER)).isTrue();
+    }
+
+    @Test
+    void afterAShedRequestItDoesNotForAWhile() {
+        register();
+        node.workers.full(true);
+        node.ask(TestNode.request(broker("b").with("t"), 0), peer);
         advance(ReplyHistory.MEMORY);
         assertThat(countsWhenEnded(BY_PEER)).isFalse();
 
         advance(Duration.ofMillis(1));
         assertThat(countsWhenEnded(BY_PEER)).isTrue();
-    }
-
-    @Test
-    void afterAShedRequestItDoesNot() {
-        register();
-        node.workers.full(true);
-        node.ask(TestNode.request(broker("b").with("t"), 0), peer);
-
-        assertThat(countsWhenEnded(BY_PEER)).isFalse();
     }
 
     @Test
