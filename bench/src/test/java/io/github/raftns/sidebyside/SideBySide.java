@@ -126,6 +126,9 @@ public final class SideBySide implements AutoCloseable {
             stocks.forEach((version, stock) ->
                     asked.put(version, CompletableFuture.supplyAsync(() -> stock.ask(ask), threads)));
             Answer ours = askOurs(FIRST_NODE, ask);
+            if (ask.code() == Codes.UNREGISTER_BROKER && ours.isSuccess()) {
+                nodes.get(FIRST_NODE).hangUp(ask.speaker()); // a broker's process ends after it has unregistered
+            }
             Map<RocketmqVersion, Answer> theirs = new EnumMap<>(RocketmqVersion.class);
             asked.forEach((version, answer) -> theirs.put(version, answer.join()));
             Map<RocketmqVersion, Pair> rests = comparison.compare(ask, history, theirs, ours);
