@@ -270,8 +270,14 @@ enum PlantedBug {
         }
     }),
 
+    /** With native brokers, the only ones that are probed on their channels again and again. */
     ANSWERS_ON_CHANNELS_READ_AS_SILENCE(() -> new NodeOverrides() {
         private final Set<Long> seen = new HashSet<>();
+
+        @Override
+        public boolean nativeBrokers() {
+            return true;
+        }
 
         @Override
         public PeerAnswer answer(long connection) {

@@ -153,12 +153,17 @@ final class SimulatedNativeClient {
                 registered(response.extFields().get(Marker.EPOCH));
             }
             boolean idle = !leaving && unacknowledged.isEmpty();
-            speakAfter(
-                    idle
-                            ? Duration.ofMillis(
-                                    Long.parseLong(response.extFields().getOrDefault(Marker.BEAT, "0")))
-                            : Duration.ZERO);
+            speakAfter(idle ? heartbeatInterval(response) : Duration.ZERO);
         }
+    }
+
+    /** A broker that registers seldom stands for one of a large cluster, which is asked for few heartbeats. */
+    private Duration heartbeatInterval(Response response) {
+        long suggested = Long.parseLong(response.extFields().getOrDefault(Marker.BEAT, "0"));
+        return Duration.ofMillis(
+                process.manner().beats()
+                        ? suggested
+                        : Math.max(suggested, process.manner().registerMillis()));
     }
 
     /** @param given null if another registration has taken the place of this one */
