@@ -2,17 +2,14 @@ package io.github.raftns.namesrv.controller;
 
 import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.Base;
-import io.github.raftns.namesrv.command.BrokerProcess;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.Refusal;
-import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.command.UnregisterBroker;
-import io.github.raftns.namesrv.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.leadership.ControllerApi;
 import io.github.raftns.namesrv.leadership.HeartbeatReport;
@@ -26,19 +23,14 @@ import io.github.raftns.namesrv.metrics.OverloadSource;
 import io.github.raftns.namesrv.read.ReadBarrier;
 import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.namesrv.request.BrokerSender;
-import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
-import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
-import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.Term;
-import io.github.raftns.rpc.model.TopicTable;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.WallClock;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -53,42 +45,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles writes on the Raft leader: it turns each broker registration into its difference from the applied state and
- * proposes that to the log. Other commands go to {@link AdminCommandProcessor}. {@link WriteSubmitter} calls it for
- * this node, and the Raft port for other nodes.
- *
- * <pre>
- * evaluating a registration against the route view    result
- * --------------------------------------------------  -----------------------------------------------------
- * it updates a registration that no longer exists     Refused STALE_EPOCH
- * it is an update that a later one has superseded     Unchanged
- * it is a difference from another state               Refused BASE_MOVED
- * it may come from a new process (NewProcessRule)     ask liveness, and evaluate again
- * it is a difference from a new process               Refused BODY_REQUIRED
- * the state machine would refuse it                   Refused, without a log entry
- * nothing differs, an unregister is in flight         evaluate again when that has finished
- * nothing differs, liveness confirms it               Unchanged
- * nothing differs, liveness says the broker is gone   evaluate again, three times; then Unknown
- * the whole difference exceeds the StorageQuota       Refused TABLE_FULL, before the first part only
- * something differs, or it is new                     propose the difference, or its first part
- *
- * outcome of the proposal                             result
- * --------------------------------------------------  -----------------------------------------------------
- * Applied, last part                                  Applied
- * Applied, more to come                               evaluate the rest against the new view
- * Refused BASE_MOVED                                  evaluate again, three times; then propose the full
- *                                                     table, in parts without a base
- * anything else                                       returned to the sender
- * </pre>
- *
- * <p>Each part of a large change is computed from the state that includes the previous part, and names that state as
- * its {@link Base}, so a concurrent change is either seen or causes a refusal. Only the last part is {@code complete}
- * and updates the stored data version: a registration that stops halfway still differs and is sent again. The state
- * machine checks parts without a base topic by topic, against the state at that time.
+ * Handles writes on the Raft leader. It admits and queues each broker registration, which a {@link
+ * RegistrationEvaluator} then turns into log entries. Other commands go to {@link AdminCommandProcessor}. {@link
+ * WriteSubmitter} calls it for this node, and the Raft port for other nodes.
  *
  * <p>An offer (the hash of a large registration) is answered with the outcome of the same registration from another
- * node; see {@link RegistrationDeduplicator}. A registration that claims another broker's name is reported to
- * {@link ConflictLog} once its outcome is known.
+ * node; see {@link RegistrationDeduplicator}.
  *
  * <p>Any thread may call. Evaluation runs on the worker pool, one job at a time for each broker name
  * ({@link RegistrationQueues}), and only a few large jobs at once ({@link ConcurrencyLimiter}).
@@ -122,9 +84,6 @@ public final class Controller implements ControllerApi {
     /** Enough to keep the log busy. Each large registration is written as several entries, one after another. */
     private static final int LARGE_AT_ONCE = 2;
 
-    /** The longest time that a registration may wait in the queues: as long as its sender waits. */
-    private static final Duration QUEUE_WAIT_MAX = SubmitLimits.DEFAULT.registrationTimeout();
-
     /**
      * With this many large registrations being parsed or queued, the leader asks for no more. The limit is low because
      * each takes four objects a topic, which the garbage collector moves while lookups wait.
@@ -149,10 +108,10 @@ public final class Controller implements ControllerApi {
     private final ConcurrencyLimiter<RegistrationJob> largeJobs = new ConcurrencyLimiter<>(LARGE_AT_ONCE);
     private final AdminCommandProcessor adminCommands;
     private final EventCounter shed;
-    private final ConflictLog conflicts;
     private final InFlightRequests unregisters = new InFlightRequests();
     private final StorageQuota quota;
     private final RefusedBrokers refusedBrokers;
+    private final RegistrationEvaluator evaluator;
 
     /** Creates a controller that does not limit the size of the state. */
     public Controller(Ports ports, ControllerLimits limits) {
@@ -169,7 +128,8 @@ public final class Controller implements ControllerApi {
         this.refusedBrokers = new RefusedBrokers(ports.clock());
         this.adminCommands = new AdminCommandProcessor(ports.withProposer(quota), limits);
         this.shed = ports.metrics().sheds(OverloadSource.DESK);
-        this.conflicts = new ConflictLog(ports.clock(), ports.metrics());
+        this.evaluator =
+                new RegistrationEvaluator(ports, limits.partBytes(), quota, refusedBrokers, unregisters, new Jobs());
     }
 
     @Override
@@ -321,7 +281,7 @@ public final class Controller implements ControllerApi {
                 : List.of();
     }
 
-    private static Outcome notLeader(Leadership leadership) {
+    static Outcome notLeader(Leadership leadership) {
         return new Outcome.NotLeader(
                 leadership.leader().map(leader -> leader.id().value()).orElse(""));
     }
@@ -372,12 +332,6 @@ public final class Controller implements ControllerApi {
         }
     }
 
-    private void resubmit(RegistrationJob job) {
-        if (!trySubmit(job)) {
-            finish(job, overloaded("workers"));
-        }
-    }
-
     /** Large jobs start in arrival order, so that each has a chance to finish before its broker times out. */
     private boolean tryBegin(RegistrationJob job) {
         return (isLarge(job) && !largeJobs.enter(job)) || trySubmit(job);
@@ -386,7 +340,8 @@ public final class Controller implements ControllerApi {
     /** Returns false when the worker pool rejects the job. */
     private boolean trySubmit(RegistrationJob job) {
         try {
-            CompletionStage<Void> evaluation = CompletableFuture.runAsync(() -> evaluate(job), ports.workers());
+            CompletionStage<Void> evaluation =
+                    CompletableFuture.runAsync(() -> evaluator.evaluate(job), ports.workers());
             evaluation.whenComplete((done, fault) -> {
                 if (fault != null) {
                     LOG.error(
@@ -397,185 +352,6 @@ public final class Controller implements ControllerApi {
             return true;
         } catch (RejectedExecutionException full) {
             return false;
-        }
-    }
-
-    private void evaluate(RegistrationJob job) {
-        Leadership leadership = ports.leadership().current();
-        if (!leadership.isLeader()) {
-            finish(job, notLeader(leadership));
-            return;
-        }
-        if (hasWaitedTooLong(job)) {
-            finish(job, overloaded("earlier registrations"));
-            return;
-        }
-        RouteView view = ports.views().view();
-        if (job.isOrphaned(view)) {
-            finish(job, new Outcome.Refused(Refusal.STALE_EPOCH, "the registration that it updates no longer exists"));
-            return;
-        }
-        if (job.isSuperseded(view)) {
-            finish(job, new Outcome.Unchanged(view.at().index()));
-            return;
-        }
-        if (job.hasStaleBase(view)) {
-            finish(
-                    job,
-                    new Outcome.Refused(Refusal.BASE_MOVED, "the state has changed since the difference was computed"));
-            return;
-        }
-        NewProcessRule.Result sender = job.process(view);
-        switch (sender) {
-            case SAME -> write(job, view, BrokerProcess.SAME);
-            case NEW -> {
-                if (job.isDifference()) {
-                    finish(job, new Outcome.Refused(Refusal.BODY_REQUIRED, "a new process must show all its topics"));
-                } else {
-                    write(job, view, NewProcessRule.newProcess(view, job.registration()));
-                }
-            }
-            case SUSPECTED, POSSIBLE -> askWhetherProcessEnded(job, sender == NewProcessRule.Result.SUSPECTED);
-        }
-    }
-
-    private void askWhetherProcessEnded(RegistrationJob job, boolean suspected) {
-        ports.liveness().hasProcessEnded(job.registration().broker(), suspected).whenComplete((ended, fault) -> {
-            if (fault != null) {
-                finish(job, new Outcome.Unknown("fault while looking for the broker's former process: " + fault));
-            } else if (ended.isEmpty()) {
-                finish(job, notLeader(ports.leadership().current()));
-            } else {
-                job.setProcessEnded(ended.get());
-                resubmit(job);
-            }
-        });
-    }
-
-    /** Proposes what the registration changes, or confirms it if that is nothing. */
-    private void write(RegistrationJob job, RouteView view, BrokerProcess process) {
-        job.setConflict(NameConflict.between(view, job.registration()));
-        LogIndex endedDeletions = job.endedDeletions(view, process);
-        if (job.proposesFullTable() && job.needsBase()) {
-            finish(job, overloaded("changes of one broker"));
-        } else if (job.proposesFullTable()) {
-            propose(job, job.remainingTopics(view), null, process, endedDeletions);
-        } else {
-            RegistrationDifference difference =
-                    RegistrationDifference.between(view, job.registration(), endedDeletions, job.enteredAt());
-            if (difference.refusal().isPresent()) {
-                recordConflict(job, difference.refusal().get());
-                finish(job, difference.refusal().get());
-            } else if (!difference.isEmpty() || process.isNew()) {
-                propose(job, difference.topics(), difference.base(), process, endedDeletions);
-            } else if (job.applied().equals(LogIndex.NONE)) {
-                confirm(job, view);
-            } else {
-                // Another request has written the remaining topics.
-                finish(job, new Outcome.Applied(view.at().index(), 0));
-            }
-        }
-    }
-
-    /** The broker has long had a timeout response and may have unregistered since, which this job would undo. */
-    private boolean hasWaitedTooLong(RegistrationJob job) {
-        return job.applied().equals(LogIndex.NONE)
-                && ports.clock().nanoTime() - job.enteredNanos() > QUEUE_WAIT_MAX.toNanos();
-    }
-
-    /** Nothing differs from the view, but an unregister, expiry or fence may be about to remove the broker. */
-    private void confirm(RegistrationJob job, RouteView view) {
-        BrokerIdentity broker = job.registration().broker();
-        if (unregisters.deferIfAny(BrokerSender.of(broker), () -> resubmit(job))) {
-            return;
-        }
-        Epoch epoch = view.member(broker.key()).epoch();
-        ports.liveness().confirm(broker.key(), epoch).whenComplete((confirmation, fault) -> {
-            if (fault != null) {
-                finish(job, new Outcome.Unknown("fault while confirming: " + fault));
-            } else if (confirmation instanceof Outcome.Unchanged) {
-                finish(job, new Outcome.Unchanged(view.at().index()));
-            } else if (confirmation instanceof Outcome.Refused && job.retryAfterRefusedRenewal()) {
-                resubmit(job);
-            } else if (confirmation instanceof Outcome.Refused) {
-                finish(job, new Outcome.Unknown("the broker was removed, but this node has not applied that yet"));
-            } else {
-                finish(job, confirmation);
-            }
-        });
-    }
-
-    private void propose(
-            RegistrationJob job,
-            List<ReportedTopic> topics,
-            Base base,
-            BrokerProcess process,
-            LogIndex endedDeletions) {
-        List<ReportedTopic> part = topics.subList(0, EntrySplitter.fitting(topics, limits.partBytes()));
-        boolean last = part.size() == topics.size();
-        TopicTable whole = job.registration().table();
-        Registration reduced =
-                job.registration().withTable(new TopicTable(whole.version(), part, whole.filterServers()));
-        RegisterBroker command = new RegisterBroker(
-                reduced, base, last, ports.wallClock().millis(), process, endedDeletions, job.sentAfter());
-        recordHeartbeat(job); // also before the write: a pending eviction would enter the log right behind it
-        Registration rest =
-                last ? reduced : reduced.withTable(new TopicTable(whole.version(), topics, whole.filterServers()));
-        Optional<Outcome> refusal = reserve(job, new RegisterBroker(rest, base, true, 0, process, endedDeletions));
-        if (refusal.isPresent()) {
-            recordConflict(job, refusal.get());
-            finish(job, refusal.get());
-            return;
-        }
-        ports.proposer().propose(command).whenComplete((outcome, fault) -> {
-            if (fault != null) {
-                finish(job, new Outcome.Unknown("fault while proposing: " + fault));
-            } else {
-                onProposalOutcome(job, outcome, part, last);
-            }
-        });
-    }
-
-    /** Reserves space for all that the job has yet to write. Only its first part can be refused. */
-    private Optional<Outcome> reserve(RegistrationJob job, RegisterBroker rest) {
-        if (!job.applied().equals(LogIndex.NONE)) {
-            quota.reserveRest(job.reservation(), rest);
-            return Optional.empty();
-        }
-        Optional<Outcome> refusal = quota.reserve(job.reservation(), rest);
-        if (refusal.orElse(null) instanceof Outcome.Refused refused && refused.reason() == Refusal.TABLE_FULL) {
-            refusedBrokers.refused(ports.views().view(), rest.registration(), refused.detail());
-        }
-        return refusal;
-    }
-
-    private void recordConflict(RegistrationJob job, Outcome outcome) {
-        job.conflict().ifPresent(conflict -> conflicts.record(conflict, outcome));
-    }
-
-    private void recordHeartbeat(RegistrationJob job) {
-        MemberRecord member =
-                ports.views().view().member(job.registration().broker().key());
-        if (member != null && member.identity().equals(job.registration().broker())) {
-            ports.liveness().registered(member.key(), member.epoch(), job.enteredNanos());
-        }
-    }
-
-    private void onProposalOutcome(RegistrationJob job, Outcome outcome, List<ReportedTopic> part, boolean last) {
-        recordConflict(job, outcome);
-        if (outcome instanceof Outcome.Applied) {
-            recordHeartbeat(job);
-        }
-        if (outcome instanceof Outcome.Applied applied && !last) {
-            job.partApplied(applied.index(), part);
-            resubmit(job);
-        } else if (outcome instanceof Outcome.Refused refused
-                && refused.reason() == Refusal.BASE_MOVED
-                && !job.isDifference()) {
-            job.baseMoved();
-            resubmit(job);
-        } else {
-            finish(job, outcome);
         }
     }
 
@@ -606,5 +382,24 @@ public final class Controller implements ControllerApi {
         // Leave the queue first, so that whoever acts on the result finds it free.
         queues.leave(job).filter(next -> !tryBegin(next)).ifPresent(rejected::add);
         job.result().complete(outcome);
+    }
+
+    private final class Jobs implements RegistrationEvaluator.Scheduler {
+        @Override
+        public void evaluateAgain(RegistrationJob job) {
+            if (!trySubmit(job)) {
+                shed(job, "workers");
+            }
+        }
+
+        @Override
+        public void finish(RegistrationJob job, Outcome outcome) {
+            Controller.this.finish(job, outcome);
+        }
+
+        @Override
+        public void shed(RegistrationJob job, String what) {
+            finish(job, overloaded(what));
+        }
     }
 }

@@ -9,7 +9,7 @@
  *       {@link RegistrationDeduplicator} remembers its hash, so that other nodes need not send the same large table.
  *   <li>{@link RegistrationQueues} runs one job at a time for each broker name, and {@link ConcurrencyLimiter} lets
  *       only a few large jobs run at once.
- *   <li>{@link RegistrationDifference} compares it with the current route view, and {@link NewProcessRule} decides
+ *   <li>{@link RegistrationEvaluator} runs the job. {@link RegistrationDifference} compares it with the current route view, and {@link NewProcessRule} decides
  *       whether its broker starts afresh. {@link NameConflict} and
  *       {@link ConflictLog} report two brokers that claim one name.
  *   <li>{@link EntrySplitter} cuts a large difference into log entries.

@@ -73,7 +73,7 @@ public final class HandlerWiring {
         return new RequestRouter.Handlers(
                 registerBrokerHandler(),
                 new UnregisterBrokerHandler(
-                        node.submitter(), node.admission(), node.clock(), brokerQueues, staleRequests),
+                        node.submitter(), node.admission(), node.clock(), brokerQueues, node.liveness(), staleRequests),
                 new QueryDataVersionHandler(node.liveness(), renewals, node.deletions(), omittedTopics),
                 new HeartbeatHandler(node.liveness(), renewals),
                 new LookupRouteHandler(node.leaderAge(), node.admission(), node.timers(), node.metrics(), limits),

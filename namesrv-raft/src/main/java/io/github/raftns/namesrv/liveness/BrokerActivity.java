@@ -33,6 +33,9 @@ public interface BrokerActivity {
      */
     void registeredOn(BrokerIdentity broker, long connection, ChannelProbe probe);
 
+    /** Records that the broker has sent {@code UNREGISTER_BROKER} on this connection, which then counts as new. */
+    void unregisteredOn(BrokerIdentity broker, long connection);
+
     /** Whether {@link #registeredOn} was called for this broker, with its present id, and this connection. */
     boolean hasRegisteredOn(BrokerIdentity broker, long connection);
 

@@ -173,6 +173,11 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     }
 
     @Override
+    public void unregisteredOn(BrokerIdentity broker, long connection) {
+        registeredConnections.remove(broker, connection);
+    }
+
+    @Override
     public boolean hasRegisteredOn(BrokerIdentity broker, long connection) {
         return registeredConnections.contains(broker, connection);
     }

@@ -43,6 +43,13 @@ final class RegisteredConnections {
         }
     }
 
+    synchronized void remove(BrokerIdentity broker, long connection) {
+        Connection known = connections.get(connection);
+        if (known != null) {
+            known.brokers().remove(new Sender(broker.name(), broker.address()));
+        }
+    }
+
     synchronized boolean contains(BrokerIdentity broker, long connection) {
         Connection known = connections.get(connection);
         return known != null && known.has(broker.key(), broker.address());

@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.UnregisterBroker;
 import io.github.raftns.namesrv.controller.FinalOutcomes;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.liveness.BrokerActivity;
 import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.OutcomeReply;
@@ -43,6 +44,7 @@ public final class UnregisterBrokerHandler {
     private final AdmissionController admission;
     private final MonotonicClock clock;
     private final BrokerRequestQueues queues;
+    private final BrokerActivity liveness;
     private final StaleRequestGuard staleRequests;
 
     public UnregisterBrokerHandler(
@@ -50,11 +52,13 @@ public final class UnregisterBrokerHandler {
             AdmissionController admission,
             MonotonicClock clock,
             BrokerRequestQueues queues,
+            BrokerActivity liveness,
             StaleRequestGuard staleRequests) {
         this.submitter = submitter;
         this.admission = admission;
         this.clock = clock;
         this.queues = queues;
+        this.liveness = liveness;
         this.staleRequests = staleRequests;
     }
 
@@ -74,6 +78,7 @@ public final class UnregisterBrokerHandler {
                 ? CompletableFuture.completedStage(true)
                 : staleRequests.isConnected(context);
         queues.addUnregister(BrokerSender.of(request.broker()), context.peer(), entry -> {
+            liveness.unregisteredOn(request.broker(), context.peer().connectionId());
             Consumer<Response> finish = response -> {
                 releasePermit.run();
                 entry.leave();

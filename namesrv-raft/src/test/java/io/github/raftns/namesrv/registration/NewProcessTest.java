@@ -131,6 +131,17 @@ class NewProcessTest {
     }
 
     @Test
+    void aMasterThatHadUnregisteredAsTheLastMemberIsNewOnItsOldConnectionToo() {
+        node.ask(new UnregisterBrokerRequest(MASTER.identity()), old);
+        registers(ofSlave, SLAVE);
+        node.log.append(new ChangePermission(B, false, 0));
+
+        registers(old, MASTER);
+
+        assertThat(isWiped()).isFalse();
+    }
+
+    @Test
     void afterAnExpiryTheOldConnectionKeepsTheWipeAndSoDoesANewOneBesideIt() {
         expire();
         registers(old, MASTER);

@@ -55,6 +55,11 @@ public final class RecordedActivity implements BrokerActivity {
     }
 
     @Override
+    public void unregisteredOn(BrokerIdentity broker, long connection) {
+        service.unregisteredOn(broker, connection);
+    }
+
+    @Override
     public boolean hasRegisteredOn(BrokerIdentity broker, long connection) {
         return service.hasRegisteredOn(broker, connection);
     }
