@@ -11,9 +11,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.awaitility.Awaitility;
 
@@ -213,7 +213,7 @@ final class RandomOperations {
 
     /** Starts a master that raftns must recognise as a new process, perhaps with fewer topics or a lower version. */
     private void startMaster(SimulatedGroup group, HostPort address) throws IOException, InterruptedException {
-        SortedMap<String, ReportedTopic> table = new TreeMap<>(group.store().topics());
+        NavigableMap<String, ReportedTopic> table = new TreeMap<>(group.store().topics());
         if (random.nextBoolean()) {
             topics.stream().filter(topic -> random.nextInt(3) == 0).forEach(table::remove);
         }

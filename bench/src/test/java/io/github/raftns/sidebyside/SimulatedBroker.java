@@ -5,7 +5,7 @@ import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.awaitility.Awaitility;
 
@@ -31,7 +31,7 @@ final class SimulatedBroker {
     record Config(String cluster, String name, ClientVersion release, Mode mode, boolean actingMaster) {}
 
     /** Holds what a broker keeps on its disk. */
-    record Store(long version, SortedMap<String, ReportedTopic> topics) {
+    record Store(long version, NavigableMap<String, ReportedTopic> topics) {
         Store {
             topics = new TreeMap<>(topics);
         }
@@ -41,7 +41,7 @@ final class SimulatedBroker {
     private final Config config;
     private final BrokerListener listener;
     private final Connections connections = new Connections();
-    private final SortedMap<String, ReportedTopic> topics = new TreeMap<>();
+    private final NavigableMap<String, ReportedTopic> topics = new TreeMap<>();
     private Member member;
     private long version;
 

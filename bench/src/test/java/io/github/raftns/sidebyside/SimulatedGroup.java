@@ -4,9 +4,9 @@ import io.github.raftns.sidebyside.SimulatedBroker.Config;
 import io.github.raftns.sidebyside.SimulatedBroker.Store;
 import java.io.IOException;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -23,7 +23,7 @@ final class SimulatedGroup {
 
     private final Servers servers;
     private final Config config;
-    private final SortedMap<Long, SimulatedBroker> running = new TreeMap<>();
+    private final NavigableMap<Long, SimulatedBroker> running = new TreeMap<>();
     /** The topics that any member has had since the name last had no member, and that were not deleted since. */
     private final Set<String> keptByStock = new TreeSet<>();
 
@@ -36,7 +36,7 @@ final class SimulatedGroup {
     SimulatedGroup(Servers servers, Config config, List<String> topics) {
         this.servers = servers;
         this.config = config;
-        SortedMap<String, ReportedTopic> table = new TreeMap<>();
+        NavigableMap<String, ReportedTopic> table = new TreeMap<>();
         ownTopics().forEach(topic -> table.put(topic, ReportedTopic.of(topic).permission(7)));
         topics.forEach(topic -> table.put(topic, ReportedTopic.of(topic)));
         this.disk = new Store(FIRST_VERSION, table);

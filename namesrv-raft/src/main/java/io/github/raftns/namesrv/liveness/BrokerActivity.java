@@ -27,7 +27,8 @@ public interface BrokerActivity {
     void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe probe);
 
     /**
-     * Records that a {@code REGISTER_BROKER} of this broker has succeeded on an open connection.
+     * Records that a {@code REGISTER_BROKER} of this broker has succeeded on an open connection, or that the leader has
+     * confirmed a query for its registered data version there.
      *
      * @param probe probes the broker over this connection
      */

@@ -1,11 +1,14 @@
 package io.github.raftns.namesrv.registration;
 
+import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.namesrv.view.GroupView;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.TopicTable;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -58,6 +61,27 @@ public final class DeletionHolds {
         }
         LogIndex ended = endedUpTo(view.at().index());
         return group.hasTombstoneUpTo(ended) ? ended : LogIndex.NONE;
+    }
+
+    /**
+     * Returns whether a registration may remove the tombstones of ended deletions. An update of some topics may not: it
+     * says nothing about the deleted ones, and without their tombstones the broker would not be asked for its table.
+     */
+    static boolean settlesDeletions(RouteView view, Registration registration, boolean nativeBroker) {
+        BrokerIdentity broker = registration.broker();
+        TopicTable table = registration.table();
+        MemberRecord member = view.member(broker.key());
+        if (member == null || view.hasOnly(broker.name(), table)) {
+            return true;
+        }
+        if (nativeBroker) {
+            // It sends an update to one node and under a new version, and its table under the version that is stored.
+            return member.dataVersion().equals(table.version());
+        }
+        return TableRound.couldBeWhole(registration)
+                || table.topics().stream()
+                        .map(topic -> view.tombstone(broker.name(), topic.name()))
+                        .anyMatch(tombstone -> tombstone != null && tombstone.covers(broker.id(), table.version()));
     }
 
     private synchronized LogIndex endedUpTo(LogIndex applied) {

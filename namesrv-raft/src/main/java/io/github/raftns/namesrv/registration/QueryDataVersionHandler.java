@@ -71,6 +71,9 @@ public final class QueryDataVersionHandler {
             if (outcome instanceof Outcome.Refused && context.header().oneway()) {
                 context.closeInstead();
             } else if (outcome.isSuccess()) {
+                // The leader has confirmed the process, and the version is the registered one.
+                renewals.acknowledgeRegistration(
+                        context.peer(), member.get().identity(), member.get().epoch());
                 Optional<MemberRecord> now = registered(context, request).filter(found -> !found.isFenced());
                 context.reply(answer(context, now, isChanged(context, now, request)));
             } else if (context.namedEpoch() == null) {

@@ -14,15 +14,12 @@ import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.model.BrokerIdentity;
-import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
-import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicTable;
 import io.github.raftns.rpc.time.BulkWork;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -130,19 +127,12 @@ public final class RegistrationProcessor {
                 view, report.registration(), arrival(view, pending, report).endedDeletions());
     }
 
-    /**
-     * A stock broker's update of one topic says nothing about the other, deleted ones. It leaves their tombstones, so
-     * that the broker is still asked for its table.
-     */
     private static Arrival arrival(RouteView view, PendingRegistration pending, TopicTableReader.Report report) {
         Arrival arrival = pending.arrival();
-        List<ReportedTopic> topics = report.registration().table().topics();
-        BrokerName name = pending.broker().name();
-        boolean oneOfSeveral = !arrival.nativeBroker()
-                && topics.size() == 1
-                && view.tombstone(name, topics.get(0).name()) == null
-                && !view.hasOnly(name, report.registration().table());
-        return oneOfSeveral ? new Arrival(arrival.newConnection(), false, LogIndex.NONE) : arrival;
+        return arrival.endedDeletions().equals(LogIndex.NONE)
+                        || DeletionHolds.settlesDeletions(view, report.registration(), arrival.nativeBroker())
+                ? arrival
+                : new Arrival(arrival.newConnection(), arrival.nativeBroker(), LogIndex.NONE, arrival.sentAfter());
     }
 
     private CompletionStage<Void> decide(

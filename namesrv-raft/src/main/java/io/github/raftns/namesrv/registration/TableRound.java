@@ -31,6 +31,7 @@ final class TableRound {
     private final Set<String> ownReported = new HashSet<>();
     private int tables; // those that held the first own topic
     private boolean inChunks;
+    private boolean surelyInChunks; // a single topic may also be a topic that was created again
 
     private TableRound(BrokerIdentity broker, TopicName first, Set<TopicName> unreported) {
         this.namedTopics = namedTopics(broker);
@@ -42,19 +43,13 @@ final class TableRound {
     static Optional<TableRound> begin(RouteView view, Registration registration) {
         BrokerIdentity broker = registration.broker();
         TopicTable table = registration.table();
-        List<String> named = namedTopics(broker);
-        return table.topics().stream()
-                .map(ReportedTopic::name)
-                .filter(topic -> table.topics().size() > 1 && isOwn(named, topic))
-                .findFirst()
-                .map(first -> {
-                    // Listing a name's topics walks those of all names, so avoid that in the usual case.
-                    List<TopicName> held =
-                            view.hasOnly(broker.name(), table) ? List.of() : view.topicsOf(broker.name());
-                    TableRound round = new TableRound(broker, first, new TreeSet<>(held));
-                    round.add(table);
-                    return round;
-                });
+        return firstOwnTopic(registration).map(first -> {
+            // Listing a name's topics walks those of all names, so avoid that in the usual case.
+            List<TopicName> held = view.hasOnly(broker.name(), table) ? List.of() : view.topicsOf(broker.name());
+            TableRound round = new TableRound(broker, first, new TreeSet<>(held));
+            round.add(table);
+            return round;
+        });
     }
 
     void add(TopicTable table) {
@@ -70,11 +65,13 @@ final class TableRound {
         tables += hasFirst && table.topics().size() > 1 ? 1 : 0;
         // An update names only topics that are new or were in the table before it.
         inChunks |= !hasFirst && unreported.size() < before;
+        surelyInChunks |=
+                !hasFirst && unreported.size() < before && table.topics().size() > 1;
     }
 
     /** Returns whether the broker is known to split its table, given what was known before this round. */
     boolean splitsTable(boolean before) {
-        return inChunks || (before && !unreported.isEmpty());
+        return surelyInChunks || (before && !unreported.isEmpty());
     }
 
     /** Returns whether more registrations could not change the result. */
@@ -90,8 +87,22 @@ final class TableRound {
     /** Returns the omitted topics of a round that is over, sorted, or empty if it has shown no whole table. */
     Optional<List<TopicName>> omitted(boolean splitsTable) {
         boolean hasOwnTopics = ownReported.containsAll(namedTopics) || ownReported.containsAll(SYSTEM_TOPICS);
-        boolean whole = unreported.isEmpty() || (hasOwnTopics && inChunks == splitsTable);
+        boolean whole = unreported.isEmpty() || (hasOwnTopics && (inChunks || !splitsTable));
         return whole ? Optional.of(List.copyOf(unreported)) : Optional.empty();
+    }
+
+    /** Returns whether the registration has several topics, one of them an own topic, as no update has. */
+    static boolean couldBeWhole(Registration registration) {
+        return firstOwnTopic(registration).isPresent();
+    }
+
+    private static Optional<TopicName> firstOwnTopic(Registration registration) {
+        List<ReportedTopic> topics = registration.table().topics();
+        List<String> named = namedTopics(registration.broker());
+        return topics.stream()
+                .map(ReportedTopic::name)
+                .filter(topic -> topics.size() > 1 && isOwn(named, topic))
+                .findFirst();
     }
 
     private static List<String> namedTopics(BrokerIdentity broker) {

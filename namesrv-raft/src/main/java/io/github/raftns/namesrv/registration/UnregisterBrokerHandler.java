@@ -64,6 +64,11 @@ public final class UnregisterBrokerHandler {
 
     /** Call it on the connection's event loop. */
     public void handle(RequestContext context, UnregisterBrokerRequest request) {
+        BrokerSender sender = BrokerSender.of(request.broker());
+        if (queues.isFull(sender)) {
+            context.reply(OutcomeReply.overloaded());
+            return;
+        }
         Optional<Permit> oneway = context.header().oneway() ? admission.control(0) : Optional.empty();
         if (context.header().oneway() && oneway.isEmpty()) {
             return; // connections limit only requests that expect a reply, so oneway ones need a permit
@@ -77,7 +82,7 @@ public final class UnregisterBrokerHandler {
                         || connection.acknowledged(request.broker()).isPresent()
                 ? CompletableFuture.completedStage(true)
                 : staleRequests.isConnected(context);
-        queues.addUnregister(BrokerSender.of(request.broker()), context.peer(), entry -> {
+        queues.addUnregister(sender, context.peer(), entry -> {
             liveness.unregisteredOn(request.broker(), context.peer().connectionId());
             Consumer<Response> finish = response -> {
                 releasePermit.run();
@@ -96,14 +101,17 @@ public final class UnregisterBrokerHandler {
             RequestContext context, UnregisterBrokerRequest request, CompletionStage<Boolean> wasConnected) {
         return CompletableFuture.completedStage(request.broker())
                 .thenCompose(broker -> {
+                    // A successor's registration would be behind it in the queue, so the wait there does not count.
+                    long now = clock.nanoTime();
                     Optional<Epoch> named = Optional.ofNullable(context.namedEpoch());
                     if (timestamp(context) != null) {
                         return submit(
                                 context,
-                                new UnregisterBroker(broker, named.orElse(Epoch.NONE), true, timestamp(context)));
+                                new UnregisterBroker(broker, named.orElse(Epoch.NONE), true, timestamp(context)),
+                                now);
                     }
                     return named.or(() -> context.connection().acknowledged(broker))
-                            .map(epoch -> remove(context, broker, epoch))
+                            .map(epoch -> remove(context, broker, epoch, now))
                             .orElseGet(() -> afterCatchingUp(context, broker, wasConnected));
                 })
                 .exceptionally(fault -> context.failure(new Outcome.Unknown("fault: " + fault)));
@@ -113,8 +121,8 @@ public final class UnregisterBrokerHandler {
      * Returns whether the unregister may still be submitted. Once the sender has timed out, a new process may take its
      * place and must not be removed. The old registration then expires with its lease.
      */
-    private boolean isWithinTimeout(RequestContext context) {
-        return clock.nanoTime() - context.receivedNanos()
+    private boolean isWithinTimeout(long sinceNanos) {
+        return clock.nanoTime() - sinceNanos
                 <= submitter.limits().adminTimeout().toNanos();
     }
 
@@ -124,7 +132,7 @@ public final class UnregisterBrokerHandler {
      */
     private CompletionStage<Response> afterCatchingUp(
             RequestContext context, BrokerIdentity broker, CompletionStage<Boolean> wasConnected) {
-        Optional<Permit> permit = admission.control(0);
+        Optional<Permit> permit = isWithinTimeout(context.receivedNanos()) ? admission.control(0) : Optional.empty();
         if (permit.isEmpty()) {
             return CompletableFuture.completedStage(OutcomeReply.overloaded());
         }
@@ -147,7 +155,7 @@ public final class UnregisterBrokerHandler {
     /** Nothing is registered, but a registration may be on its way. If it gets in before the record, it is removed. */
     private CompletionStage<Response> recordOnly(
             RequestContext context, BrokerIdentity broker, CompletionStage<Boolean> wasConnected) {
-        return submit(context, new UnregisterBroker(broker, Epoch.NONE, true, null))
+        return submit(context, new UnregisterBroker(broker, Epoch.NONE, true, null), context.receivedNanos())
                 .thenCompose(response -> response.code() == ResponseCode.SUCCESS
                                 && member(context, broker).isPresent()
                         ? removeIfConnected(context, broker, wasConnected)
@@ -162,13 +170,14 @@ public final class UnregisterBrokerHandler {
                 return CompletableFuture.completedStage(StaleRequestGuard.staleReply(context));
             }
             return member(context, broker)
-                    .map(member -> remove(context, broker, member.epoch()))
+                    .map(member -> remove(context, broker, member.epoch(), context.receivedNanos()))
                     .orElseGet(() -> CompletableFuture.completedStage(Response.ok()));
         });
     }
 
     /** The epoch was applied here earlier, so if the view lacks it, it has been removed or replaced. */
-    private CompletionStage<Response> remove(RequestContext context, BrokerIdentity broker, Epoch epoch) {
+    private CompletionStage<Response> remove(
+            RequestContext context, BrokerIdentity broker, Epoch epoch, long sinceNanos) {
         Optional<MemberRecord> member =
                 member(context, broker).filter(found -> found.epoch().equals(epoch));
         // An older client does not give the timestamp of its registration.
@@ -179,10 +188,10 @@ public final class UnregisterBrokerHandler {
         boolean done = member.isEmpty()
                 && (context.namedEpoch() != null
                         || FinalOutcomes.find(context.view(), command).isPresent());
-        return done ? CompletableFuture.completedStage(nothingToRemove(context)) : submit(context, command);
+        return done ? CompletableFuture.completedStage(nothingToRemove(context)) : submit(context, command, sinceNanos);
     }
 
-    private CompletionStage<Response> submit(RequestContext context, UnregisterBroker command) {
+    private CompletionStage<Response> submit(RequestContext context, UnregisterBroker command, long sinceNanos) {
         if (context.shouldTryAnotherNode()) {
             return CompletableFuture.completedStage(context.failure(new Outcome.NotLeader("")));
         }
@@ -195,7 +204,7 @@ public final class UnregisterBrokerHandler {
                 .submit(
                         new ControllerRequest.Direct(command),
                         submitter.limits().adminTimeout(),
-                        () -> isWithinTimeout(context))
+                        () -> isWithinTimeout(sinceNanos))
                 .whenComplete((outcome, fault) -> permit.get().close())
                 .thenApply(outcome -> outcome.isSuccess() ? Response.ok() : context.failure(outcome));
     }

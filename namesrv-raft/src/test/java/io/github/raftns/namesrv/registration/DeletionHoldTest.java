@@ -16,6 +16,8 @@ import io.github.raftns.rpc.model.TopicName;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a topic's deletion holds for ten seconds, and that the broker is the authority after that. */
 class DeletionHoldTest {
@@ -110,10 +112,11 @@ class DeletionHoldTest {
         assertThat(isChanged(BROKER)).isFalse();
     }
 
-    @Test
-    void anUpdateOfAnotherTopicDoesNotCountAsThatTable() {
+    @ParameterizedTest
+    @ValueSource(strings = {"fresh", "fresh,other", "b"})
+    void anUpdateOfOtherTopicsDoesNotCountAsThatTable(String topics) {
         node.time.advance(DeletionHolds.HOLD);
-        Brokers update = BROKER.versioned(2).with("fresh");
+        Brokers update = BROKER.versioned(2).with(topics.split(",", -1));
 
         registers(update);
 

@@ -265,6 +265,17 @@ class DropByAbsenceTest {
     }
 
     @Test
+    void aTopicThatIsCreatedAgainIsNotTakenForAChunk() {
+        Brokers withoutKept = NEW.versioned(4).with("b", "c1", "gone");
+        registers(OLD, NEW, NEW.versioned(3).with("gone"));
+
+        registers(withoutKept, withoutKept);
+
+        assertThat(has("kept")).isFalse();
+        assertThat(has("gone")).isTrue();
+    }
+
+    @Test
     void theSystemTopicsStandInForTheBrokersAndTheClustersName() {
         Brokers unnamed = NEW.with("SELF_TEST_TOPIC", "OFFSET_MOVED_EVENT", "kept");
 

@@ -102,6 +102,22 @@ class NativeTableTest {
     }
 
     @Test
+    void anUpdateAfterTheHoldLeavesTheBrokerToBeAskedForItsTable() {
+        send(BROKER.with("a", "b", "c"), 3L, node.peer);
+        node.log.append(new DeleteTopic(new TopicName("c"), null));
+        node.time.advance(DeletionHolds.HOLD);
+        Brokers updated = BROKER.versioned(new DataVersion(0, 2, 2));
+
+        send(updated.with("d"), 4L, node.peer);
+        Response heartbeat = node.ask(new QueryDataVersionRequest(updated.identity(), updated.version()), marks(4L))
+                .answer();
+        assertThat(heartbeat.extFields()).containsEntry("changed", "true");
+
+        send(updated.with("a", "b", "c", "d"), 4L, node.peer);
+        assertThat(topics()).containsExactly("a", "b", "c", "d");
+    }
+
+    @Test
     void aDeletedTopicThatTheBrokerHasGivenUpCostsOneTableAndStaysAway() {
         send(BROKER.with("a", "b", "c"), 3L, node.peer);
         node.log.append(new DeleteTopic(new TopicName("c"), null));

@@ -153,6 +153,17 @@ class NewProcessTest {
     }
 
     @Test
+    void aConnectionOnWhichTheBrokerHasOnlyQueriedItsVersionIsAnOldOneToo() {
+        close(old);
+        assertThat(isChanged(MASTER)).isFalse();
+        expire();
+
+        registers(fresh, MASTER);
+
+        assertThat(isWiped()).isTrue();
+    }
+
+    @Test
     void afterAnExpiryNewConnectionsEndTheWipe() {
         close(old);
         expire();

@@ -9,6 +9,7 @@ import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.view.GroupView;
 import io.github.raftns.rpc.message.QueryDataVersionRequest;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.Epoch;
@@ -68,6 +69,32 @@ class RequestOrderTest {
         assertThat(unregister.answer().code()).isZero();
         assertThat(again.answer().code()).isZero();
         assertThat(group().members().get(BrokerId.MASTER).epoch()).isGreaterThan(new Epoch(1));
+    }
+
+    @Test
+    void anUnregisterBehindASlowRegistrationStillRemovesIt() {
+        node.workers.release();
+        node.log.hold();
+        node.register(MASTER.versioned(2));
+        RecordedCall unregister = node.ask(new UnregisterBrokerRequest(MASTER.identity()));
+        node.time.advance(Duration.ofSeconds(3));
+
+        node.log.release();
+
+        assertThat(unregister.answer().code()).isZero();
+        assertThat(group()).isNull();
+    }
+
+    @Test
+    void unregistersDoNotGrowTheQueueBeyondItsLimit() {
+        node.register(AS_SLAVE);
+        UnregisterBrokerRequest unregister = new UnregisterBrokerRequest(MASTER.identity());
+        List<RecordedCall> waiting = IntStream.range(1, BrokerRequestQueues.LENGTH_MAX)
+                .mapToObj(i -> node.ask(unregister))
+                .toList();
+
+        assertThat(waiting).noneMatch(RecordedCall::isAnswered);
+        assertThat(node.ask(unregister).answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
     }
 
     @Test
