@@ -9,6 +9,7 @@ import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.view.GroupView;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
@@ -19,6 +20,8 @@ import io.github.raftns.rpc.model.TopicTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Turns a registration into its difference from the leader's applied state, and proposes that to the log.
@@ -56,6 +59,8 @@ import java.util.Optional;
  * Thread-safe; the {@link Controller} runs one job of a broker name at a time.
  */
 final class RegistrationEvaluator {
+    private static final Logger LOG = LoggerFactory.getLogger(RegistrationEvaluator.class);
+
     /** Takes a job back after a step. Each evaluation leads to exactly one of these calls. */
     interface Scheduler {
         void evaluateAgain(RegistrationJob job);
@@ -224,7 +229,16 @@ final class RegistrationEvaluator {
             scheduler.finish(job, refusal.get());
             return;
         }
+        GroupView group = ports.views().view().group(reduced.broker().name());
+        boolean endsWipe = reduced.broker().id().isMaster() && group != null && group.isMasked();
         ports.proposer().propose(command).whenComplete((outcome, fault) -> {
+            if (process.isNew() && outcome instanceof Outcome.Applied) {
+                LOG.info(
+                        "event=new-process broker={} address={} wipeEnded={}",
+                        reduced.broker().key(),
+                        reduced.broker().address(),
+                        endsWipe);
+            }
             if (fault != null) {
                 scheduler.finish(job, new Outcome.Unknown("fault while proposing: " + fault));
             } else {

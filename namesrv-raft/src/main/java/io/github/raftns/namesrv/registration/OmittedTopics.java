@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.DropTopics;
 import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.controller.EntrySplitter;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
@@ -20,6 +21,7 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicTable;
@@ -206,13 +208,15 @@ public final class OmittedTopics {
                         submitter.limits().adminTimeout())
                 .thenAccept(outcome -> {
                     forget(broker);
-                    if (!first.isEmpty()) {
+                    // The other nodes try the same, and only the first removal is applied.
+                    if (outcome instanceof Outcome.Applied && !first.isEmpty()) {
                         LOG.info(
-                                "event=topics-dropped broker={} topics={} of={} outcome={}",
+                                "event=topics-dropped broker={} topics={} of={} outcome={} first=\"{}\"",
                                 broker,
                                 first.size(),
                                 omitted.size(),
-                                outcome);
+                                outcome,
+                                Printable.of(first.get(0).value()));
                     }
                 });
     }

@@ -14,7 +14,6 @@ import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.model.BrokerIdentity;
-import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
@@ -201,7 +200,7 @@ public final class RegistrationProcessor {
             Outcome outcome) {
         BrokerIdentity broker = pending.request().broker();
         if (outcome.isSuccess()) {
-            noteSuccess(pending.context(), report, difference.base().epoch().equals(Epoch.NONE));
+            noteSuccess(pending, report, difference);
         }
         if (outcome.isSuccess()) {
             tables.recordSkipped(views.view(), report);
@@ -224,16 +223,18 @@ public final class RegistrationProcessor {
                 .thenRun(() -> replies.answer(pending.context(), broker, outcome));
     }
 
-    private static void noteSuccess(RequestContext context, TopicTableReader.Report report, boolean first) {
+    private void noteSuccess(
+            PendingRegistration pending, TopicTableReader.Report report, RegistrationDifference difference) {
         BrokerIdentity broker = report.registration().broker();
         TopicTable table = report.registration().table();
-        DataVersion version = table.version();
-        MissedTopics missed = context.connection().missedTopics();
-        context.peer()
-                .execute(
-                        report.isWhole() && table.topics().size() == 1
-                                ? () -> missed.onSingleTopic(broker, version, first)
-                                : () -> missed.onTable(broker));
+        MissedTopics missed = pending.context().connection().missedTopics();
+        if (!report.isWhole() || table.topics().size() != 1) {
+            pending.context().peer().execute(() -> missed.onTable(broker));
+            return;
+        }
+        boolean first = difference.base().epoch().equals(Epoch.NONE)
+                || (pending.arrival().newConnection() && !views.view().hasOnly(broker.name(), table));
+        pending.context().peer().execute(() -> missed.onSingleTopic(broker, table, first));
     }
 
     private final class RegistrationWrite implements RegistrationSubmitter.Write {

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.request;
 
 import io.github.raftns.rpc.model.BrokerIdentity;
-import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.TopicTable;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,8 +17,8 @@ public final class MissedTopics {
     /** A broker container has a few dozen brokers. */
     private static final int BROKERS_MAX = 64;
 
-    /** Each broker has the version of its last update, if that is known. */
-    private final Map<BrokerSender, Optional<DataVersion>> brokers = new LinkedHashMap<>(2);
+    /** Each broker has its last update, if that is known. */
+    private final Map<BrokerSender, Optional<TopicTable>> brokers = new LinkedHashMap<>(2);
 
     /** Returns whether this broker must be asked for its table. */
     public boolean of(BrokerIdentity broker) {
@@ -37,20 +37,20 @@ public final class MissedTopics {
     }
 
     /**
-     * Records a successful registration of one topic. An update never repeats its version, so a repeat is a whole table.
+     * Records a successful registration of one topic. An update is never repeated, so a repeat is a whole table.
      *
-     * @param first whether the broker was not registered before
+     * @param first whether the broker may not have sent its table before it
      */
-    public void onSingleTopic(BrokerIdentity broker, DataVersion version, boolean first) {
-        if (!first && Optional.of(version).equals(brokers.get(BrokerSender.of(broker)))) {
+    public void onSingleTopic(BrokerIdentity broker, TopicTable table, boolean first) {
+        if (!first && Optional.of(table).equals(brokers.get(BrokerSender.of(broker)))) {
             onTable(broker);
         } else if (first || of(broker)) {
-            put(broker, Optional.of(version));
+            put(broker, Optional.of(table));
         }
     }
 
-    private void put(BrokerIdentity broker, Optional<DataVersion> version) {
-        brokers.put(BrokerSender.of(broker), version);
+    private void put(BrokerIdentity broker, Optional<TopicTable> update) {
+        brokers.put(BrokerSender.of(broker), update);
         if (brokers.size() > BROKERS_MAX) {
             brokers.remove(brokers.keySet().iterator().next());
         }

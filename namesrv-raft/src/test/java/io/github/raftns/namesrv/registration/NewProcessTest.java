@@ -243,6 +243,15 @@ class NewProcessTest {
     }
 
     @Test
+    void aNewProcessThatBeginsWithSingleTopicsIsAskedForItsTable() {
+        close(old);
+
+        registers(fresh, RESTARTED.with("kept"), RESTARTED.with("b"));
+
+        assertThat(isChanged(RESTARTED)).isTrue();
+    }
+
+    @Test
     void theyGoOnceOnlySoALaterTableThatOmitsATopicLeavesIt() {
         close(old);
         Brokers later = RESTARTED.versioned(1).with("b", "c1");
