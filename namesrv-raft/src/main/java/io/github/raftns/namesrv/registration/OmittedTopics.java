@@ -153,7 +153,11 @@ public final class OmittedTopics {
         } else {
             omitted = ofStock(view, master, registration);
         }
-        return omitted.filter(topics -> hasFormerTopics || !topics.isEmpty())
+        // Another node may have removed them during the round.
+        return omitted.map(topics -> topics.stream()
+                        .filter(topic -> view.topic(broker.name(), topic) != null)
+                        .toList())
+                .filter(topics -> hasFormerTopics || !topics.isEmpty())
                 .map(topics -> drop(view, broker, topics))
                 .orElseGet(() -> CompletableFuture.completedStage(null));
     }

@@ -101,17 +101,17 @@ public final class UnregisterBrokerHandler {
             RequestContext context, UnregisterBrokerRequest request, CompletionStage<Boolean> wasConnected) {
         return CompletableFuture.completedStage(request.broker())
                 .thenCompose(broker -> {
-                    // A successor's registration would be behind it in the queue, so the wait there does not count.
-                    long now = clock.nanoTime();
+                    // A native broker's successor has another epoch, so the wait in the queue need not count.
+                    long since = context.header().marked() ? clock.nanoTime() : context.receivedNanos();
                     Optional<Epoch> named = Optional.ofNullable(context.namedEpoch());
                     if (timestamp(context) != null) {
                         return submit(
                                 context,
                                 new UnregisterBroker(broker, named.orElse(Epoch.NONE), true, timestamp(context)),
-                                now);
+                                since);
                     }
                     return named.or(() -> context.connection().acknowledged(broker))
-                            .map(epoch -> remove(context, broker, epoch, now))
+                            .map(epoch -> remove(context, broker, epoch, since))
                             .orElseGet(() -> afterCatchingUp(context, broker, wasConnected));
                 })
                 .exceptionally(fault -> context.failure(new Outcome.Unknown("fault: " + fault)));

@@ -42,7 +42,7 @@ class IsolatedNodeIT {
     @Test
     void itClosesItsClientsOnceAnswersThoseThatComeBackAndSparesBrokers() throws Exception {
         int node = cluster.followers().get(0);
-        Broker broker = cluster.broker("spared").holds("Known");
+        Broker broker = cluster.broker("spared").holds("Known", "Other");
         for (int each : cluster.numbers()) {
             assertThat(broker.register(each).code()).isZero();
         }

@@ -10,6 +10,7 @@ import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.namesrv.command.DeleteTopic;
 import io.github.raftns.namesrv.command.DropTopics;
 import io.github.raftns.namesrv.command.PutTopic;
+import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
@@ -273,6 +274,20 @@ class DropByAbsenceTest {
 
         assertThat(has("kept")).isFalse();
         assertThat(has("gone")).isTrue();
+    }
+
+    @Test
+    void whatAnotherNodeHasRemovedMeanwhileCostsNoEntry() {
+        registers(OLD, NEW);
+        BrokerKey master = NEW.identity().key();
+        node.log.append(new DropTopics(
+                master, RegistrationDifference.base(node.log.window().view(), master), List.of(new TopicName("gone"))));
+        int entries = node.log.entries().size();
+
+        registers(NEW, NEW);
+
+        assertThat(has("gone")).isFalse();
+        assertThat(node.log.entries()).hasSize(entries);
     }
 
     @Test

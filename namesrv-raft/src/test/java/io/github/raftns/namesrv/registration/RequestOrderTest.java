@@ -72,11 +72,11 @@ class RequestOrderTest {
     }
 
     @Test
-    void anUnregisterBehindASlowRegistrationStillRemovesIt() {
+    void aNativeUnregisterBehindASlowRegistrationStillRemovesIt() {
         node.workers.release();
         node.log.hold();
-        node.register(MASTER.versioned(2));
-        RecordedCall unregister = node.ask(new UnregisterBrokerRequest(MASTER.identity()));
+        node.askMarked(TestNode.request(MASTER.versioned(2), 0));
+        RecordedCall unregister = node.askMarked(new UnregisterBrokerRequest(MASTER.identity()));
         node.time.advance(Duration.ofSeconds(3));
 
         node.log.release();
