@@ -76,16 +76,16 @@ final class RegistrationFloodE2E {
                     .isTrue();
             assertThat(node.process().current().output().lines())
                     .noneMatch(line -> line.contains("OutOfMemoryError"))
-                    .anyMatch(line -> line.contains("event=table-full"));
+                    .anyMatch(line -> line.contains("event=table-full"))
+                    .anyMatch(
+                            line -> line.contains("event=topic-skipped") && line.contains("at most 512 are accepted"));
             assertThat(honestAnswers).hasSizeGreaterThan(10).allMatch(answer -> answer.code() == 0);
             assertThat(hostileAnswers)
                     .filteredOn(answer -> !isClear(answer))
                     .as("answers that do not say clearly what became of a table")
                     .isEmpty();
-            assertThat(hostileAnswers)
-                    .hasSize(ATTACKERS * ROUNDS * 3)
-                    .anyMatch(answer -> answer.header().contains("refused, the table is full"))
-                    .anyMatch(answer -> answer.header().contains("at most 512 are accepted"));
+            assertThat(hostileAnswers).hasSize(ATTACKERS * ROUNDS * 3).anyMatch(answer -> answer.header()
+                    .contains("refused, the table is full"));
             ScrapedMetrics meters = node.meters();
             assertThat(meters.of("raftns_table_bytes"))
                     .isBetween(meters.of("raftns_table_limit_bytes") / 2, meters.of("raftns_table_limit_bytes"));
@@ -155,7 +155,7 @@ final class RegistrationFloodE2E {
     private static boolean isClear(RawResponse answer) {
         return switch (answer.code()) {
             case 0 -> true;
-            case 1 -> answer.header().contains("refused") || answer.header().contains("are accepted");
+            case 1 -> answer.header().contains("refused");
                 // a loaded machine may need longer for a table's parts than a sender is kept waiting
             case 2 -> answer.header().contains("busy") || answer.header().contains("outcome unknown");
             default -> false;
