@@ -14,6 +14,9 @@ public record NativeRequest(int code, EncodedBody body) implements Request {
     /** More than the names of any watch that is accepted take, and little enough to be read on an event loop. */
     private static final int WATCH_BYTES_MAX = 128 << 10;
 
+    /** Two of the longest names. */
+    private static final int NAMES_BYTES_MAX = 8 << 10;
+
     /** A few numbers. */
     private static final int BYTES_MAX = 1 << 10;
 
@@ -22,6 +25,7 @@ public record NativeRequest(int code, EncodedBody body) implements Request {
         return switch (code) {
             case RequestCode.LOOKUP_TOPICS -> LOOKUP_BYTES_MAX;
             case RequestCode.WATCH -> WATCH_BYTES_MAX;
+            case RequestCode.EXPLAIN_TOPIC, RequestCode.LIST_EVENTS, RequestCode.DRAIN_BROKER -> NAMES_BYTES_MAX;
             default -> BYTES_MAX;
         };
     }

@@ -1,0 +1,61 @@
+package io.github.raftns.rpc.codec;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+/**
+ * Writes the reply to a native request as JSON, so that {@code ns} and the HTTP port show it in one form. Fields have
+ * their protobuf names in camel case, and all of them are written. Unlike in protobuf's own JSON, numbers are numbers.
+ */
+public final class MessageJson {
+    private static final JsonFactory JSON = new JsonFactory();
+
+    private MessageJson() {}
+
+    /** Returns the message as one line. */
+    public static String text(Message message) {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator json = JSON.createGenerator(text)) {
+            write(json, message);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return text.toString();
+    }
+
+    /** @throws IllegalArgumentException when it has a field that is no number, boolean, text or message */
+    public static void write(JsonGenerator json, Message message) throws IOException {
+        json.writeStartObject();
+        for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+            json.writeFieldName(field.getJsonName());
+            writeValue(json, message.getField(field));
+        }
+        json.writeEndObject();
+    }
+
+    private static void writeValue(JsonGenerator json, Object value) throws IOException {
+        if (value instanceof List<?> list) {
+            json.writeStartArray();
+            for (Object element : list) {
+                writeValue(json, element);
+            }
+            json.writeEndArray();
+        } else if (value instanceof Message message) {
+            write(json, message);
+        } else if (value instanceof String text) {
+            json.writeString(text);
+        } else if (value instanceof Boolean flag) {
+            json.writeBoolean(flag);
+        } else if (value instanceof Integer || value instanceof Long) {
+            json.writeNumber(((Number) value).longValue());
+        } else {
+            throw new IllegalArgumentException("a " + value.getClass().getName() + " has no form in JSON");
+        }
+    }
+}
