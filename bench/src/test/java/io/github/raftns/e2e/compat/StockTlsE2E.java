@@ -4,20 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.bench.lab.node.RaftnsNode;
+import io.github.raftns.bench.lab.process.Command;
 import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.lab.process.PropertiesFile;
 import io.github.raftns.bench.lab.rocketmq.MqAdmin;
 import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.e2e.Group;
 import io.github.raftns.rpc.model.HostPort;
-import io.netty.handler.ssl.util.SelfSignedCertificate;
+import io.github.raftns.testkit.Pem;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
+import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -98,16 +99,18 @@ final class StockTlsE2E {
         return node;
     }
 
-    /** Puts a certificate of that name where the node looks; returns a copy for clients to trust. */
-    private Path makeCertificate(String name) throws IOException, GeneralSecurityException {
-        SelfSignedCertificate made = new SelfSignedCertificate(name, new SecureRandom(), "RSA", 2048);
-        try {
-            Files.copy(made.privateKey().toPath(), files.resolve("server.key"), StandardCopyOption.REPLACE_EXISTING);
-            Files.copy(made.certificate().toPath(), files.resolve("server.pem"), StandardCopyOption.REPLACE_EXISTING);
-            return Files.copy(made.certificate().toPath(), files.resolve(name + ".pem"));
-        } finally {
-            made.delete();
-        }
+    /** Puts an RSA certificate of that name where the node looks; returns a copy for clients to trust. */
+    private Path makeCertificate(String name) throws IOException, GeneralSecurityException, InterruptedException {
+        Path file = files.resolve(name + ".p12");
+        String password = "password";
+        List<String> keytool = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool"));
+        keytool.addAll(List.of("-genkeypair", "-keyalg", "RSA", "-alias", name, "-dname", "CN=" + name));
+        keytool.addAll(List.of("-keystore", file.toString(), "-storepass", password));
+        Command.run(keytool);
+        KeyStore store = KeyStore.getInstance(file.toFile(), password.toCharArray());
+        Pem.write(files.resolve("server.key"), (PrivateKey) store.getKey(name, password.toCharArray()));
+        Pem.write(files.resolve("server.pem"), store.getCertificate(name));
+        return Pem.write(files.resolve(name + ".pem"), store.getCertificate(name));
     }
 
     private static List<String> verifying(Path trusted) {

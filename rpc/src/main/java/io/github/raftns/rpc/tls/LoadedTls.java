@@ -6,10 +6,8 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import io.netty.handler.ssl.util.SelfSignedCertificate;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -25,8 +23,6 @@ import javax.net.ssl.SSLException;
  */
 record LoadedTls(SslContext context, SslContext client, X509Certificate certificate) {
     private static final String SELF_SIGNED_NAME = "raftns";
-    private static final String SELF_SIGNED_ALGORITHM = "EC";
-    private static final int SELF_SIGNED_KEY_BITS = 256;
 
     /** With the certificate that the files held. */
     static LoadedTls of(TlsSettings settings, TlsFiles files, TlsContents contents) throws TlsFault {
@@ -55,23 +51,12 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
         return proven(settings, builder, client, files.chain() + " and " + files.key());
     }
 
-    /** With a certificate for this one start, whose key is on no disk any more when this returns. */
+    /** With a certificate for this one start, whose key is never written to disk. */
     static LoadedTls selfSigned(TlsSettings settings) throws TlsFault {
-        SelfSignedCertificate certificate;
-        try {
-            certificate = new SelfSignedCertificate(
-                    SELF_SIGNED_NAME, new SecureRandom(), SELF_SIGNED_ALGORITHM, SELF_SIGNED_KEY_BITS);
-        } catch (CertificateException failed) {
-            throw new TlsFault(
-                    "no certificate for tests can be made (the JVM needs"
-                            + " --add-exports=java.base/sun.security.x509=ALL-UNNAMED): "
-                            + TlsFault.reason(failed),
-                    failed);
-        }
-        certificate.delete();
+        SelfSignedCertificate made = SelfSignedCertificate.make(SELF_SIGNED_NAME);
         return proven(
                 settings,
-                SslContextBuilder.forServer(certificate.key(), certificate.cert())
+                SslContextBuilder.forServer(made.key(), made.certificate())
                         .trustManager(InsecureTrustManagerFactory.INSTANCE),
                 SslContextBuilder.forClient(),
                 "the certificate for tests");

@@ -1,13 +1,11 @@
 package io.github.raftns.rpc.testing;
 
-import io.netty.handler.ssl.util.SelfSignedCertificate;
-import java.io.File;
+import io.github.raftns.rpc.tls.SelfSignedCertificate;
+import io.github.raftns.rpc.tls.TlsFault;
+import io.github.raftns.testkit.Pem;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 
 /** A self-signed certificate and its key, made for one test, as PEM files. */
 public final class PemFiles {
@@ -21,18 +19,14 @@ public final class PemFiles {
 
     /** @param name both the certificate's subject and the beginning of the files' names */
     public static PemFiles make(Path directory, String name) throws IOException, GeneralSecurityException {
-        SelfSignedCertificate made = new SelfSignedCertificate(name, new SecureRandom(), "EC", 256);
         try {
+            SelfSignedCertificate made = SelfSignedCertificate.make(name);
             return new PemFiles(
-                    copy(made.certificate(), directory.resolve(name + ".crt")),
-                    copy(made.privateKey(), directory.resolve(name + ".key")));
-        } finally {
-            made.delete();
+                    Pem.write(directory.resolve(name + ".crt"), made.certificate()),
+                    Pem.write(directory.resolve(name + ".key"), made.key()));
+        } catch (TlsFault unsupported) {
+            throw new GeneralSecurityException(unsupported);
         }
-    }
-
-    private static Path copy(File from, Path to) throws IOException {
-        return Files.copy(from.toPath(), to, StandardCopyOption.REPLACE_EXISTING);
     }
 
     public Path certificate() {
