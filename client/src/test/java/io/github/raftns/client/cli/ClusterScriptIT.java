@@ -110,7 +110,8 @@ class ClusterScriptIT {
         ClusterScript.Result started = start();
         assertThat(started.err()).isEmpty();
         assertThat(started.code()).isZero();
-        assertThat(started.out().lines()).hasSize(1 + NODES);
+        assertThat(started.out().lines().skip(1 + NODES))
+                .containsExactly("", "console: http://127.0.0.1:" + (port + 20_000) + "/", "files:   " + directory);
         assertThat(started.out()).contains("127.0.0.1:" + port, Long.toString(cluster.pid(1)), "LEADER");
         assertThat(directory.resolve("node-2").resolve("node.properties"))
                 .content()

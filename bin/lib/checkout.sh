@@ -1,0 +1,128 @@
+# Finds the jars of a checkout, and builds them when they are missing or older than their sources. Building needs a JDK,
+# Maven and flock. launch.sh sources either this file or release.sh, which defines raftns_version, ns_jars and node_jars
+# for an unpacked release.
+#
+# shellcheck shell=bash
+
+raftns_mvn() {
+  if [[ -n ${MAVEN_HOME:-} && -x $MAVEN_HOME/bin/mvn ]]; then
+    printf '%s' "$MAVEN_HOME/bin/mvn"
+  else
+    command -v mvn || die 'mvn is neither in MAVEN_HOME nor on PATH; Maven is needed to build what is missing'
+  fi
+}
+
+# Prints the first version in pom.xml, which is the project's own.
+raftns_version() {
+  local pom
+  pom=$(< "$RAFTNS_HOME/pom.xml")
+  [[ $pom =~ \<version\>([^\<]+) ]] || die "$RAFTNS_HOME/pom.xml names no version"
+  printf '%s' "${BASH_REMATCH[1]}"
+}
+
+# raftns_jar MODULE: prints the jar of client or namesrv-raft, and fails when there is none. The name is exact, because
+# jars of tests, shaded jars and jars of a former version lie beside it.
+raftns_jar() {
+  local jar
+  jar=$RAFTNS_HOME/$1/target/raftns-${1%-raft}-$(raftns_version).jar
+  [[ -f $jar ]] && printf '%s' "$jar"
+}
+
+# raftns_stale MODULE...: whether the jar of the first module is missing or older than a source of any of them.
+# The stamp is younger than the jars when a change (of a pom, say) left them as they were.
+raftns_stale() {
+  local newest module source
+  newest=$(raftns_jar "$1") || return 0
+  [[ -d $RAFTNS_HOME/$1/target/lib ]] || return 0
+  if [[ $RAFTNS_HOME/target/bin-build.stamp -nt $newest ]]; then
+    newest=$RAFTNS_HOME/target/bin-build.stamp
+  fi
+  if [[ $RAFTNS_HOME/pom.xml -nt $newest ]]; then
+    return 0
+  fi
+  for module in "$@"; do
+    for source in "$RAFTNS_HOME/$module/pom.xml" "$RAFTNS_HOME/$module"/src/main/**; do
+      if [[ $source -nt $newest ]]; then
+        return 0
+      fi
+    done
+  done
+  return 1
+}
+
+# set_aside MODULE: moves the built jars away before a build. Maven would overwrite files that running nodes have open,
+# and leave the jars of a former version beside the new ones.
+set_aside() {
+  local target=$RAFTNS_HOME/$1/target there
+  there=("$target"/raftns-*.jar)
+  if [[ -d $target/lib ]]; then
+    there+=("$target/lib")
+  fi
+  rm -rf "$target/former"
+  mkdir -p "$target/former"
+  if ((${#there[@]} > 0)); then
+    mv "${there[@]}" "$target/former"
+  fi
+}
+
+# bring_back MODULE: restores the jars after a failed build.
+bring_back() {
+  local target=$RAFTNS_HOME/$1/target there
+  there=("$target"/former/*)
+  if ((${#there[@]} > 0)); then
+    rm -rf "$target"/raftns-*.jar "${target:?}/lib"
+    mv "${there[@]}" "$target"
+  fi
+}
+
+# raftns_build MODULE...: builds once, however many calls find the same thing stale at the same time.
+raftns_build() {
+  local lock mvn module
+  if [[ ${RAFTNS_BUILD:-} == never ]]; then
+    raftns_jar "$1" > /dev/null || die "$1 is not built, and RAFTNS_BUILD=never forbids it; run 'mvn package' in $RAFTNS_HOME"
+    return 0
+  fi
+  if ! raftns_stale "$@"; then
+    return 0
+  fi
+  mvn=$(raftns_mvn)
+  mkdir -p "$RAFTNS_HOME/target"
+  exec {lock}> "$RAFTNS_HOME/target/bin-build.lock"
+  if ! flock --nonblock "$lock"; then
+    printf 'waiting for another build of raftns to end ...\n' >&2
+    flock "$lock"
+  fi
+  if raftns_stale "$@"; then
+    printf 'building raftns (the first time takes a few minutes, mostly downloads; log: %s) ...\n' \
+      "$RAFTNS_HOME/target/bin-build.log" >&2
+    : > "$RAFTNS_HOME/target/bin-build.stamp.new"
+    for module in client namesrv-raft; do
+      set_aside "$module"
+    done
+    if ! (cd "$RAFTNS_HOME" && exec "$mvn" -B -q -DskipTests -Dtests.uncompiled=true -Dcheckstyle.skip -Dspotless.check.skip \
+      -Dmdep.analyze.skip -pl client,namesrv-raft -am package) \
+      > "$RAFTNS_HOME/target/bin-build.log" 2>&1 {lock}>&-; then
+      for module in client namesrv-raft; do
+        bring_back "$module"
+      done
+      tail -n 30 "$RAFTNS_HOME/target/bin-build.log" >&2
+      die "the build failed; its full output is in $RAFTNS_HOME/target/bin-build.log"
+    fi
+    rm -rf "$RAFTNS_HOME"/{client,namesrv-raft}/target/former
+    mv "$RAFTNS_HOME/target/bin-build.stamp.new" "$RAFTNS_HOME/target/bin-build.stamp"
+  fi
+  exec {lock}>&-
+}
+
+# ns_jars: sets classpath to the jars of ns.
+ns_jars() {
+  raftns_build client rpc
+  classpath="$(raftns_jar client):$RAFTNS_HOME/client/target/lib/*"
+}
+
+# node_jars: sets classpath to the jars of a node.
+node_jars() {
+  raftns_build namesrv-raft rpc store
+  # shellcheck disable=SC2034 # the caller's variable
+  classpath="$(raftns_jar namesrv-raft):$RAFTNS_HOME/namesrv-raft/target/lib/*"
+}

@@ -1,0 +1,51 @@
+# Finds Java, checks its version and chooses the flags that the libraries need on it. Sourced by launch.sh.
+#
+# shellcheck shell=bash
+
+JAVA_VERSION_MIN=17
+
+# java_version JAVA: prints its version, such as 17.0.15 or 1.8.0_452. Reading the "release" file saves starting a JVM,
+# but a wrapper script has none.
+java_version() {
+  local release text
+  release=$(readlink -f "$1")
+  release=${release%/bin/java}/release
+  if [[ -r $release && $(< "$release") =~ JAVA_VERSION=\"([0-9][^\"]*)\" ]]; then
+    printf '%s' "${BASH_REMATCH[1]}"
+  elif text=$("$1" -version 2>&1) && [[ $text =~ version\ \"([0-9][^\"]*)\" ]]; then
+    printf '%s' "${BASH_REMATCH[1]}"
+  else
+    die "'$1 -version' names no version (${text%%$'\n'*}); set JAVA_HOME to Java $JAVA_VERSION_MIN or newer"
+  fi
+}
+
+# find_java: sets JAVA to the program, LIBRARY_FLAGS to the flags of every raftns JVM, and NODE_FLAGS to those of a node.
+find_java() {
+  local version
+  if [[ -n ${JAVA_HOME:-} && -x $JAVA_HOME/bin/java ]]; then
+    JAVA=$JAVA_HOME/bin/java
+  else
+    JAVA=$(command -v java) || die "java is neither in JAVA_HOME nor on PATH; install Java $JAVA_VERSION_MIN or newer"
+  fi
+  [[ $JAVA == /* ]] || JAVA=$PWD/$JAVA # bin/cluster starts nodes in their own directories
+  version=$(java_version "$JAVA") || exit
+  local feature=${version%%[!0-9]*}
+  if ((feature < JAVA_VERSION_MIN)); then
+    die "$JAVA is Java $version, but raftns needs Java $JAVA_VERSION_MIN or newer; install one and set JAVA_HOME to it"
+  fi
+  LIBRARY_FLAGS=(--enable-native-access=ALL-UNNAMED)
+  if ((feature >= 23)); then
+    LIBRARY_FLAGS+=(--sun-misc-unsafe-memory-access=allow)
+  fi
+  # shellcheck disable=SC2034 # for the caller
+  NODE_FLAGS=(
+    "${LIBRARY_FLAGS[@]}"
+    -Dcom.google.protobuf.use_unsafe_pre22_gencode=true
+    --add-opens=java.base/java.lang=ALL-UNNAMED
+  )
+}
+
+raftns_java() {
+  find_java
+  printf '%s' "$JAVA"
+}
