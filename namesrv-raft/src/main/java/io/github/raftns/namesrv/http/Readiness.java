@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.http;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.util.Objects;
 
 /**
@@ -16,8 +18,13 @@ public record Readiness(boolean ready, String why, String role, long term, Strin
         Objects.requireNonNull(leader, "leader");
     }
 
-    String toJson() {
-        return "{\"ready\":" + ready + ",\"why\":\"" + JsonText.escaped(why) + "\",\"role\":\"" + role + "\",\"term\":"
-                + term + ",\"leader\":\"" + leader + "\",\"appliedIndex\":" + appliedIndex + "}";
+    /** Writes the fields into an object that the caller has opened. */
+    public void writeFields(JsonGenerator json) throws IOException {
+        json.writeBooleanField("ready", ready);
+        json.writeStringField("why", why);
+        json.writeStringField("role", role);
+        json.writeNumberField("term", term);
+        json.writeStringField("leader", leader);
+        json.writeNumberField("appliedIndex", appliedIndex);
     }
 }

@@ -4,7 +4,10 @@ import io.github.raftns.namesrv.admin.AdminGateway;
 import io.github.raftns.namesrv.admin.AdminToken;
 import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.http.HttpEndpoint;
+import io.github.raftns.namesrv.http.HttpLimits;
+import io.github.raftns.namesrv.http.NodeRoutes;
 import io.github.raftns.namesrv.http.Readiness;
+import io.github.raftns.namesrv.http.Route;
 import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.lifecycle.AdminReplies;
 import io.github.raftns.namesrv.lifecycle.CannotRun;
@@ -183,23 +186,9 @@ public final class NameServerNode implements AutoCloseable {
         if (config.httpPort() == 0) {
             return;
         }
-        String listed = config.members().stream()
-                .map(member -> member.remoting().toString())
-                .collect(Collectors.joining(";"));
         try {
             HttpEndpoint http = HttpEndpoint.start(
-                    new InetSocketAddress(config.bindAddress(), config.httpPort()),
-                    () -> replica()
-                            .map(running -> running.parts().watchdog.health())
-                            .orElse(Health.LIVE),
-                    this::readiness,
-                    () -> replica()
-                            .map(running -> running.parts().registry.text())
-                            .orElseGet(NodeGauges::withoutReplica),
-                    () -> replica()
-                            .map(running -> running.parts().addresses.text())
-                            .orElse(listed),
-                    context.admin());
+                    new InetSocketAddress(config.bindAddress(), config.httpPort()), nodeRoutes(), HttpLimits.DEFAULT);
             toClose.push(http::close);
         } catch (IOException taken) {
             throw new StartRefused(
@@ -207,6 +196,20 @@ public final class NameServerNode implements AutoCloseable {
                             + taken.getMessage(),
                     taken);
         }
+    }
+
+    private List<Route> nodeRoutes() {
+        String listed = config.members().stream()
+                .map(member -> member.remoting().toString())
+                .collect(Collectors.joining(";"));
+        return NodeRoutes.of(
+                () -> replica()
+                        .map(running -> running.parts().watchdog.health())
+                        .orElse(Health.LIVE),
+                this::readiness,
+                () -> replica().map(running -> running.parts().registry.text()).orElseGet(NodeGauges::withoutReplica),
+                () -> replica().map(running -> running.parts().addresses.text()).orElse(listed),
+                context.admin());
     }
 
     private CompletionStage<AdminReply> administer(AdminRequest request) {

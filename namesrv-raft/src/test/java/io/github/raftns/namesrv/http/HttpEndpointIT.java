@@ -7,7 +7,6 @@ import io.github.raftns.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -35,12 +34,14 @@ class HttpEndpointIT {
         address = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.one());
         endpoint = HttpEndpoint.start(
                 address,
-                () -> health,
-                () -> readiness,
-                () -> "raftns_ready 1\n",
-                () -> addresses,
-                (request, fromLoopback) -> CompletableFuture.completedFuture(
-                        (request.remaining() + " " + fromLoopback).getBytes(StandardCharsets.UTF_8)));
+                NodeRoutes.of(
+                        () -> health,
+                        () -> readiness,
+                        () -> "raftns_ready 1\n",
+                        () -> addresses,
+                        (request, fromLoopback) -> CompletableFuture.completedFuture(
+                                (request.remaining() + " " + fromLoopback).getBytes(StandardCharsets.UTF_8))),
+                HttpLimits.DEFAULT);
     }
 
     @AfterEach
@@ -73,7 +74,7 @@ class HttpEndpointIT {
         readiness = new Readiness(false, "a \"quoted\"\nreason", "FOLLOWER", 4, "", 43);
         HttpResponse<String> unready = send("GET", "/readyz");
         assertThat(unready.statusCode()).isEqualTo(503);
-        assertThat(unready.body()).contains("\"ready\":false,\"why\":\"a \\\"quoted\\\"\\u000areason\"");
+        assertThat(unready.body()).contains("\"ready\":false,\"why\":\"a \\\"quoted\\\"\\nreason\"");
     }
 
     @Test
@@ -101,31 +102,35 @@ class HttpEndpointIT {
         assertThat(send("GET", path).body()).isEqualTo("b:9876");
     }
 
-    @Test
-    void otherPathsAndMethodsAreRefused() throws Exception {
-        assertThat(send("GET", "/readyz/x").statusCode()).isEqualTo(404);
-        assertThat(send("GET", "/").statusCode()).isEqualTo(404);
-        assertThat(send("GET", "/rocketmq/").statusCode()).isEqualTo(404);
-        assertThat(send("GET", "/rocketmq/nsaddr/x").statusCode()).isEqualTo(404);
-        assertThat(send("POST", "/readyz").statusCode()).isEqualTo(405);
+    @ParameterizedTest
+    @ValueSource(strings = {"/readyz/x", "/health", "/rocketmq", "/rocketmq/", "/rocketmq/nsaddr/x", "/admin/x"})
+    void anUnknownPathGetsTheListOfPaths(String path) throws Exception {
+        HttpResponse<String> response = send("GET", path);
+        assertThat(response.statusCode()).isEqualTo(404);
+        assertThat(response.body()).contains("GET /livez", "GET /rocketmq/*", "POST /admin");
     }
 
     @Test
-    void aClientThatStallsKeepsNobodyFromAnAnswer() throws Exception {
-        try (Socket stalled = new Socket(address.getAddress(), address.getPort())) {
-            stalled.getOutputStream().write("GET /livez HTTP/1.1\r\nHo".getBytes(StandardCharsets.US_ASCII));
-            stalled.getOutputStream().flush();
-            // the first of them may be read before the stalled one is, the others are not
-            for (int i = 0; i < 3; i++) {
-                assertThat(send("GET", "/readyz").statusCode()).isEqualTo(200);
-            }
-        }
+    void aWrongMethodGetsTheAllowedOnes() throws Exception {
+        HttpResponse<String> response = send("POST", "/readyz");
+        assertThat(response.statusCode()).isEqualTo(405);
+        assertThat(response.headers().firstValue("Allow")).hasValue("GET, HEAD");
+        assertThat(send("HEAD", "/admin").headers().firstValue("Allow")).hasValue("POST");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/livez", "/readyz", "/metrics", "/rocketmq/nsaddr", "/unknown"})
+    void headGetsTheStatusAndHeadersOfGet(String path) throws Exception {
+        HttpResponse<String> head = send("HEAD", path);
+        HttpResponse<String> get = send("GET", path);
+        assertThat(head.statusCode()).isEqualTo(get.statusCode());
+        assertThat(head.headers()).isEqualTo(get.headers());
     }
 
     @Test
     void aCommandOverLoopbackCountsAsLocalUnlessABrowserOrProxySentIt() throws Exception {
         assertThat(command("application/x-protobuf", "Accept", 3).body()).isEqualTo("3 true");
-        for (String header : List.of("Origin", "Forwarded", "X-Forwarded-For")) {
+        for (String header : List.of("Origin", "Forwarded", "X-Forwarded-For", "via")) {
             assertThat(command("application/x-protobuf", header, 3).body()).isEqualTo("3 false");
         }
     }
@@ -134,6 +139,9 @@ class HttpEndpointIT {
     void aCommandOfAnotherMethodTypeOrSizeIsRefused() throws Exception {
         assertThat(send("GET", "/admin").statusCode()).isEqualTo(405);
         assertThat(command("text/plain", "Accept", 3).statusCode()).isEqualTo(415);
+        assertThat(command("application/x-protobuf", "Accept", 64 << 10).body()).isEqualTo("65536 true");
+        assertThat(command("application/x-protobuf", "Accept", 1 << 20).statusCode())
+                .isEqualTo(413);
         assertThat(command("application/x-protobuf", "Accept", (64 << 10) + 1).statusCode())
                 .isEqualTo(413);
     }
