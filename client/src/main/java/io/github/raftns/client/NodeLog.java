@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Logs changes of node health: at WARN if a node is marked down, otherwise at INFO. Each node and level gets one line
@@ -19,7 +18,7 @@ final class NodeLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(NameServerClient.class);
 
-    private record Kind(HostPort node, Level level) {}
+    private record Kind(HostPort node, boolean markedDown) {}
 
     /** @param suppressed changes since then */
     private record Line(long atNanos, int suppressed) {}
@@ -32,7 +31,7 @@ final class NodeLog {
     }
 
     void healthChanged(HostPort node, Standing before, Standing now, String reason) {
-        Kind kind = new Kind(node, now == Standing.LEFT ? Level.WARN : Level.INFO);
+        Kind kind = new Kind(node, now == Standing.LEFT);
         long nanos = clock.nanoTime();
         int[] suppressed = {0};
         Line line = last.compute(kind, (same, previous) -> {
@@ -42,13 +41,15 @@ final class NodeLog {
             suppressed[0] = previous == null ? 0 : previous.suppressed();
             return new Line(nanos, 0);
         });
-        LOG.atLevel(line.suppressed() == 0 ? kind.level() : Level.DEBUG)
-                .log(
-                        "event=node-judged node={} before={} now={} untold-before={}: {}",
-                        node,
-                        before,
-                        now,
-                        suppressed[0],
-                        reason);
+        // Applications bring SLF4J 1.7 too, which cannot take the level as an argument.
+        String format = "event=node-judged node={} before={} now={} untold-before={}: {}";
+        Object[] values = {node, before, now, suppressed[0], reason};
+        if (line.suppressed() > 0) {
+            LOG.debug(format, values);
+        } else if (kind.markedDown()) {
+            LOG.warn(format, values);
+        } else {
+            LOG.info(format, values);
+        }
     }
 }
