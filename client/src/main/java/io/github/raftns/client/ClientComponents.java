@@ -40,6 +40,7 @@ final class ClientComponents {
     private static final Duration SESSION_CLOSE_TIMEOUT = Duration.ofMillis(500);
 
     private final ClientOptions options;
+    private final ApplicationExecutors executors;
     private final Observers observers;
     private final EventLoops loops = EventLoops.start("raftns-client", 1);
     private final SystemTime time;
@@ -58,7 +59,8 @@ final class ClientComponents {
         this.options = options;
         this.time = time;
         rpc = new RpcClient(loops, time, ClientLimits.defaults());
-        observers = new Observers(options.listeners(), time, this::startAnew);
+        executors = new ApplicationExecutors(options.callbacks());
+        observers = new Observers(options.listeners(), executors.listeners(), time, this::startAnew);
         source = source();
         cluster = new Cluster(
                 Dialer.over(rpc),
@@ -70,8 +72,8 @@ final class ClientComponents {
         calls = new Calls(cluster, time, time, options.callsMax());
         changes = new SessionCaller(calls, time, time);
         routes = new Routes(calls, time, options.cacheBytesMax());
-        watches =
-                new RouteWatches(new RouteWatches.Ports(cluster.connections(), routes::lookUp, time, cluster.awake()));
+        watches = new RouteWatches(new RouteWatches.Ports(
+                cluster.connections(), routes::lookUp, time, cluster.awake(), executors.listeners()));
     }
 
     static ClientComponents started(ClientOptions options) {
@@ -89,7 +91,7 @@ final class ClientComponents {
 
     private AddressSource source() {
         return options.source() != null
-                ? options.source()
+                ? new CustomAddressSource(options.source(), executors.listeners())
                 : AddressText.source(options.addresses(), rpc.resolver(), new WebText(loops, time, rpc.resolver()));
     }
 
@@ -106,7 +108,7 @@ final class ClientComponents {
                 new AsyncNameServer.Backends(calls, changes, routes),
                 Freshness.seen(),
                 options.timeout(),
-                options.callbacks());
+                executors.callbacks());
     }
 
     BrokerRegistration register(
@@ -119,7 +121,8 @@ final class ClientComponents {
                     key + " is registered by this client already: update or close that registration");
         }
         BrokerRegistration registration = BrokerRegistration.begin(
-                new BrokerRegistration.Ports(calls.unlimited(), time, time, time, options.callbacks()),
+                new BrokerRegistration.Ports(
+                        calls.unlimited(), time, time, time, executors.statusListeners(), executors.callbacks()),
                 broker,
                 topics,
                 listener);
@@ -175,10 +178,14 @@ final class ClientComponents {
         }
     }
 
-    /** The timer first: what it begins would find no threads to run on. */
+    /**
+     * The timer first: what it begins would find no threads to run on. The application's executors last, since they
+     * report the calls that fail here.
+     */
     private void closeThreads() {
         time.close();
         rpc.close();
         loops.close();
+        executors.close();
     }
 }

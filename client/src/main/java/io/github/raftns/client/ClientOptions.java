@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
 
 /**
  * Holds the immutable settings of a client, as in {@code
@@ -21,9 +20,10 @@ import java.util.concurrent.ForkJoinPool;
  * @param ageMax a node without leader contact for longer is asked only when no other is better
  * @param callsMax calls that may be unanswered at once; one more fails
  * @param cacheBytesMax heap that known routes may take, about
- * @param callbacks runs what depends on the futures of {@link NameServer#async}; with {@code Runnable::run} it runs on
- *     the threads that serve the connections, which is the quickest and must never block. The same holds for a pool
- *     with a caller-runs policy
+ * @param callbacks runs what depends on the client's futures, and the listeners of broker registrations. By default the
+ *     client has threads of its own for them, on which they may block. With {@code Runnable::run} they run on the
+ *     threads that serve the connections, which is the quickest and must never block. The same holds for a pool with a
+ *     caller-runs policy
  * @param listeners receive changes of leader and node health
  */
 public record ClientOptions(
@@ -65,13 +65,13 @@ public record ClientOptions(
     /** The defaults: 3 s a call. */
     public static ClientOptions of(String addresses) {
         return new ClientOptions(
-                addresses, null, TIMEOUT, AGE_MAX, CALLS_MAX, CACHE_BYTES_MAX, ForkJoinPool.commonPool(), List.of());
+                addresses, null, TIMEOUT, AGE_MAX, CALLS_MAX, CACHE_BYTES_MAX, ApplicationExecutors.DEFAULT, List.of());
     }
 
     /** Returns the defaults with a custom address source, which the client closes. */
     public static ClientOptions of(AddressSource source) {
         return new ClientOptions(
-                "", source, TIMEOUT, AGE_MAX, CALLS_MAX, CACHE_BYTES_MAX, ForkJoinPool.commonPool(), List.of());
+                "", source, TIMEOUT, AGE_MAX, CALLS_MAX, CACHE_BYTES_MAX, ApplicationExecutors.DEFAULT, List.of());
     }
 
     public ClientOptions withTimeout(Duration other) {

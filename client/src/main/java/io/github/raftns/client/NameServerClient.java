@@ -30,8 +30,8 @@ import java.util.function.Consumer;
  * }
  * }</pre>
  *
- * <p>The client owns its connections, one event loop thread, one timer thread, and a few threads that resolve host
- * names.
+ * <p>The client owns its connections, one event loop thread, one timer thread, a few threads that resolve host names,
+ * and the threads on which listeners and callbacks run. Those may block, and do not share the common pool.
  */
 public final class NameServerClient extends NameServer implements AutoCloseable {
     private final ClientComponents components;
@@ -61,7 +61,7 @@ public final class NameServerClient extends NameServer implements AutoCloseable 
      * Registers a broker and keeps it registered until the registration or this client is closed; returns at once.
      *
      * @param topics all that the broker holds
-     * @param listener receives each change of the registration's status, on the executor of the client's callbacks
+     * @param listener receives each change of the registration's status; see {@link ClientOptions#callbacks}
      * @throws IllegalStateException when this client has registered that broker already
      * @throws NameServerException when the client was closed, as with all that is begun here
      */
@@ -141,7 +141,9 @@ public final class NameServerClient extends NameServer implements AutoCloseable 
 
     /**
      * Unregisters all brokers of this client in parallel, waiting up to {@link BrokerRegistration#GOODBYE_MAX}. Then it
-     * fails the calls in flight, which takes up to a second. It must not be called on a thread of the client.
+     * fails the calls in flight, which takes up to a second. Listeners and callbacks on the client's threads get up to
+     * another second to finish, and are then interrupted. They may call this method themselves, unless their executor
+     * is {@code Runnable::run}.
      */
     @Override
     public void close() {

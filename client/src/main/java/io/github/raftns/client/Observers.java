@@ -7,24 +7,27 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs and counts the cluster's events, and passes them to the application's listeners. Any thread. */
+/** Logs and counts the cluster's events, and queues them for the application's listeners. Any thread. */
 final class Observers implements ClusterListener {
     private static final Logger LOG = LoggerFactory.getLogger(NameServerClient.class);
 
-    private final List<ClusterListener> others;
+    private final List<ClusterEventQueue> listeners;
     private final Runnable startAnew;
     private final NodeLog nodes;
     private final LongAdder nodesLeft = new LongAdder();
     private final LongAdder leaderChanges = new LongAdder();
 
     /** @param startAnew forgets what is known of a cluster that was replaced; returns at once */
-    Observers(List<ClusterListener> others, MonotonicClock clock, Runnable startAnew) {
-        this.others = others;
+    Observers(List<ClusterListener> listeners, Executor executor, MonotonicClock clock, Runnable startAnew) {
+        this.listeners = listeners.stream()
+                .map(listener -> new ClusterEventQueue(listener, executor))
+                .toList();
         this.nodes = new NodeLog(clock);
         this.startAnew = startAnew;
     }
@@ -63,15 +66,8 @@ final class Observers implements ClusterListener {
         notifyListeners(other -> other.clusterReplaced(formerId, id));
     }
 
-    @SuppressWarnings("IllegalCatch") // a listener is its author's code: it must cost nobody else anything
     private void notifyListeners(Consumer<ClusterListener> event) {
-        for (ClusterListener other : others) {
-            try {
-                event.accept(other);
-            } catch (Throwable fault) {
-                safely(() -> LOG.error("event=listener-failed listener={}", other, fault));
-            }
-        }
+        listeners.forEach(listener -> listener.add(event));
     }
 
     /** Whoever reports comes from the middle of a call, which must go on although nothing can be logged. */

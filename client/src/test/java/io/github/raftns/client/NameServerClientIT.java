@@ -205,7 +205,7 @@ class NameServerClientIT {
             await().until(() -> client.lookup("T").value().isEmpty());
             client.putKv("n", "k", "after");
 
-            assertThat(replaced).isCompletedWithValue("cluster-a > cluster-a");
+            assertThat(replaced).succeedsWithin(Waits.LIMIT).isEqualTo("cluster-a > cluster-a");
             assertThat(client.cluster().historyId()).isEqualTo("restored");
             assertThat(nodes.stream().flatMap(each -> each.node.requests.stream()))
                     .anyMatch(request -> request.code() == RequestCode.OPEN_SESSION);

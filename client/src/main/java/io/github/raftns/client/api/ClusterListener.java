@@ -4,8 +4,9 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Term;
 
 /**
- * Receives changes of leader, node health and cluster identity, for logs, alerts and tests. It is called on the
- * client's own threads and must not block. An exception that it throws is logged and otherwise ignored.
+ * Receives changes of leader, node health and cluster identity, for logs, alerts and tests. It gets one event at a time,
+ * in order, on a thread that nothing else needs, so it may block. An exception that it throws is logged and otherwise
+ * ignored.
  */
 public interface ClusterListener {
     /** A leader is known in a term newer than all before. */

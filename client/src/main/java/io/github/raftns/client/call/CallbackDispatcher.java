@@ -2,16 +2,14 @@ package io.github.raftns.client.call;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
 
 /**
- * Delivers results on the application's executor, so that application code never blocks a thread of the client. Any
- * thread.
+ * Delivers results on an executor, so that application code never blocks the event loop or the timer. Any thread.
  */
 public final class CallbackDispatcher {
     private CallbackDispatcher() {}
 
-    /** The same result, completed on the executor, or on the common pool if the executor rejects the task. */
+    /** Returns the same result, completed on the executor, which must not reject the task. */
     @SuppressWarnings("FutureReturnValueIgnored") // its outcome goes to the user's
     public static <T> CompletableFuture<T> on(Executor executor, CompletableFuture<T> result) {
         CompletableFuture<T> theirs = new CompletableFuture<>();
@@ -23,20 +21,9 @@ public final class CallbackDispatcher {
                     theirs.completeExceptionally(fault);
                 }
             };
-            run(executor, end);
+            executor.execute(end);
         });
         return theirs;
-    }
-
-    /** On the executor, or on the common pool if the executor rejects the task. */
-    @SuppressWarnings("IllegalCatch") // the executor is the user's, and its faults too
-    public static void run(Executor executor, Runnable task) {
-        try {
-            executor.execute(task);
-        } catch (Throwable refused) {
-            // never here: what depends on it may wait for another answer, which only this thread could read
-            ForkJoinPool.commonPool().execute(task);
-        }
     }
 
     /** Cancelling the one cancels the other. */

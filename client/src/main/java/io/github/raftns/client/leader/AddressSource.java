@@ -16,7 +16,8 @@ import java.util.concurrent.CompletableFuture;
 @FunctionalInterface
 public interface AddressSource extends AutoCloseable {
     /**
-     * Starts a lookup; returns at once and never blocks.
+     * Starts a lookup, and should return at once. While a call blocks, polls fail at their deadline and no further call
+     * is made.
      *
      * @return one entry an address, in any order. A host may be a name; all its addresses are then tried when it is
      *     connected to. Any failure means: not known now

@@ -48,9 +48,16 @@ public final class BrokerRegistration implements AutoCloseable {
     /**
      * Holds the dependencies of a registration.
      *
-     * @param listeners where the listener is called; may be slow, full or closed
+     * @param listeners calls the listener; may be slow, but must not reject a task
+     * @param callbacks completes futures and runs the tasks of {@link BrokerRegistration#onEnd}, on the same terms
      */
-    public record Ports(Caller caller, Timers timers, MonotonicClock clock, WallClock wallClock, Executor listeners) {}
+    public record Ports(
+            Caller caller,
+            Timers timers,
+            MonotonicClock clock,
+            WallClock wallClock,
+            Executor listeners,
+            Executor callbacks) {}
 
     /** One request, known by its identity. */
     private static final class PendingRequest {
@@ -157,7 +164,7 @@ public final class BrokerRegistration implements AutoCloseable {
             acknowledged = allAcknowledged;
         }
         safely(this::act);
-        return CallbackDispatcher.on(ports.listeners(), acknowledged);
+        return CallbackDispatcher.on(ports.callbacks(), acknowledged);
     }
 
     /**
@@ -169,7 +176,7 @@ public final class BrokerRegistration implements AutoCloseable {
      */
     public CompletableFuture<Farewell> leave(Duration within) {
         startUnregistering(within);
-        return CallbackDispatcher.on(ports.listeners(), unregistered);
+        return CallbackDispatcher.on(ports.callbacks(), unregistered);
     }
 
     private void startUnregistering(Duration within) {
@@ -209,9 +216,10 @@ public final class BrokerRegistration implements AutoCloseable {
         safely(this::act);
     }
 
-    /** Runs the task once the registration has ended, at once if it has already. */
+    /** Runs the task like the callback of a future once the registration has ended, and at once if it has already. */
     public void onEnd(Runnable task) {
-        unregistered.thenRun(task);
+        Executor executor = unregistered.isDone() ? Runnable::run : ports.callbacks();
+        unregistered.thenRun(() -> executor.execute(task));
     }
 
     /** Unregisters the broker and waits up to {@link #GOODBYE_MAX}. It logs a warning if no node has confirmed that. */

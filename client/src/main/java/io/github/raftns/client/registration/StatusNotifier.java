@@ -1,6 +1,5 @@
 package io.github.raftns.client.registration;
 
-import io.github.raftns.client.call.CallbackDispatcher;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -26,23 +25,23 @@ final class StatusNotifier<T> {
         this.threads = threads;
     }
 
-    /** Schedules a delivery. It happens even if the executor rejects it, since the next change may be weeks away. */
+    /** Schedules a delivery. Each is a task of its own, so that deliveries end when the executor is closed. */
     void signal() {
         if (pending.getAndIncrement() == 0) {
-            CallbackDispatcher.run(threads, this::run);
+            threads.execute(this::run);
         }
     }
 
     @SuppressWarnings("IllegalCatch") // the listener is the user's
     private void run() {
-        int seen;
-        do {
-            seen = pending.get();
-            try {
-                listener.accept(newest.get());
-            } catch (Throwable fault) {
-                LOG.warn("a listener failed", fault);
-            }
-        } while (!pending.compareAndSet(seen, 0));
+        int seen = pending.get();
+        try {
+            listener.accept(newest.get());
+        } catch (Throwable fault) {
+            LOG.warn("a listener failed", fault);
+        }
+        if (pending.addAndGet(-seen) > 0) {
+            threads.execute(this::run);
+        }
     }
 }

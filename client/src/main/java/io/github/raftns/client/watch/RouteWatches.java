@@ -4,53 +4,41 @@ import io.github.raftns.client.api.RouteListener;
 import io.github.raftns.client.api.RouteWatch;
 import io.github.raftns.client.cluster.Connections;
 import io.github.raftns.rpc.model.TopicName;
-import io.github.raftns.rpc.time.DaemonThreads;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /** Manages all watches of one client over one connection. Any thread. */
 public final class RouteWatches implements AutoCloseable {
-    /** The most listeners that may run at once. Others wait, and get their changes merged into a later update. */
-    private static final int THREADS_MAX = 256;
-
-    private static final long THREAD_IDLE_SECONDS = 10;
-
     private final Ports ports;
     private final WatchStream stream;
-    private final ThreadPoolExecutor threads;
     private final Timers.Timer timeoutCheck;
     private final Set<Subscription> subscriptions = new LinkedHashSet<>(); // guarded by itself
 
-    /** Holds the dependencies, which their owner closes. */
-    public record Ports(Connections connections, RouteLookup routes, Timers timers, MonotonicClock clock) {}
+    /**
+     * Holds the dependencies, which their owner closes.
+     *
+     * @param listeners calls the listeners that come without an executor
+     */
+    public record Ports(
+            Connections connections, RouteLookup routes, Timers timers, MonotonicClock clock, Executor listeners) {}
 
     public RouteWatches(Ports ports) {
         this.ports = ports;
         this.stream = new WatchStream(ports.connections(), ports.timers(), ports.clock(), new FanOut());
-        this.threads = new ThreadPoolExecutor(
-                0,
-                THREADS_MAX,
-                THREAD_IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new SynchronousQueue<>(),
-                DaemonThreads.numbered("raftns-client-watch"));
         this.timeoutCheck = ports.timers().every(WatchStream.CHECK_INTERVAL, stream::checkTimeout);
     }
 
     /**
-     * Begins a watch; returns at once. Its listener has a thread while it runs, and shares it with nobody.
+     * Begins a watch; returns at once.
      *
      * @param topics null for all
      */
     public RouteWatch watch(Set<TopicName> topics, RouteListener listener) {
-        return watch(topics, listener, threads);
+        return watch(topics, listener, ports.listeners());
     }
 
     /** The same with another place for the listener to run. */
@@ -108,11 +96,10 @@ public final class RouteWatches implements AutoCloseable {
         }
     }
 
-    /** Ends every watch; listeners that run are interrupted. Returns at once. */
+    /** Ends every watch, and returns at once. */
     @Override
     public void close() {
         all().forEach(Subscription::close);
         timeoutCheck.cancel();
-        threads.shutdownNow();
     }
 }

@@ -55,7 +55,7 @@ class BrokerRegistrationTest {
 
     private BrokerRegistration begin(ReportedTopic... topics) {
         BrokerRegistration.Ports ports = new BrokerRegistration.Ports(
-                cluster, time, () -> clock.nanoTime(), time, task -> listeners.execute(task));
+                cluster, time, () -> clock.nanoTime(), time, task -> listeners.execute(task), Runnable::run);
         return BrokerRegistration.begin(ports, PROFILE, List.of(topics), status -> listener.accept(status));
     }
 

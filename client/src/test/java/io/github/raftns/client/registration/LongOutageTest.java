@@ -34,7 +34,8 @@ class LongOutageTest {
                 : CompletableFuture.completedFuture(addresses);
         scene.start(names);
         return BrokerRegistration.begin(
-                new BrokerRegistration.Ports(scene.calls, scene.time, scene.time, scene.time, Runnable::run),
+                new BrokerRegistration.Ports(
+                        scene.calls, scene.time, scene.time, scene.time, Runnable::run, Runnable::run),
                 BrokerProfile.of(new BrokerIdentity(
                         new ClusterName("C"),
                         new BrokerName("b"),

@@ -1,26 +1,45 @@
 package io.github.raftns.client.registration;
 
-import static io.github.raftns.client.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.RejectedExecutionException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class StatusNotifierTest {
-    /** Nothing else may happen for weeks, and an alarm would stay on. */
+    private final AtomicInteger status = new AtomicInteger();
+    private final Queue<Runnable> tasks = new ArrayDeque<>();
+    private final List<Integer> heard = new ArrayList<>();
+    private final StatusNotifier<Integer> notifier = new StatusNotifier<>(status::get, this::hear, tasks::add);
+
     @Test
-    void theLastOneIsToldThoughTheListenersThreadsTakeNothing() {
-        AtomicInteger state = new AtomicInteger();
-        AtomicReference<Integer> told = new AtomicReference<>();
-        StatusNotifier<Integer> notifier = new StatusNotifier<>(state::get, told::set, task -> {
-            throw new RejectedExecutionException("full");
-        });
-        for (int next = 1; next <= 3; next++) {
-            state.set(next);
-            notifier.signal();
-            int now = next;
-            await().until(() -> told.get() != null && told.get() == now);
+    void changesDuringADeliveryAreMergedIntoOneMore() {
+        change();
+
+        tasks.remove().run();
+        assertThat(heard).containsExactly(1);
+        tasks.remove().run();
+        assertThat(heard).containsExactly(1, 3);
+        assertThat(tasks).isEmpty();
+
+        change();
+        tasks.remove().run();
+        assertThat(heard).containsExactly(1, 3, 4);
+    }
+
+    private void hear(int now) {
+        heard.add(now);
+        if (now == 1) {
+            change();
+            change();
         }
+    }
+
+    private void change() {
+        status.incrementAndGet();
+        notifier.signal();
     }
 }

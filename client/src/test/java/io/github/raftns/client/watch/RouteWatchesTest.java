@@ -6,7 +6,6 @@ import io.github.raftns.client.api.RouteListener;
 import io.github.raftns.client.api.RouteUpdate;
 import io.github.raftns.client.api.RouteWatch;
 import io.github.raftns.client.testing.ManualTime;
-import io.github.raftns.client.testing.Waits;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.TopicName;
 import java.time.Duration;
@@ -18,10 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +28,8 @@ class RouteWatchesTest {
 
     private final ManualTime time = new ManualTime();
     private final WatchedCluster cluster = new WatchedCluster();
-    private final RouteWatches watches = new RouteWatches(new RouteWatches.Ports(cluster, cluster, time, time));
+    private final RouteWatches watches =
+            new RouteWatches(new RouteWatches.Ports(cluster, cluster, time, time, Runnable::run));
 
     @AfterEach
     void close() {
@@ -380,24 +378,6 @@ class RouteWatchesTest {
         assertThat(cluster.pin().watch().getTopicsCount()).isZero();
         assertThat(diary.updates).hasSize(2);
         assertThat(diary.tags).containsOnlyKeys("T7");
-    }
-
-    @Test
-    void listenersHaveThreadsOfTheirOwnWhileTheyRun() throws InterruptedException {
-        CountDownLatch release = new CountDownLatch(1);
-        CountDownLatch heard = new CountDownLatch(2);
-        watches.watch(topics("T"), update -> {
-            try {
-                release.await();
-            } catch (InterruptedException interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        });
-        watches.watch(topics("T"), update -> heard.countDown());
-        watches.watch(topics("T"), update -> heard.countDown());
-
-        assertThat(heard.await(Waits.LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
-        release.countDown();
     }
 
     private static Set<TopicName> topics(String... names) {

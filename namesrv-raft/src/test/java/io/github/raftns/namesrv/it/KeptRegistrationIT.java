@@ -144,7 +144,7 @@ class KeptRegistrationIT {
                 BrokerId.MASTER,
                 new BrokerAddress("127.0.0.1:1"));
         return BrokerRegistration.begin(
-                new BrokerRegistration.Ports(calls, time, time, time, Runnable::run),
+                new BrokerRegistration.Ports(calls, time, time, time, Runnable::run, Runnable::run),
                 BrokerProfile.of(identity).withSilenceMax(SILENCE),
                 Arrays.stream(topics).map(KeptRegistrationIT::topic).toList(),
                 status -> {});

@@ -1,0 +1,81 @@
+package io.github.raftns.client;
+
+import io.github.raftns.rpc.time.DaemonThreads;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+
+/**
+ * Provides the executors on which one client runs the application's code, which may block. Listeners and the callbacks
+ * of futures have separate pools, so that no number of blocked listeners delays a call. No executor given out here
+ * rejects a task. Any thread.
+ */
+final class ApplicationExecutors {
+    /** The most threads of each pool that run the application's code at once. */
+    static final int THREADS_MAX = 256;
+
+    private static final String CALLBACK_THREADS = "raftns-client-callback";
+
+    /**
+     * The default of {@link ClientOptions#callbacks}, which stands for the pools of the client that is started with it.
+     * A caller who takes it out of the options gets a new thread for each task.
+     */
+    static final Executor DEFAULT =
+            task -> DaemonThreads.named(CALLBACK_THREADS).newThread(task).start();
+
+    /** How long closing waits for each pool before it interrupts what still runs. */
+    private static final Duration CLOSE_WAIT = Duration.ofMillis(500);
+
+    private final WorkerPool listenerPool = new WorkerPool("raftns-client-listener", THREADS_MAX);
+    private final WorkerPool callbackPool = new WorkerPool(CALLBACK_THREADS, THREADS_MAX);
+    private final Executor configured;
+    private volatile boolean closed;
+
+    /** @param configured see {@link ClientOptions#callbacks} */
+    ApplicationExecutors(Executor configured) {
+        this.configured = configured;
+    }
+
+    /** Runs route listeners, cluster listeners and a custom address source. It starts no task after {@link #close}. */
+    Executor listeners() {
+        return task -> listenerPool.execute(() -> {
+            if (!closed) {
+                task.run();
+            }
+        });
+    }
+
+    /** Runs the listeners of broker registrations. */
+    Executor statusListeners() {
+        return configuredOr(listeners());
+    }
+
+    /** Completes futures, also those of calls that are made after {@link #close}. */
+    Executor callbacks() {
+        return configuredOr(callbackPool);
+    }
+
+    /** Returns the application's executor if it has named one, with the client's own for the tasks that it rejects. */
+    @SuppressWarnings("IllegalCatch") // the executor is the application's, and its faults too
+    private Executor configuredOr(Executor own) {
+        if (configured == DEFAULT) {
+            return own;
+        }
+        return task -> {
+            try {
+                configured.execute(task);
+            } catch (Throwable rejected) {
+                // Not on this thread: the task may wait for another reply, which only this thread could read.
+                own.execute(task);
+            }
+        };
+    }
+
+    /** Lets the last notifications finish, and then interrupts the listeners and callbacks that are still blocked. */
+    void close() {
+        listenerPool.awaitIdle(CLOSE_WAIT);
+        closed = true;
+        listenerPool.close();
+        callbackPool.awaitIdle(CLOSE_WAIT);
+        callbackPool.close();
+    }
+}
