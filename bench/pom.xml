@@ -71,6 +71,11 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- For tests only: the in-JVM cluster and the builders of registrations. The lab and the benchmarks use neither. -->
     <dependency>
       <groupId>io.github.raftns</groupId>

@@ -121,7 +121,7 @@ public final class ChildProcess {
     }
 
     /** SIGTERM; it may take its time. */
-    void terminate() {
+    public void terminate() {
         process.toHandle().destroy();
     }
 

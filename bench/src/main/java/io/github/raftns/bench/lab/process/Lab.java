@@ -116,6 +116,13 @@ public final class Lab implements AutoCloseable {
                 line -> {});
     }
 
+    /** Starts a program that is not given as a Java class. It must see to it that it ends if this JVM is killed. */
+    public ChildProcess startCommand(String name, List<String> words) {
+        return start(
+                new ChildSpec(name, words, directory, Map.of(), nextLog(name), Optional.empty(), lifetimeMax),
+                line -> {});
+    }
+
     private ChildProcess start(ChildSpec spec, Consumer<String> listener) {
         ChildProcess child = ChildProcess.start(spec, listener);
         children.push(child);

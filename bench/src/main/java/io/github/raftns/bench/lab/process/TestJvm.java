@@ -20,11 +20,11 @@ public final class TestJvm {
     }
 
     /** The root of the project's working tree. */
-    static Path projectDirectory() {
+    public static Path projectDirectory() {
         return Path.of(System.getProperty("raftns.basedir", "")).toAbsolutePath();
     }
 
-    static Path javaHome() {
+    public static Path javaHome() {
         return Path.of(System.getProperty("java.home"));
     }
 
