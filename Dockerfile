@@ -1,0 +1,33 @@
+# An image of one node. docs/operations/kubernetes.md says how to run it.
+#   mvn -DskipTests package && docker build -t raftns:0.2.0 .
+
+# Any image with glibc, bash, coreutils, util-linux and a JRE 17 or newer will do.
+ARG BASE=eclipse-temurin:17-jre-noble
+FROM ${BASE}
+
+ARG VERSION=0.2.0
+LABEL org.opencontainers.image.title=raftns \
+      org.opencontainers.image.version=${VERSION}
+
+# ADD unpacks the archive. The recorded classes shorten every start.
+ADD dist/target/raftns-${VERSION}.tar.gz /opt/
+RUN ln -s raftns-${VERSION} /opt/raftns \
+ && /opt/raftns/bin/record-classes \
+ && install -d -o 10001 -g 10001 -m 750 /var/lib/raftns
+
+# The data lies below the root of the volume, so that it can be moved away. NAMESRV_ADDR points ns at this node.
+# RAFTNS_BUILD keeps a start from recording the classes again.
+ENV PATH=/opt/raftns/bin:${PATH} \
+    RAFTNS_BUILD=never \
+    HOME=/var/lib/raftns \
+    RAFTNS_RAFT_DATA_DIR=/var/lib/raftns/data \
+    NAMESRV_ADDR=127.0.0.1:9876
+
+# A number, because Kubernetes cannot tell from a name that the user is not root.
+USER 10001:10001
+WORKDIR /var/lib/raftns
+VOLUME /var/lib/raftns
+
+# Remoting, Raft and HTTP.
+EXPOSE 9876 19876 29876
+ENTRYPOINT ["mqnamesrv"]

@@ -1,0 +1,42 @@
+{{/* The name of the StatefulSet and of the Service for clients. Pod N, and its node id, is this name and -N. */}}
+{{- define "raftns.name" -}}
+{{- $default := ternary .Release.Name (printf "%s-raftns" .Release.Name) (contains "raftns" .Release.Name) -}}
+{{- .Values.fullnameOverride | default $default -}}
+{{- end -}}
+
+{{- define "raftns.headlessName" -}}
+{{ include "raftns.name" . }}-headless
+{{- end -}}
+
+{{/* What follows a pod's name in its DNS name. */}}
+{{- define "raftns.podDomain" -}}
+{{ include "raftns.headlessName" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end -}}
+
+{{/* The value of raft.peers. */}}
+{{- define "raftns.peers" -}}
+{{- range $ordinal := until (int .Values.replicas) -}}
+{{- $pod := printf "%s-%d" (include "raftns.name" $) $ordinal -}}
+{{ if $ordinal }},{{ end }}{{ $pod }}={{ $pod }}.{{ include "raftns.podDomain" $ }}:9876:19876
+{{- end -}}
+{{- end -}}
+
+{{/* The value of namesrvAddr for brokers. */}}
+{{- define "raftns.namesrvAddr" -}}
+{{- range $ordinal := until (int .Values.replicas) -}}
+{{ if $ordinal }};{{ end }}{{ include "raftns.name" $ }}-{{ $ordinal }}.{{ include "raftns.podDomain" $ }}:9876
+{{- end -}}
+{{- end -}}
+
+{{/* A selector cannot change, so these name no version. */}}
+{{- define "raftns.selectorLabels" -}}
+app.kubernetes.io/name: raftns
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end -}}
+
+{{- define "raftns.labels" -}}
+{{ include "raftns.selectorLabels" . }}
+app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
+{{- end -}}

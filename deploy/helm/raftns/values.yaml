@@ -1,0 +1,125 @@
+# docs/operations/kubernetes.md explains how to install, upgrade, grow and recover a cluster.
+
+image:
+  # Required. No image is published: build one from the project's Dockerfile and push it to your registry.
+  repository: ""
+  # The default is the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  # Names of Secrets.
+  pullSecrets: []
+
+# Required. A UUID that no other cluster has, from uuidgen. It can never change, because the volumes record it.
+clusterId: ""
+
+# Required. A time in UTC, such as 2026-01-31T12:00:00Z. Pods that start before it found a new cluster if all their
+# volumes are empty. Later they wait instead, so a cluster that has lost its volumes does not come back empty.
+# Set it to an hour from now when you install, and then leave it as it is.
+bootstrapUntil: ""
+
+# The number of voters. Run "ns member add" before you raise it, and "ns member remove" before you lower it.
+replicas: 3
+
+# The heap of each node. 1g holds 500,000 topics, counted once for each broker name that has them.
+heap: 1g
+
+# Unless you name memory here, a pod requests and is limited to twice the heap plus 256 MiB.
+# A CPU limit can stall a leader for long enough to cause an election.
+resources:
+  requests:
+    cpu: 500m
+
+# Keys of docs/reference/configuration.md, for example:
+#   raft.profile: fast
+#   orderMessageEnable: true
+config: {}
+
+# More flags for the node's JVM, one in each item, such as -Dtls.server.mode=enforcing.
+javaOptions: []
+
+# Kubernetes does not let these change after the installation.
+persistence:
+  size: 4Gi
+  # The default is the default class of the Kubernetes cluster.
+  storageClass: ""
+
+# The Service that leads to the ready pods. Brokers use the names of the pods instead.
+service:
+  type: ClusterIP
+  annotations: {}
+
+# "required" gives each pod a Kubernetes node of its own. "preferred" lets pods share one, as on a laptop.
+# Either way, pods prefer different zones.
+antiAffinity: required
+
+# Lets voluntary evictions, such as those of "kubectl drain", take one pod at a time.
+podDisruptionBudget:
+  enabled: true
+
+# Closes the Raft port to everything but the cluster's own pods. Anyone who reaches that port can control the cluster.
+networkPolicy:
+  enabled: true
+  # NetworkPolicyPeers that may reach the remoting and HTTP ports. If there are none, everyone may.
+  clients: []
+
+metrics:
+  # Adds the prometheus.io/* annotations to the pods.
+  annotations: true
+  # Needs the Prometheus Operator.
+  podMonitor:
+    enabled: false
+    interval: 15s
+    labels: {}
+
+# /livez and /readyz answer while a node loads its state or waits for others, so the startup probe only has to cover
+# the start of the JVM.
+probes:
+  startup:
+    periodSeconds: 2
+    timeoutSeconds: 2
+    failureThreshold: 90
+  liveness:
+    periodSeconds: 10
+    timeoutSeconds: 5
+    failureThreshold: 3
+  readiness:
+    periodSeconds: 2
+    timeoutSeconds: 2
+    failureThreshold: 3
+
+# Where the platform assigns the ids, as OpenShift does, set runAsUser, runAsGroup and fsGroup to null.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  # The default would make the admin token readable by the group at every start.
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile:
+    type: RuntimeDefault
+
+securityContext:
+  readOnlyRootFilesystem: true
+  allowPrivilegeEscalation: false
+  capabilities:
+    drop:
+      - ALL
+
+# The DNS domain of the Kubernetes cluster.
+clusterDomain: cluster.local
+
+# The name of the StatefulSet and the Service. The default is the release's name, followed by -raftns if it lacks that.
+# The node ids and the names of the volumes derive from it, so it can never change.
+fullnameOverride: ""
+
+# These go into the pod as they are.
+podLabels: {}
+podAnnotations: {}
+nodeSelector: {}
+nodeAffinity: {}
+tolerations: []
+topologySpreadConstraints: []
+priorityClassName: ""
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
