@@ -1,0 +1,66 @@
+package io.github.raftns.e2e.kubernetes;
+
+import io.github.raftns.bench.lab.process.Command;
+import io.github.raftns.bench.lab.process.TestJvm;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Runs {@code helm} on the chart with a list of options. It never contacts a Kubernetes cluster. When {@code helm} fails
+ * or is missing, a method throws {@link IllegalStateException} with what was printed.
+ */
+record Chart(List<String> options) {
+    static final Path DIRECTORY = TestJvm.projectDirectory().resolve("deploy/helm/raftns");
+
+    private static final String RELEASE = "raftns";
+
+    /** Has only the values that a first installation requires. */
+    static Chart forNewCluster() {
+        return new Chart(List.of("--namespace", "mq"))
+                .set("image.repository=registry.example/raftns")
+                .set("clusterId=0b7e1c9e-5f0a-4c53-9d55-1d2f6a3b4c5d")
+                .bootstrapFor(Duration.ofHours(1));
+    }
+
+    Chart set(String assignment) {
+        return with("--set", assignment);
+    }
+
+    /** @param left negative for a time that has passed */
+    Chart bootstrapFor(Duration left) {
+        return set("bootstrapUntil=" + Instant.now().plus(left).truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    Chart with(String option, String value) {
+        List<String> all = new ArrayList<>(options);
+        all.addAll(List.of(option, value));
+        return new Chart(all);
+    }
+
+    String lint() throws InterruptedException {
+        return helm(List.of(), "lint", "--strict");
+    }
+
+    Manifests render() throws InterruptedException {
+        return new Manifests(YamlNode.parse(helm(List.of(), "template", RELEASE)));
+    }
+
+    /** Only "helm install" prints the notes. It gets no network, so that it cannot reach the developer's cluster. */
+    String notes() throws InterruptedException {
+        String output = helm(List.of("unshare", "-n"), "install", "--dry-run=client", RELEASE);
+        return output.substring(output.indexOf("\nNOTES:"));
+    }
+
+    private String helm(List<String> wrapper, String... command) throws InterruptedException {
+        List<String> words = new ArrayList<>(wrapper);
+        words.addAll(List.of("env", "KUBECONFIG=" + DIRECTORY.resolve("no-such-file"), "helm"));
+        words.addAll(List.of(command));
+        words.add(DIRECTORY.toString());
+        words.addAll(options);
+        return Command.run(words);
+    }
+}
