@@ -21,9 +21,11 @@ public final class ChangeRules {
             List.of("configBlackList", "configStorePath", "kvConfigPath", "rocketmqHome");
 
     private final Set<String> locked;
+    private final EffectiveValues values;
 
     /** @param locked keys that the operator has locked beside those that always are */
-    ChangeRules(Set<String> locked) {
+    ChangeRules(Set<String> locked, EffectiveValues values) {
+        this.values = values;
         this.locked = Stream.concat(locked.stream(), ALWAYS_LOCKED.stream()).collect(Collectors.toUnmodifiableSet());
     }
 
@@ -43,7 +45,8 @@ public final class ChangeRules {
             Setting<?> setting = Settings.all().get(property.getKey());
             if (setting == null) {
                 throw new ConfigFault("unknown key " + Printable.excerpt(property.getKey())
-                        + NearestWord.hint(property.getKey(), Settings.all().keySet()));
+                        + NearestWord.hint(
+                                NearestWord.of(property.getKey(), Settings.all().keySet())));
             }
             setting.parse(property.getValue());
             Optional<ClusterSetting> clusterWide = ClusterSetting.ofKey(setting.key());
@@ -55,10 +58,12 @@ public final class ChangeRules {
         return changes;
     }
 
-    private static String cannotChange(Setting<?> setting) {
-        return setting.scope() == Scope.NONE
-                ? setting.key() + " has no effect here (" + setting.why() + "), so it cannot be changed"
-                : setting.key()
-                        + " cannot be changed while a node runs; change it in the node's file and start the node again";
+    private String cannotChange(Setting<?> setting) {
+        if (setting.scope() == Scope.NONE) {
+            return setting.key() + " has no effect here (" + setting.why() + "), so it cannot be changed";
+        }
+        String place = values.override(setting.key()).map(Origin::text).orElse("file");
+        return setting.key() + " cannot be changed while a node runs; change it in the node's " + place
+                + " and start the node again";
     }
 }

@@ -13,4 +13,9 @@ public final class ConfigFault extends Exception {
     public ConfigFault(String message, Throwable cause) {
         super(message, cause);
     }
+
+    /** Returns this fault with the place of the value before its message. */
+    ConfigFault at(Origin origin) {
+        return new ConfigFault(origin + ": " + getMessage(), this);
+    }
 }

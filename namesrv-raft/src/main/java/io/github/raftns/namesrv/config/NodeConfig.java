@@ -5,7 +5,6 @@ import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.rpc.tls.TlsSettings;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +19,7 @@ import java.util.UUID;
  * @param self one of {@code members}
  * @param members the nodes of {@code raft.peers}: the founders of a new cluster, and later only where to look for it
  * @param bindAddress where the remoting and HTTP ports listen
+ * @param formerDataDirectory the data directory that raftns 0.1 would have taken from the same configuration
  * @param httpPort 0 means none
  * @param maxStaleness after this long without a leader, the node stops answering "no such topic"
  * @param serveStaleFor how old the last leader contact may be for a node to start serving without a leader
@@ -27,9 +27,10 @@ import java.util.UUID;
  * @param inflatedBytesMax the largest compressed registration body after decompression
  * @param tableBytesMax the quota on the replicated state while this node leads
  * @param tls the TLS settings of the remoting port
- * @param clusterSettings those that the file sets explicitly; they are the initial values of a new cluster
- * @param effective every key with its effective value, for printing; secrets are masked
- * @param warnings what the operator should know about the file, one line each
+ * @param log empty if the node logs to standard output
+ * @param clusterSettings those that are set explicitly; they are the initial values of a new cluster
+ * @param values every key with its effective value, for printing
+ * @param warnings what the operator should know about the configuration, one line each
  */
 public record NodeConfig(
         Optional<UUID> clusterId,
@@ -37,6 +38,7 @@ public record NodeConfig(
         List<Member> members,
         String bindAddress,
         Path dataDirectory,
+        Path formerDataDirectory,
         int httpPort,
         Duration idleClose,
         Duration electionTimeout,
@@ -51,54 +53,30 @@ public record NodeConfig(
         HealthConfig health,
         LivenessConfig liveness,
         TlsSettings tls,
+        Optional<LogConfig> log,
         SortedMap<ClusterSetting, Boolean> clusterSettings,
         ChangeRules changeRules,
-        SortedMap<String, String> effective,
+        EffectiveValues values,
         List<String> warnings) {
     public NodeConfig {
         members = Collections.unmodifiableList(members);
         clusterSettings = Collections.unmodifiableSortedMap(new TreeMap<>(clusterSettings));
-        effective = Collections.unmodifiableSortedMap(new TreeMap<>(effective));
         warnings = Collections.unmodifiableList(warnings);
     }
 
-    /** If the file asks for stock's embedded controller, returns one line that says what is lost and what to do. */
+    /** Returns the values that {@code mqnamesrv -p} prints and {@code GET_NAMESRV_CONFIG} (code 319) starts from. */
+    public SortedMap<String, String> effective() {
+        return values.withoutTls();
+    }
+
+    /** If the configuration asks for stock's embedded controller, returns one line that says what is lost and what to do. */
     public Optional<String> missingController() {
-        if (!Boolean.parseBoolean(effective.get(Settings.ENABLE_CONTROLLER))) {
+        if (!Boolean.parseBoolean(effective().get(Settings.ENABLE_CONTROLLER))) {
             return Optional.empty();
         }
         return Optional.of(
                 Settings.ENABLE_CONTROLLER + "=true, but raftns runs no controller, so brokers that rely on it"
                         + " get no new master when theirs fails; run RocketMQ's mqcontroller as described in"
                         + " docs/operations/migration.md, then remove the key and restart this node");
-    }
-
-    NodeConfig withTls(TlsSettings settings, List<String> moreWarnings) {
-        List<String> all = new ArrayList<>(warnings);
-        all.addAll(moreWarnings);
-        return new NodeConfig(
-                clusterId,
-                self,
-                members,
-                bindAddress,
-                dataDirectory,
-                httpPort,
-                idleClose,
-                electionTimeout,
-                snapshotInterval,
-                maxStaleness,
-                serveStaleFor,
-                frameBytesMax,
-                inflatedBytesMax,
-                tableBytesMax,
-                lifecycle,
-                sockets,
-                health,
-                liveness,
-                settings,
-                clusterSettings,
-                changeRules,
-                effective,
-                all);
     }
 }

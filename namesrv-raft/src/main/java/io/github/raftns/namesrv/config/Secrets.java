@@ -8,9 +8,13 @@ final class Secrets {
 
     private Secrets() {}
 
+    static boolean isSecret(String key) {
+        String lower = key.toLowerCase(Locale.ROOT);
+        return lower.contains("password") || lower.contains("secret");
+    }
+
     /** The value as it may be shown. */
     static String masked(String key, String value) {
-        String lower = key.toLowerCase(Locale.ROOT);
-        return lower.contains("password") || lower.contains("secret") ? MASK : value;
+        return isSecret(key) ? MASK : value;
     }
 }

@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.cluster.Bootstrap;
 import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.ClusterSetting;
+import io.github.raftns.rpc.model.ListText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -11,11 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Declares every key of the configuration file: those of the stock server, and ours under {@code raft.}. A test checks
+ * Declares every key of a node but the TLS properties: those of the stock server, and ours under {@code raft.}. A test checks
  * docs/reference/configuration.md against it.
  */
 final class Settings {
@@ -52,17 +52,21 @@ final class Settings {
     static final Setting<Integer> WRITE_BUFFER_LOW = add(
             Setting.of("writeBufferLowWaterMark", "0", WATER_MARK, text -> Values.between(0, WATER_MARK_MAX, text)));
     static final Setting<Set<String>> CONFIG_BLACK_LIST = add(Setting.of(
-            "configBlackList",
-            "configBlackList;configStorePath;kvConfigPath",
-            "keys, separated by semicolons",
-            Settings::keys));
+                    "configBlackList",
+                    "configBlackList;configStorePath;kvConfigPath",
+                    "keys, separated by semicolons",
+                    Settings::keys)
+            .with(Setting.Syntax.SEMICOLON_LIST));
 
     // ---- ours
     static final Setting<UUID> CLUSTER_ID = add(Setting.of(
             "raft.clusterId", "", "a UUID, the same on all nodes of one cluster and of no other", Values::uuid));
     static final Setting<NodeId> NODE_ID =
             add(Setting.of("raft.nodeId", "1", "1 to 64 letters, digits, dots, dashes or underscores", NodeId::new));
-    static final Setting<List<Member>> PEERS = add(Setting.of("raft.peers", "", Values.MEMBERS, Values::members));
+    static final Setting<Boolean> NODE_ID_FROM_HOST_NAME =
+            add(Setting.of("raft.nodeIdFromHostName", "false", Values.FLAG, Values::flag));
+    static final Setting<List<Member>> PEERS =
+            add(Setting.of("raft.peers", "", Values.MEMBERS, Values::members).with(Setting.Syntax.COMMA_LIST));
     static final Setting<String> RAFT_BIND_ADDRESS = add(Setting.of(
             "raft.bindAddress",
             "",
@@ -70,11 +74,10 @@ final class Settings {
             Values::address));
     static final Setting<Bootstrap> BOOTSTRAP =
             add(Setting.of("raft.bootstrap", "all", "all, majority or never", Values::bootstrap));
-    static final Setting<Path> RESTORE_FROM =
-            add(Setting.of("raft.restoreFrom", "", "a file that ns backup wrote", Path::of));
+    static final Setting<Path> RESTORE_FROM = add(Setting.path("raft.restoreFrom", "", "a file that ns backup wrote"));
     static final Setting<Boolean> RESTORE_BROKERS =
             add(Setting.of("raft.restoreBrokers", "true", Values.FLAG, Values::flag));
-    static final Setting<Path> DATA_DIR = add(Setting.of("raft.dataDir", "", "a directory", Path::of));
+    static final Setting<Path> DATA_DIR = add(Setting.path("raft.dataDir", "", "a directory"));
     static final Setting<Integer> HTTP_PORT = add(Setting.of(
             "raft.httpPort", "", Values.OPTIONAL_PORT + "; default listenPort + 20000", Values::optionalPort));
     static final Setting<ElectionProfile> PROFILE =
@@ -109,6 +112,14 @@ final class Settings {
             add(Setting.of("raft.stuckAfter", "5s", Values.DURATION, Values::positiveDuration));
     static final Setting<Long> MIN_FREE_BYTES =
             add(Setting.of("raft.minFreeBytes", "256m", Values.SPACE + "; 0 disables the check", Values::space));
+
+    static final Setting<Path> LOG_DIR =
+            add(Setting.of("raft.logDir", "", "a directory without %, $ or \\ in its path", Values::logDirectory)
+                    .with(Setting.Syntax.PATH));
+    static final Setting<Integer> LOG_FILE_BYTES_MAX =
+            add(Setting.of("raft.logFileBytesMax", "64m", Values.SIZE, Values::size));
+    static final Setting<Integer> LOG_FILES_MAX = add(
+            Setting.of("raft.logFilesMax", "10", "a number of files, 2 to 20", text -> Values.between(2, 20, text)));
 
     // ---- stock keys without effect
     static final Setting<String> KV_CONFIG_PATH =
@@ -169,13 +180,7 @@ final class Settings {
     }
 
     private static Set<String> keys(String text) {
-        Set<String> keys = new TreeSet<>();
-        for (String key : text.split(";", -1)) {
-            if (!key.isBlank()) {
-                keys.add(key.trim());
-            }
-        }
-        return keys;
+        return Set.copyOf(ListText.items(text));
     }
 
     private static <T> Setting<T> add(Setting<T> setting) {

@@ -1,14 +1,10 @@
 package io.github.raftns.namesrv.config;
 
-import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.tls.ClientCertificates;
 import io.github.raftns.rpc.tls.NamedFile;
 import io.github.raftns.rpc.tls.TlsFiles;
 import io.github.raftns.rpc.tls.TlsMode;
 import io.github.raftns.rpc.tls.TlsSettings;
-import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,26 +13,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
- * Reads the TLS settings from where the stock server reads them: system properties, overridden (except for the mode) by
- * the file that {@code tls.config.file} names. An invalid value, which the stock server would ignore, is refused with a
- * one-line message.
+ * Reads the TLS settings. They have a file of their own, which {@code tls.config.file} names. As in the stock server,
+ * that file wins over a system property, and cannot set the mode. Options and variables win over it, as for every other
+ * key. An invalid value, which the stock server would ignore, is refused with a one-line message.
  */
-public final class TlsProperties {
-    private static final String DEFAULT_FILE = "/etc/rocketmq/tls.properties";
-    private static final String PREFIX = "tls.";
-    private static final String SYSTEM = "the system properties";
+final class TlsProperties {
+    static final String PREFIX = "tls.";
+
     private static final String FILE_FORM = "a file in PEM";
 
     private static final Map<String, Setting<?>> KNOWN = new TreeMap<>();
 
     private static final Setting<Path> CONFIG_FILE =
-            add(Setting.of("tls.config.file", DEFAULT_FILE, "a properties file", Path::of));
+            add(Setting.path("tls.config.file", ProcessInputs.STOCK_TLS_FILE.toString(), "a properties file"));
     private static final Setting<TlsMode> MODE = add(Setting.of(
             "tls.server.mode",
             "permissive",
@@ -66,39 +58,28 @@ public final class TlsProperties {
         add(Setting.withoutEffect("tls.enable", "", Values.TEXT, theirs, text -> text));
     }
 
-    private final Properties system;
-    private final Properties file;
-    private final String fileName;
-    private final List<String> warnings = new ArrayList<>();
+    private final ConfigValues values;
 
-    private TlsProperties(Properties system, Properties file, String fileName) {
-        this.system = system;
-        this.file = file;
-        this.fileName = fileName;
+    private TlsProperties(ConfigValues values) {
+        this.values = values;
     }
 
     /**
-     * The configuration with TLS as the properties say.
+     * Adds the TLS file to the sources, and returns the settings.
      *
-     * @param system the process's system properties
-     * @throws ConfigFault when a value is wrong, or the file cannot be read; its absence is a fault only when a
-     *     property names it
+     * @throws ConfigFault when a value is wrong, or the file cannot be read; only the default file may be absent
      */
-    public static NodeConfig apply(NodeConfig config, Properties system) throws ConfigFault {
-        return apply(config, system, Path.of(DEFAULT_FILE));
-    }
-
-    /** The same with another default file. */
-    static NodeConfig apply(NodeConfig config, Properties system, Path defaultFile) throws ConfigFault {
-        boolean named = !system.getProperty(CONFIG_FILE.key(), "").isBlank();
-        Path path = named ? CONFIG_FILE.parse(system.getProperty(CONFIG_FILE.key())) : defaultFile;
-        Properties file = new Properties();
-        if (named || !Files.notExists(path)) { // an unreadable file may demand more than the defaults
-            file = read(path);
+    static TlsSettings read(ConfigValues values, Optional<Path> defaultFile) throws ConfigFault {
+        TlsProperties properties = new TlsProperties(values);
+        Path named = values.value(CONFIG_FILE);
+        // An unreadable file may demand more than the defaults, so it must be known not to exist.
+        Optional<Path> file = values.explicit(CONFIG_FILE).isPresent()
+                ? Optional.of(named)
+                : defaultFile.filter(path -> !Files.notExists(path));
+        if (file.isPresent()) {
+            properties.addFile(file.get());
         }
-        TlsProperties properties = new TlsProperties(system, file, path.toString());
-        TlsSettings settings = properties.settings();
-        return config.withTls(settings, properties.warnings);
+        return properties.settings();
     }
 
     /** Returns every TLS property, by key. */
@@ -106,30 +87,45 @@ public final class TlsProperties {
         return Collections.unmodifiableMap(KNOWN);
     }
 
-    private static Properties read(Path path) throws ConfigFault {
-        Properties file = new Properties();
-        try (Reader reader = Files.newBufferedReader(path, StandardCharsets.UTF_8)) {
-            file.load(reader);
-            return file;
-        } catch (IOException | IllegalArgumentException unreadable) {
-            throw new ConfigFault(
-                    CONFIG_FILE.key() + ": " + path + " cannot be read as a properties file: " + unreadable,
-                    unreadable);
+    private void addFile(Path path) throws ConfigFault {
+        List<Assignment> lines = new ArrayList<>();
+        for (Assignment line : lines(path)) {
+            if (line.key().equals(MODE.key()) || line.key().equals(CONFIG_FILE.key())) {
+                values.warn(line.origin() + ": " + line.key() + " has no effect in this file, as in the stock server;"
+                        + " set it with -D or " + Overrides.variable(line.key()));
+                continue;
+            }
+            lines.add(line);
+            if (!line.text().isBlank()) {
+                values.removeSystemProperty(line.key())
+                        .filter(property -> !property.text().equals(ValueText.strip(line.text())))
+                        .ifPresent(property -> values.warn(property.origin() + " is ignored: as in the stock server, "
+                                + line.origin() + " wins over it; an option of mqnamesrv or "
+                                + Overrides.variable(line.key()) + " would win over the file"));
+            }
+        }
+        values.addFile(lines, KNOWN);
+    }
+
+    private List<Assignment> lines(Path path) throws ConfigFault {
+        try {
+            return PropertiesFile.read(path, KNOWN).assignments();
+        } catch (ConfigFault unreadable) {
+            throw new ConfigFault(values.located("TLS " + unreadable.getMessage(), CONFIG_FILE), unreadable);
         }
     }
 
     private TlsSettings settings() throws ConfigFault {
-        warnOfKeysWithoutEffect();
-        TlsMode mode = optional(MODE, SYSTEM, system).orElseThrow();
-        ClientCertificates clients = value(CLIENTS);
-        boolean verifyClients = value(VERIFY_CLIENTS);
-        List<String> protocols = optional(PROTOCOLS).orElse(List.of());
-        List<String> ciphers = optional(CIPHERS).orElse(List.of());
-        Optional<Path> chain = optional(CHAIN);
-        Optional<Path> key = optional(KEY);
-        if (value(TEST_MODE)) {
+        TlsMode mode = values.value(MODE);
+        ClientCertificates clients = values.value(CLIENTS);
+        boolean verifyClients = values.value(VERIFY_CLIENTS);
+        List<String> protocols = values.optional(PROTOCOLS).orElse(List.of());
+        List<String> ciphers = values.optional(CIPHERS).orElse(List.of());
+        Optional<Path> chain = values.optional(CHAIN);
+        Optional<Path> key = values.optional(KEY);
+        if (values.value(TEST_MODE)) {
             if (mode != TlsMode.DISABLED && (chain.isPresent() || key.isPresent())) {
-                warnings.add(TEST_MODE.key() + " is true (the default), so " + CHAIN.key() + " and " + KEY.key()
+                values.warn(TEST_MODE.key() + " is true (the default), so " + CHAIN.key() + " and " + KEY.key()
                         + " are not used: the node uses a self-signed certificate");
             }
             return new TlsSettings(mode, Optional.empty(), ClientCertificates.NONE, false, protocols, ciphers);
@@ -140,56 +136,29 @@ public final class TlsProperties {
         TlsFiles files = new TlsFiles(
                 named(CHAIN, chain),
                 named(KEY, key),
-                optional(KEY_PASSWORD),
-                optional(TRUSTED).map(path -> new NamedFile(TRUSTED.key(), path)));
+                password(),
+                values.optional(TRUSTED).map(path -> new NamedFile(TRUSTED.key(), path)));
         return new TlsSettings(mode, Optional.of(files), clients, verifyClients, protocols, ciphers);
     }
 
-    private void warnOfKeysWithoutEffect() {
-        for (String key : new TreeSet<>(file.stringPropertyNames())) {
-            if (key.equals(MODE.key()) || key.equals(CONFIG_FILE.key())) {
-                warnings.add(fileName + ": " + key
-                        + " has no effect in this file, as in the stock server; it is a system property");
-            } else if (!KNOWN.containsKey(key)) {
-                warnings.add(fileName + ": unknown key " + Printable.excerpt(key) + " is ignored"
-                        + NearestWord.hint(key, KNOWN.keySet()));
-            }
+    private Optional<String> password() throws ConfigFault {
+        Optional<String> password = values.optional(KEY_PASSWORD);
+        if (password.filter(ValueText::hasSyntax).isPresent()) {
+            values.warn(values.located(
+                    KEY_PASSWORD.key() + " is taken as it is written: quotes, a comment or ${NAME} are part of the"
+                            + " password; remove them if they are not",
+                    KEY_PASSWORD));
         }
-        for (String key : new TreeSet<>(system.stringPropertyNames())) {
-            if (key.startsWith(PREFIX) && !KNOWN.containsKey(key)) {
-                warnings.add(SYSTEM + ": unknown key " + Printable.excerpt(key) + " is ignored"
-                        + NearestWord.hint(key, KNOWN.keySet()));
-            }
-        }
+        return password;
     }
 
-    private static NamedFile named(Setting<Path> setting, Optional<Path> path) throws ConfigFault {
+    private NamedFile named(Setting<Path> setting, Optional<Path> path) throws ConfigFault {
         if (path.isEmpty()) {
-            throw new ConfigFault(setting.key() + " is missing; expected " + setting.form() + ", as " + TEST_MODE.key()
-                    + " is false");
+            throw values.fault(
+                    setting.key() + " is missing; expected " + setting.form() + ", as " + TEST_MODE.key() + " is false",
+                    TEST_MODE);
         }
         return new NamedFile(setting.key(), path.get());
-    }
-
-    private <T> T value(Setting<T> setting) throws ConfigFault {
-        return optional(setting).orElseThrow();
-    }
-
-    /** The file wins. */
-    private <T> Optional<T> optional(Setting<T> setting) throws ConfigFault {
-        boolean inFile = !file.getProperty(setting.key(), "").isBlank();
-        return inFile ? optional(setting, fileName, file) : optional(setting, SYSTEM, system);
-    }
-
-    private static <T> Optional<T> optional(Setting<T> setting, String source, Properties properties)
-            throws ConfigFault {
-        String explicit = properties.getProperty(setting.key(), "");
-        String text = explicit.isBlank() ? setting.defaultText() : explicit;
-        try {
-            return text.isEmpty() ? Optional.empty() : Optional.of(setting.parse(text));
-        } catch (ConfigFault wrong) {
-            throw new ConfigFault(source + ": " + wrong.getMessage(), wrong);
-        }
     }
 
     private static <E extends Enum<E>> E constant(Class<E> type, String text) {
@@ -201,13 +170,11 @@ public final class TlsProperties {
     }
 
     private static Setting<Path> file(String key) {
-        return add(Setting.of(key, "", FILE_FORM, Path::of));
+        return add(Setting.path(key, "", FILE_FORM));
     }
 
     private static Setting<List<String>> list(String key, String form) {
-        return add(Setting.of(key, "", form, text -> Pattern.compile("\\s*,\\s*")
-                .splitAsStream(text)
-                .toList()));
+        return add(Setting.of(key, "", form, Values::list).with(Setting.Syntax.COMMA_LIST));
     }
 
     private static <T> Setting<T> add(Setting<T> setting) {

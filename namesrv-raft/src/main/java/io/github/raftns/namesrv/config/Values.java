@@ -4,6 +4,8 @@ import io.github.raftns.namesrv.cluster.Bootstrap;
 import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.ListText;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -198,12 +200,29 @@ final class Values {
         return uuid;
     }
 
+    /** Logback would take these characters for a part of its patterns. */
+    static Path logDirectory(String text) {
+        Path directory = Path.of(text).toAbsolutePath().normalize();
+        if (directory.toString().matches(".*[%$\\\\].*")) {
+            throw new IllegalArgumentException(text);
+        }
+        return directory;
+    }
+
+    static List<String> list(String text) {
+        List<String> items = ListText.items(text);
+        if (items.isEmpty()) {
+            throw new IllegalArgumentException(text);
+        }
+        return items;
+    }
+
     static List<Member> members(String text) {
         List<Member> members = new ArrayList<>();
         Set<NodeId> ids = new HashSet<>();
         Set<HostPort> addresses = new HashSet<>();
-        for (String part : text.split(",", -1)) {
-            Member member = member(part.trim());
+        for (String part : list(text)) {
+            Member member = member(part);
             if (!ids.add(member.id())) {
                 throw new IllegalArgumentException("id " + member.id() + " occurs twice");
             }

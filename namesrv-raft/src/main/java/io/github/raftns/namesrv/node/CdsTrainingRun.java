@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -87,7 +88,7 @@ final class CdsTrainingRun {
         List<NodeConfig> configurations = new ArrayList<>();
         List<NameServerNode> nodes = new ArrayList<>();
         for (Path file : files) {
-            NodeConfig config = ConfigFile.read(file, file.getParent(), System.getProperties());
+            NodeConfig config = ConfigFile.read(file, file.getParent(), new Properties());
             configurations.add(config);
             nodes.add(start(config));
         }

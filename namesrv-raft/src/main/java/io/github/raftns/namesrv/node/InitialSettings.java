@@ -89,9 +89,10 @@ final class InitialSettings {
         if (set != null && !set.equals(entry.getValue())) {
             String key = entry.getKey().key();
             ports.warn()
-                    .accept(key + "=" + entry.getValue() + " in this node's file differs from " + key + "=" + set
-                            + ", which the whole cluster has. The cluster's value applies: the file only sets the values"
-                            + " of a new cluster. Correct the file, or change the cluster with"
+                    .accept(key + "=" + entry.getValue() + " in this node's configuration differs from " + key + "="
+                            + set
+                            + ", which the whole cluster has. The cluster's value applies: a configuration only sets the"
+                            + " values of a new cluster. Correct it, or change the cluster with"
                             + " \"mqadmin updateNamesrvConfig -k " + key + " -v " + entry.getValue()
                             + "\" on any node");
         }

@@ -1,11 +1,16 @@
 package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.config.ConfigFault;
-import io.github.raftns.namesrv.config.ConfigFile;
+import io.github.raftns.namesrv.config.ConfigReader;
 import io.github.raftns.namesrv.config.NodeConfig;
-import io.github.raftns.namesrv.config.TlsProperties;
+import io.github.raftns.namesrv.config.ProcessInputs;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Properties;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -16,10 +21,20 @@ import picocli.CommandLine.Option;
         name = "mqnamesrv",
         sortOptions = false,
         description = "Starts one node of a raftns cluster: a NameServer for Apache RocketMQ.",
-        footer = "Without -c, the node is a cluster of one on port 9876 with its data under ~/namesrv.")
+        versionProvider = NodeMain.Version.class,
+        footer = {
+            "",
+            "Every key can also be set by a variable, such as RAFTNS_RAFT_DATA_DIR for",
+            "raft.dataDir. -D wins over a variable, and a variable over the file. With no",
+            "setting at all, the node is a cluster of one on port 9876 with its data under",
+            "~/namesrv."
+        })
 public final class NodeMain implements Callable<Integer> {
     /** As the stock command exits for a bad option. */
     private static final int EXIT_USAGE = 1;
+
+    /** Linux shows the host name of the reader's UTS namespace here, which in a pod is the name of the pod. */
+    private static final Path KERNEL_HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
     @Option(
             names = {"-c", "--configFile"},
@@ -27,10 +42,16 @@ public final class NodeMain implements Callable<Integer> {
             description = "the node's configuration, a properties file")
     private Path configFile;
 
+    @Option(names = "-D", paramLabel = "KEY=VALUE", description = "set one key; may be repeated")
+    private Map<String, String> options = new LinkedHashMap<>();
+
     @Option(
             names = {"-p", "--printConfigItem"},
             description = "print the effective configuration and exit")
     private boolean printConfiguration;
+
+    @Option(names = "--show-origin", description = "like -p, with the TLS keys and where each value came from")
+    private boolean showOrigin;
 
     @Option(
             names = {"-n", "--namesrvAddr"},
@@ -45,6 +66,21 @@ public final class NodeMain implements Callable<Integer> {
             description = "print this help and exit")
     @SuppressWarnings("UnusedVariable") // picocli acts on it
     private boolean help;
+
+    @Option(
+            names = {"-V", "--version"},
+            versionHelp = true,
+            description = "print the version and exit")
+    @SuppressWarnings("UnusedVariable") // picocli acts on it
+    private boolean version;
+
+    /** Gives picocli the line for {@code --version}. */
+    static final class Version implements CommandLine.IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            return new String[] {"mqnamesrv " + NodeAssembly.version()};
+        }
+    }
 
     private NodeMain() {}
 
@@ -67,20 +103,25 @@ public final class NodeMain implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Path home = Path.of(System.getProperty("user.home"), "namesrv");
+        ProcessInputs inputs = new ProcessInputs(
+                options,
+                System.getProperties(),
+                System.getenv(),
+                Path.of(System.getProperty("user.home")),
+                NodeMain::hostName,
+                Optional.of(ProcessInputs.STOCK_TLS_FILE));
         try {
-            Properties system = System.getProperties();
-            NodeConfig fromFile =
-                    configFile == null ? ConfigFile.defaults(home, system) : ConfigFile.read(configFile, home, system);
-            NodeConfig config = TlsProperties.apply(fromFile, system);
-            if (printConfiguration) {
-                config.effective().forEach((key, value) -> System.out.println(key + "=" + value));
-                config.warnings().forEach(warning -> System.err.println("mqnamesrv: " + warning));
-                config.missingController().ifPresent(reason -> System.err.println("mqnamesrv: error: " + reason));
+            NodeConfig config = ConfigReader.read(Optional.ofNullable(configFile), inputs);
+            if (printConfiguration || showOrigin) {
+                print(config);
                 return 0;
             }
             if (configFile != null) {
                 System.out.println("load config properties file OK, " + configFile);
+            }
+            if (config.log().isPresent()) {
+                Path file = LogFiles.select(config.log().get(), config.self().id(), System.getProperties());
+                System.out.println("logging to " + file);
             }
             NodeProcess.run(config);
             return 0;
@@ -88,5 +129,23 @@ public final class NodeMain implements Callable<Integer> {
             System.err.println("mqnamesrv: " + refused.getMessage());
             return NodeProcess.EXIT_REFUSED;
         }
+    }
+
+    private void print(NodeConfig config) {
+        if (showOrigin) {
+            config.values().linesWithOrigins().forEach(System.out::println);
+        } else {
+            config.effective().forEach((key, value) -> System.out.println(key + "=" + value));
+        }
+        config.warnings().forEach(warning -> System.err.println("mqnamesrv: " + warning));
+        config.missingController().ifPresent(reason -> System.err.println("mqnamesrv: error: " + reason));
+        FormerDataDirectory.refusal(config).ifPresent(reason -> System.err.println("mqnamesrv: error: " + reason));
+    }
+
+    /** Asks the kernel where it can, because the JDK fails for a host name that does not resolve. */
+    private static String hostName() throws IOException {
+        return Files.exists(KERNEL_HOST_NAME)
+                ? String.join("", Files.readAllLines(KERNEL_HOST_NAME))
+                : InetAddress.getLocalHost().getHostName();
     }
 }

@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.replication.disk.DataDirectory;
 import io.github.raftns.namesrv.replication.disk.DirectoryRefused;
 import java.security.Security;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,14 +27,15 @@ final class NodeProcess {
     /** A clean stop that takes longer is cut off: whoever stops a node counts on its end. */
     private static final Duration STOP_MAX = Duration.ofSeconds(20);
 
-    /** For a client of the HTTP port to send its request, and to take the answer. */
-    private static final String HTTP_SECONDS_MAX = "5";
-
     private NodeProcess() {}
 
     /** Returns after a clean stop. */
     static void run(NodeConfig config) throws StartRefused {
         cacheNamesBriefly();
+        Optional<String> dataLeftBehind = FormerDataDirectory.refusal(config);
+        if (dataLeftBehind.isPresent()) {
+            throw new StartRefused(dataLeftBehind.get());
+        }
         try {
             DataDirectory.check(ConfiguredLimits.directory(config));
         } catch (DirectoryRefused refused) {
@@ -49,9 +51,14 @@ final class NodeProcess {
         if (config.httpPort() != 0) {
             Ports.probe("raft.httpPort", config.bindAddress(), config.httpPort());
         }
+        LOG.info(
+                "event=starting version={} node={} java={} dataDir=\"{}\"",
+                NodeAssembly.version(),
+                config.self().id(),
+                Runtime.version(),
+                config.dataDirectory());
         config.warnings().forEach(LOG::warn);
         config.missingController().ifPresent(reason -> LOG.error("event=no-controller reason=\"{}\"", reason));
-        boundHttpExchanges();
         CountDownLatch stopped = new CountDownLatch(1);
         NameServerNode node = NameServerNode.start(config, NodeProcess::endWithFault);
         Supervisor manager = Supervisor.of(System.getenv(), node);
@@ -73,12 +80,6 @@ final class NodeProcess {
             Security.setProperty("networkaddress.cache.ttl", "2");
             Security.setProperty("networkaddress.cache.negative.ttl", "1");
         }
-    }
-
-    /** The JDK's HTTP server takes timeouts only this way. Without them a stalled client keeps a thread forever. */
-    private static void boundHttpExchanges() {
-        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", HTTP_SECONDS_MAX);
-        System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", HTTP_SECONDS_MAX);
     }
 
     private static void stopAtExit(NameServerNode node, Supervisor manager, CountDownLatch stopped) {

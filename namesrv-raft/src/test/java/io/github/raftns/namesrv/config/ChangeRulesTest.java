@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import io.github.raftns.namesrv.command.ClusterSetting;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ChangeRulesTest {
-    private final ChangeRules rules = new ChangeRules(Set.of("enableTopicList"));
+    private final ChangeRules rules = new ChangeRules(Set.of("enableTopicList"), new EffectiveValues(List.of()));
 
     @ParameterizedTest
     @EnumSource

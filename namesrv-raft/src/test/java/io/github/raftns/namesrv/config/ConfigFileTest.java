@@ -78,13 +78,13 @@ class ConfigFileTest {
 
     @Test
     void defaultsMakeAClusterOfOneOnTheStockPort() throws Exception {
-        NodeConfig config = ConfigFile.defaults(directory, new Properties());
+        NodeConfig config = new Invocation(directory).read();
 
         assertThat(config.members()).hasSize(1);
         assertThat(config.self().remoting().port()).isEqualTo(9876);
         assertThat(config.clusterId()).isEmpty();
         assertThat(config.bindAddress()).isEqualTo("0.0.0.0");
-        assertThat(config.dataDirectory()).isEqualTo(directory.resolve("raftns-1"));
+        assertThat(config.dataDirectory()).isEqualTo(directory.resolve("namesrv/raftns-1"));
     }
 
     /** Pins every name and default that operators may rely on. */
@@ -144,9 +144,13 @@ class ConfigFileTest {
                         node: raft.frameBytesMax=16m
                         node: raft.httpPort=
                         node: raft.inflatedBytesMax=64m
+                        node: raft.logDir=
+                        node: raft.logFileBytesMax=64m
+                        node: raft.logFilesMax=10
                         node: raft.maxStaleness=10s
                         node: raft.minFreeBytes=256m
                         node: raft.nodeId=1
+                        node: raft.nodeIdFromHostName=false
                         node: raft.peers=
                         node: raft.probeAfter=3s
                         node: raft.profile=steady
@@ -180,12 +184,15 @@ class ConfigFileTest {
     @Test
     void everyKeyIsCheckedWhetherItActsOrNot() throws IOException {
         for (Setting<?> setting : Settings.all().values()) {
+            if (setting.syntax().isList()) {
+                continue; // a line break separates its items
+            }
             String line = setting.key() + "=a\\nb";
             Path file = file(line);
             assertThatThrownBy(() -> ConfigFile.read(file, directory, new Properties()))
                     .as(line)
                     .isInstanceOf(ConfigFault.class)
-                    .hasMessage(file + ": " + setting.key() + "=a\\u000ab is wrong; expected " + setting.form());
+                    .hasMessage(file + ":1: " + setting.key() + "=a\\u000ab is wrong; expected " + setting.form());
         }
     }
 
@@ -225,7 +232,7 @@ class ConfigFileTest {
                 new Properties());
         assertThat(said.sockets()).isEqualTo(new SocketConfig(7, 3, 10, 20));
 
-        NodeConfig unsaid = ConfigFile.defaults(directory, new Properties());
+        NodeConfig unsaid = new Invocation(directory).read();
         assertThat(unsaid.sockets().selectorThreads()).isGreaterThanOrEqualTo(2);
         assertThat(unsaid.effective())
                 .containsEntry(
@@ -236,17 +243,19 @@ class ConfigFileTest {
     /** What scripts look for in the reply to {@code GET_NAMESRV_CONFIG}, beside the keys that have no value. */
     @Test
     void everyKeyThatHasAValueIsShown() throws Exception {
-        NodeConfig config = ConfigFile.defaults(directory, new Properties());
+        NodeConfig config = new Invocation(directory).read();
 
         assertThat(Settings.all().keySet())
                 .filteredOn(key -> !config.effective().containsKey(key))
-                .containsExactlyInAnyOrder("raft.clusterId", "raft.peers", "raft.restoreFrom", "rocketmqHome");
+                .containsExactlyInAnyOrder(
+                        "raft.clusterId", "raft.logDir", "raft.peers", "raft.restoreFrom", "rocketmqHome");
         assertThat(config.effective())
                 .containsEntry(
-                        "kvConfigPath", directory.resolve("kvConfig.json").toString())
+                        "kvConfigPath",
+                        directory.resolve("namesrv/kvConfig.json").toString())
                 .containsEntry(
                         "configStorePath",
-                        directory.resolve("namesrv.properties").toString());
+                        directory.resolve("namesrv/namesrv.properties").toString());
         Path file = file("listenPort=9876\n");
         assertThat(ConfigFile.read(file, directory, new Properties()).effective())
                 .containsEntry("configStorePath", file.toString());
@@ -393,8 +402,8 @@ class ConfigFileTest {
 
         assertThat(config.warnings())
                 .containsExactly(
-                        directory.resolve("node.properties") + ": unknown key bananas is ignored",
-                        directory.resolve("node.properties") + ": unknown key x is ignored");
+                        directory.resolve("node.properties") + ":1: unknown key bananas is ignored",
+                        directory.resolve("node.properties") + ":2: unknown key x is ignored");
     }
 
     @Test
@@ -435,7 +444,7 @@ class ConfigFileTest {
         String property = "com.rocketmq.remoting.frameMaxLength";
         Properties system = new Properties();
         system.setProperty(property, "67108864");
-        NodeConfig taken = ConfigFile.defaults(directory, system);
+        NodeConfig taken = ConfigFile.read(file(""), directory, system);
         assertThat(taken.frameBytesMax()).isEqualTo(64 << 20);
         assertThat(taken.effective()).containsEntry("raft.frameBytesMax", "67108864");
         assertThat(taken.warnings()).isEmpty();
@@ -444,7 +453,7 @@ class ConfigFileTest {
                 .isEqualTo(1 << 20);
 
         system.setProperty(property, "much");
-        assertThatThrownBy(() -> ConfigFile.defaults(directory, system))
+        assertThatThrownBy(() -> ConfigFile.read(file(""), directory, system))
                 .isInstanceOf(ConfigFault.class)
                 .hasMessageContaining(property)
                 .hasMessageContaining("much");
@@ -457,7 +466,7 @@ class ConfigFileTest {
         Properties system = new Properties();
         system.setProperty(property, Integer.toString(Integer.MAX_VALUE));
 
-        NodeConfig capped = ConfigFile.defaults(directory, system);
+        NodeConfig capped = ConfigFile.read(file(""), directory, system);
 
         assertThat(capped.frameBytesMax()).isEqualTo((352 << 20) - 1);
         assertThat(capped.frameBytesMax() + 1).isEqualTo(22 << 24);

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,12 +75,10 @@ class TlsPropertiesTest {
     void theUsualFileMayBeMissingButNotUnreadable() throws Exception {
         system.remove("tls.config.file");
 
-        assertThat(TlsProperties.apply(ConfigFile.defaults(directory, system), system, directory.resolve("missing"))
-                        .tls())
-                .isEqualTo(TlsSettings.selfSigned(TlsMode.PERMISSIVE));
+        assertThat(apply(directory.resolve("missing")).tls()).isEqualTo(TlsSettings.selfSigned(TlsMode.PERMISSIVE));
         // nobody can tell whether there is something below what is no directory
         Path hidden = file.resolve("tls.properties");
-        assertThatThrownBy(() -> TlsProperties.apply(ConfigFile.defaults(directory, system), system, hidden))
+        assertThatThrownBy(() -> apply(hidden))
                 .isInstanceOf(ConfigFault.class)
                 .hasMessageContaining(hidden + " cannot be read");
     }
@@ -94,6 +93,7 @@ class TlsPropertiesTest {
         TlsFiles files = apply().tls().files().orElseThrow();
         assertThat(files.chain().file()).isEqualTo(Path.of("/a"));
         assertThat(files.key().file()).isEqualTo(Path.of("/c"));
+        assertThat(apply().warnings()).singleElement().asString().contains("-Dtls.server.keyPath is ignored");
     }
 
     @Test
@@ -104,7 +104,7 @@ class TlsPropertiesTest {
         assertThat(apply().warnings())
                 .singleElement()
                 .asString()
-                .startsWith(file + ": tls.server.mode has no effect in this file");
+                .startsWith(file + ":1: tls.server.mode has no effect in this file");
     }
 
     @Test
@@ -134,10 +134,11 @@ class TlsPropertiesTest {
         system.setProperty("tls.keystoreOfAnotherProgram", "x");
 
         assertThat(apply().warnings())
-                .contains("the system properties: unknown key tls.keystoreOfAnotherProgram is ignored")
-                .anyMatch(warning -> warning.startsWith(file + ": unknown key tls.server.certpaths")
+                .contains(
+                        "system property -Dtls.keystoreOfAnotherProgram: unknown key tls.keystoreOfAnotherProgram is ignored")
+                .anyMatch(warning -> warning.startsWith(file + ":1: unknown key tls.server.certpaths")
                         && warning.endsWith("tls.server.certPath"))
-                .anyMatch(warning -> warning.startsWith("the system properties: unknown key tls.server.modus"));
+                .anyMatch(warning -> warning.startsWith("system property -Dtls.server.modus: unknown key"));
     }
 
     @ParameterizedTest
@@ -152,7 +153,7 @@ class TlsPropertiesTest {
 
         assertThatThrownBy(this::apply)
                 .isInstanceOf(ConfigFault.class)
-                .hasMessage("the system properties: " + key + "=" + value + " is wrong; expected " + form);
+                .hasMessage("system property -D" + key + ": " + key + "=" + value + " is wrong; expected " + form);
     }
 
     @Test
@@ -161,7 +162,9 @@ class TlsPropertiesTest {
 
         assertThatThrownBy(this::apply)
                 .isInstanceOf(ConfigFault.class)
-                .hasMessage("tls.server.keyPath is missing; expected a file in PEM, as tls.test.mode.enable is false");
+                .hasMessage(
+                        file
+                                + ":1: tls.server.keyPath is missing; expected a file in PEM, as tls.test.mode.enable is false");
         system.setProperty("tls.server.mode", "disabled");
         assertThat(apply().tls()).isEqualTo(TlsSettings.disabled());
     }
@@ -172,11 +175,18 @@ class TlsPropertiesTest {
 
         assertThatThrownBy(this::apply)
                 .isInstanceOf(ConfigFault.class)
-                .hasMessageStartingWith("tls.config.file: /nowhere/tls.properties cannot be read");
+                .hasMessageStartingWith(
+                        "system property -Dtls.config.file: TLS configuration file /nowhere/tls.properties does not exist");
     }
 
     private NodeConfig apply() throws ConfigFault {
-        return TlsProperties.apply(ConfigFile.defaults(directory, system), system);
+        return apply(directory.resolve("missing"));
+    }
+
+    private NodeConfig apply(Path defaultFile) throws ConfigFault {
+        return ConfigReader.read(
+                Optional.empty(),
+                new ProcessInputs(Map.of(), system, Map.of(), directory, () -> "host", Optional.of(defaultFile)));
     }
 
     private void write(String... lines) throws IOException {

@@ -70,7 +70,7 @@ class InitialSettingsTest {
         assertThat(warnings)
                 .singleElement()
                 .asString()
-                .contains("orderMessageEnable=true in this node's file")
+                .contains("orderMessageEnable=true in this node's configuration")
                 .contains("orderMessageEnable=false, which the whole cluster has")
                 .contains("mqadmin updateNamesrvConfig -k orderMessageEnable -v true");
     }

@@ -81,6 +81,12 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
         Ownership.check(options.path(), options.node(), options.clusterId());
     }
 
+    /** Returns whether a node has left a log or state in a directory, also in the middle of a replacement. */
+    public static boolean holdsData(Path path) {
+        Layout layout = new Layout(path);
+        return !layout.content().isEmpty() || Files.exists(layout.staging()) || Files.exists(layout.setAside());
+    }
+
     /**
      * Creates the directory if it is missing, locks it, and finishes a replacement that a crash interrupted. Call
      * {@link #inspect} next.

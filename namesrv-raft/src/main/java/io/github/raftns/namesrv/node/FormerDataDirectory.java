@@ -1,0 +1,38 @@
+package io.github.raftns.namesrv.node;
+
+import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.replication.disk.DataDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Keeps a node from leaving its data behind because its configuration is read differently than by raftns 0.1. That
+ * version took quotes, comments, {@code ~} and references as part of a path, missed a key behind a byte-order mark, and
+ * ignored variables and system properties.
+ */
+final class FormerDataDirectory {
+    private FormerDataDirectory() {}
+
+    /** Returns why the node must not start, if the former reading names another directory that holds data. */
+    static Optional<String> refusal(NodeConfig config) {
+        Path former = config.formerDataDirectory();
+        Path current = config.dataDirectory();
+        if (!DataDirectory.holdsData(former) || isSame(former, current)) {
+            return Optional.empty();
+        }
+        return Optional.of("the data directory is " + current + " ("
+                + config.values().dataDirectoryOrigin() + "), but raftns 0.1 read this configuration as " + former
+                + ", which holds a node's data. To keep that data, move it to the first path or set raft.dataDir='"
+                + former + "'. To start without it, rename it or pass the option -Draft.dataDir=DIR");
+    }
+
+    private static boolean isSame(Path former, Path current) {
+        try {
+            return Files.isSameFile(former, current);
+        } catch (IOException currentIsMissing) {
+            return false;
+        }
+    }
+}
