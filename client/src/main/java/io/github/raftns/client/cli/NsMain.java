@@ -58,13 +58,11 @@ public final class NsMain {
             names = "--address",
             scope = ScopeType.INHERIT,
             paramLabel = "host:port",
-            split = "[,;]",
-            splitSynopsisLabel = ",",
             defaultValue = "${env:NAMESRV_ADDR:-127.0.0.1:9876;127.0.0.1:9877;127.0.0.1:9878}",
             description = "Some nodes, separated by commas or semicolons; the others are discovered. Or one source of"
                     + " addresses: dns:///name:port, or http://host:port/path of a page with such a list."
                     + " Default: NAMESRV_ADDR, or else the local cluster: 127.0.0.1:9876, 9877 and 9878")
-    private List<AddressArgument> places;
+    private List<AddressArgument.Entries> addressLists;
 
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON instead of a table.")
     private boolean json;
@@ -104,7 +102,8 @@ public final class NsMain {
     static CommandLine commandLine(PrintWriter out, PrintWriter err) {
         return new CommandLine(new NsMain())
                 .registerConverter(HostPort.class, text -> converted(text, HostPort::parse))
-                .registerConverter(AddressArgument.class, text -> converted(text, AddressArgument::parse))
+                .registerConverter(
+                        AddressArgument.Entries.class, text -> converted(text, AddressArgument.Entries::parse))
                 .registerConverter(KvNamespace.class, text -> converted(text, KvNamespace::new))
                 .registerConverter(Duration.class, text -> converted(text, Timeouts::parse))
                 .registerConverter(NewMember.class, text -> converted(text, NewMember::parse))
@@ -142,7 +141,7 @@ public final class NsMain {
             Optional<String> discoveryAddress = discoveryAddress();
             addresses = discoveryAddress.isPresent()
                     ? lookUp(discoveryAddress.get())
-                    : places.stream()
+                    : places().stream()
                             .flatMap(place -> place.node().stream())
                             .distinct()
                             .toList();
@@ -157,12 +156,16 @@ public final class NsMain {
      */
     Optional<String> discoveryAddress() throws CliFailure {
         Optional<AddressArgument> named =
-                places.stream().filter(place -> place.node().isEmpty()).findFirst();
-        if (named.isPresent() && places.size() > 1) {
+                places().stream().filter(place -> place.node().isEmpty()).findFirst();
+        if (named.isPresent() && places().size() > 1) {
             throw new CliFailure(
                     "'" + named.get().text() + "' names all nodes; no other address can be given beside it");
         }
         return named.map(AddressArgument::text);
+    }
+
+    private List<AddressArgument> places() {
+        return addressLists.stream().flatMap(list -> list.all().stream()).toList();
     }
 
     private List<HostPort> lookUp(String place) throws CliFailure {

@@ -4,20 +4,23 @@ import io.github.raftns.client.leader.AddressSource;
 import io.github.raftns.rpc.client.HostResolver;
 import io.github.raftns.rpc.client.WebText;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.ListText;
 import java.net.URI;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * Parses the text that says where the cluster is into an {@link AddressSource}.
  *
  * <pre>
- * host:port;host:port     some nodes; commas do as well
+ * host:port;host:port     some nodes; commas and spaces do as well
  * dns:///name:port        every address of the name is a node, as with a headless service
  * http://host:port/path   the first line of the page is a list like the first one; nodes serve it at /rocketmq/nsaddr
  * </pre>
+ *
+ * <p>The port of a node defaults to 9876, except on a page, where the words of an error message would pass for hosts.
  */
 public final class AddressText {
     private static final String DNS = "dns:";
@@ -52,7 +55,7 @@ public final class AddressText {
             URI page = page(trimmed);
             return (resolver, web) -> () -> web.fetch(page, PAGE_TIMEOUT).thenApply(AddressText::firstLine);
         }
-        List<HostPort> nodes = list(trimmed);
+        List<HostPort> nodes = list(trimmed, HostPort::parseNameServer);
         return (resolver, web) -> AddressSource.fixed(nodes);
     }
 
@@ -60,7 +63,7 @@ public final class AddressText {
         if (!text.startsWith(DNS_NAME)) {
             throw new IllegalArgumentException("'" + text + "' is not dns:///name:port; no server can be named");
         }
-        return HostPort.parse(text.substring(DNS_NAME.length()));
+        return HostPort.parseNameServer(text.substring(DNS_NAME.length()));
     }
 
     private static AddressSource dns(HostPort name, HostResolver resolver) {
@@ -79,16 +82,12 @@ public final class AddressText {
     }
 
     private static List<HostPort> firstLine(String page) {
-        return list(page.strip().lines().findFirst().orElse(""));
+        return list(page.strip().lines().findFirst().orElse(""), HostPort::parse);
     }
 
-    private static List<HostPort> list(String text) {
-        List<HostPort> addresses = Arrays.stream(text.split("[;,]"))
-                .map(String::strip)
-                .filter(entry -> !entry.isEmpty())
-                .map(HostPort::parse)
-                .distinct()
-                .toList();
+    private static List<HostPort> list(String text, Function<String, HostPort> form) {
+        List<HostPort> addresses =
+                ListText.items(text).stream().map(form).distinct().toList();
         if (addresses.isEmpty()) {
             throw new IllegalArgumentException("no address in '" + text + "'");
         }

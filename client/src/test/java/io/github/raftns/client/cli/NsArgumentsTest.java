@@ -15,9 +15,10 @@ class NsArgumentsTest {
             value = {
                 "status --nonsense | --nonsense",
                 "frobnicate | frobnicate",
-                "status --address here | 'here' is not host:port",
+                "status --address 9876 | '9876' is not host:port",
+                "status --address ; | no address in",
                 "status --address 127.0.0.1:99999 | port 99999 is not in 1..65535",
-                "status --address dns:///here | 'here' is not host:port",
+                "status --address dns:///here:x | 'here:x' is not host:port",
                 "status --address https://here/list | dns:///name:port",
                 "status --timeout soon | 'soon' is not a time such as 3s or 500ms",
                 "status --timeout 0s | '0s' is not between 1ms and 600s",

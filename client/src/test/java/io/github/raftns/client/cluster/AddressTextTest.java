@@ -50,6 +50,15 @@ class AddressTextTest {
     }
 
     @Test
+    void aNodeWithoutAPortHasTheStockPort() throws Exception {
+        assertThat(addresses("ns-1 127.0.0.2, [::1];"))
+                .containsExactly(
+                        new HostPort("ns-1", 9876), new HostPort("127.0.0.2", 9876), new HostPort("::1", 9876));
+        nodes = new InetAddress[] {InetAddress.getLoopbackAddress()};
+        assertThat(addresses("dns:///ns.example")).map(HostPort::port).containsExactly(9876);
+    }
+
+    @Test
     void everyAddressOfADnsNameIsANode() throws Exception {
         AddressSource source = source("dns:///ns.example:9876");
         assertThatThrownBy(() -> get(source)).isInstanceOf(ExecutionException.class);
@@ -81,11 +90,11 @@ class AddressTextTest {
             strings = {
                 "",
                 " ; ",
-                "ns-1",
+                "ns-1 9876",
                 "ns-1:x",
                 "::1:9876",
                 "dns://10.0.0.53/ns:9876",
-                "dns:///ns",
+                "dns:///",
                 "https://ns/list",
                 "http:///list",
                 "zk://a:2181"

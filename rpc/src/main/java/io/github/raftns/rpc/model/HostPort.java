@@ -1,7 +1,14 @@
 package io.github.raftns.rpc.model;
 
+import java.util.regex.Pattern;
+
 /** Holds an unresolved network address: host name or literal, and port. Parsing never resolves a name. */
 public record HostPort(String host, int port) {
+    private static final int NAME_SERVER_PORT = 9876;
+
+    /** Matches a host name or literal alone. A number alone is more likely a port, so it does not match. */
+    private static final Pattern HOST = Pattern.compile("(?!\\d+$)[\\w.-]+|\\[[^\\]]+]");
+
     /** @throws IllegalArgumentException when the host is blank or the port is not in 1..65535 */
     public HostPort {
         if (host == null || host.isBlank()) {
@@ -34,6 +41,11 @@ public record HostPort(String host, int port) {
         } catch (NumberFormatException notANumber) {
             throw new IllegalArgumentException("'" + text + "' is not host:port; the port is not a number", notANumber);
         }
+    }
+
+    /** Reads the address of a NameServer like {@link #parse}, with port 9876 if it names none. */
+    public static HostPort parseNameServer(String text) {
+        return parse(HOST.matcher(text).matches() ? text + ":" + NAME_SERVER_PORT : text);
     }
 
     @Override
