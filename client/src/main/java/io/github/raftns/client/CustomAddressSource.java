@@ -24,6 +24,7 @@ final class CustomAddressSource implements AddressSource {
     }
 
     @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // the inner future is returned through thenCompose
     public synchronized CompletableFuture<List<HostPort>> addresses() {
         if (call == null || call.isDone()) {
             call = CompletableFuture.supplyAsync(source::addresses, executor);
