@@ -56,6 +56,8 @@
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.38</logback.version>
     <micrometer.version>1.16.8</micrometer.version>
+    <!-- the version that Micrometer's Prometheus registry depends on -->
+    <prometheus-client.version>1.4.3</prometheus-client.version>
 
     <junit.version>5.13.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -266,6 +268,11 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-model</artifactId>
+        <version>${prometheus-client.version}</version>
       </dependency>
 
       <dependency>
