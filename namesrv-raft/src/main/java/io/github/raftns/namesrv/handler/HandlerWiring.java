@@ -40,7 +40,12 @@ public final class HandlerWiring {
         this.node = node;
         this.limits = limits;
         this.contexts = new RequestContextFactory(
-                node.nodeInfo().self().id().value(), node.views(), node.leadership(), node.leaderAge(), node.clock());
+                node.nodeInfo().self().id().value(),
+                node.views(),
+                node.leadership(),
+                node.leaderAge(),
+                node.clock(),
+                new RequestDurations(node.metrics()));
         this.renewals = new LeaseRenewals(
                 brokerQueues,
                 node.leaderAge(),

@@ -54,6 +54,7 @@ import org.slf4j.LoggerFactory;
  *   <li>Implement the new visitor method in {@link Dispatch}. Wrap a read in {@link FreshReads#whenFresh}, and send a
  *       write through {@link AdminWrites}.
  *   <li>If it needs a new handler class, add that to {@link Handlers} and build it in {@link HandlerWiring}.
+ *   <li>If its duration is not to be counted as {@code other}, give it a case in {@link RequestDurations}.
  * </ol>
  *
  * <p>A native request (one with a protobuf body, which only the raftns client sends) needs no record of its own. Add

@@ -26,6 +26,7 @@ public final class NodeMetrics {
     private final Map<Progress, Counter> progresses;
     private final Map<SpaceLevel, Counter> spaceLevels;
     private final Map<OverloadSource, Counter> sheds;
+    private final Map<RequestKind, LatencyHistogram> requestDurations = new EnumMap<>(RequestKind.class);
     private final Counter forwards;
     private final Counter reportFailures;
     private final Counter leasesPostponed;
@@ -92,6 +93,9 @@ public final class NodeMetrics {
                 .register(registry);
         certificatesRenewed = certificates("renewed");
         certificatesRefused = certificates("refused");
+        for (RequestKind kind : RequestKind.values()) {
+            requestDurations.put(kind, new LatencyHistogram());
+        }
     }
 
     /** Returns counters that are not exported, for requests that are not real traffic. */
@@ -112,6 +116,10 @@ public final class NodeMetrics {
 
     public void lookup(LookupResult result) {
         lookups.get(result).increment();
+    }
+
+    public LatencyHistogram requestDurations(RequestKind kind) {
+        return requestDurations.get(kind);
     }
 
     public void transition(Transition transition) {
@@ -206,9 +214,13 @@ public final class NodeMetrics {
                     kind,
                     Counter.builder(name)
                             .description(description)
-                            .tag(tag, kind.name().toLowerCase(Locale.ROOT))
+                            .tag(tag, labelValue(kind))
                             .register(registry));
         }
         return counters;
+    }
+
+    static String labelValue(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,32 +1,56 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.http.Readiness;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.metrics.MetricsRegistry;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.metrics.RequestKind;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.view.RouteViewHolder;
 import java.time.Instant;
 import java.util.function.Supplier;
 
 /**
- * Registers the gauges that a node exports on {@code /metrics}; its counters are in {@link NodeMetrics}. Both are
- * listed in docs/reference/metrics.md. A gauge is read on an HTTP thread, so it must be cheap and must not block.
+ * Registers the gauges and histograms that a node exports on {@code /metrics}; its counters are in {@link NodeMetrics}.
+ * All are listed in docs/reference/metrics.md. A gauge is read on an HTTP thread, so it must be cheap and must not
+ * block.
  */
 final class NodeGauges {
+    private static final String BUILD_HELP = "Always 1; the label is the version of raftns";
+    private static final String LIVE_HELP = "1 while /livez answers 200: no vital thread is stuck";
+    private static final String READY_HELP =
+            "1 while /readyz answers 200; a node that is short of disk space shows 0 but still serves lookups";
+
     private NodeGauges() {}
 
     static void register(NodeAssembly parts, Supplier<Readiness> readiness) {
+        parts.registry.info("raftns.build", BUILD_HELP, "version", NodeAssembly.version());
         registerRaft(parts.metrics, parts);
         registerMembership(parts.metrics, parts);
         registerState(parts.metrics, parts.views, parts.config);
         registerHealth(parts.metrics, parts, readiness);
         registerLoad(parts.metrics, parts);
+        registerDurations(parts.registry, parts);
+        FollowerGauges.register(parts);
+        parts.replication.raftMetrics().exportTo(parts.registry);
     }
 
     /** Returns the metrics of a node that runs no replica, in the text format of Prometheus. */
     static String withoutReplica() {
-        return "# TYPE raftns_live gauge\nraftns_live 1.0\n# TYPE raftns_ready gauge\nraftns_ready 0.0\n";
+        return """
+                # HELP raftns_build_info %s
+                # TYPE raftns_build_info gauge
+                raftns_build_info{version="%s"} 1
+                # HELP raftns_live %s
+                # TYPE raftns_live gauge
+                raftns_live 1.0
+                # HELP raftns_ready %s
+                # TYPE raftns_ready gauge
+                raftns_ready 0.0
+                """
+                .formatted(BUILD_HELP, NodeAssembly.version(), LIVE_HELP, READY_HELP);
     }
 
     private static void registerMembership(NodeMetrics metrics, NodeAssembly parts) {
@@ -37,6 +61,10 @@ final class NodeGauges {
                 "raftns.members",
                 "Members of the cluster, replicas included",
                 () -> parts.members.membership().members().size());
+        metrics.gauge(
+                "raftns.voters",
+                "Members that vote",
+                () -> parts.members.membership().voters().size());
         metrics.gauge(
                 "raftns.alarms",
                 "Nodes with another state digest, and other histories of this cluster that have a leader",
@@ -52,15 +80,20 @@ final class NodeGauges {
                 () -> parts.views.view().at().index().value());
         metrics.gauge("raftns.applied.bytes", "Size of all entries applied since the start", replication::appliedBytes);
         metrics.gauge(
+                "raftns.jraft.log.memory.bytes",
+                "Size of the log entries that JRaft keeps on the heap",
+                replication.raftMetrics()::logMemoryBytes);
+        metrics.gauge(
                 "raftns.term",
                 "Current Raft term",
                 () -> leadership.current().term().number());
         metrics.gauge(
                 "raftns.leader", "1 on the leader", () -> leadership.current().isLeader() ? 1 : 0);
         metrics.gauge(
-                "raftns.leader.age.millis",
+                "raftns.leader.age.seconds",
                 "Time since this node last exchanged messages with a leader and was caught up; -1 if never",
-                parts.leaderAge::millis);
+                () -> secondsOrNever(parts.leaderAge.millis()));
+        metrics.gauge("raftns.leader.age.millis", deprecatedFor("raftns_leader_age_seconds"), parts.leaderAge::millis);
         metrics.gauge(
                 "raftns.snapshot.index",
                 "Last index in the latest snapshot taken since the start; 0 if none",
@@ -69,13 +102,24 @@ final class NodeGauges {
                 .takenSnapshot()
                 .bytes());
         metrics.gauge(
-                "raftns.snapshot.millis",
+                "raftns.snapshot.duration.seconds",
                 "Time that the latest snapshot took",
+                () -> replication.takenSnapshot().took().toNanos() / 1e9);
+        metrics.gauge(
+                "raftns.snapshot.millis",
+                deprecatedFor("raftns_snapshot_duration_seconds"),
                 () -> replication.takenSnapshot().took().toMillis());
     }
 
     private static void registerState(NodeMetrics metrics, RouteViewHolder views, NodeConfig config) {
         metrics.gauge("raftns.brokers", "Registered brokers", () -> views.view().brokerCount());
+        metrics.gauge(
+                "raftns.brokers.fenced",
+                "Registered brokers that are hidden from routes because they are silent",
+                () -> views.view().groups().stream()
+                        .flatMap(group -> group.members().values().stream())
+                        .filter(MemberRecord::isFenced)
+                        .count());
         metrics.gauge("raftns.topics", "Topics", () -> views.view().topicCount());
         metrics.gauge("raftns.table.bytes", "Size of the replicated state, as the quota counts it", () -> views.view()
                 .weightBytes());
@@ -87,18 +131,20 @@ final class NodeGauges {
     }
 
     private static void registerHealth(NodeMetrics metrics, NodeAssembly parts, Supplier<Readiness> readiness) {
-        metrics.gauge(
-                "raftns.ready",
-                "1 while /readyz answers 200; a node that is short of disk space shows 0 but still serves lookups",
-                () -> readiness.get().ready() ? 1 : 0);
-        metrics.gauge(
-                "raftns.live",
-                "1 while /livez answers 200: no vital thread is stuck",
-                () -> parts.watchdog.health().live() ? 1 : 0);
+        metrics.gauge("raftns.ready", READY_HELP, () -> readiness.get().ready() ? 1 : 0);
+        metrics.gauge("raftns.live", LIVE_HELP, () -> parts.watchdog.health().live() ? 1 : 0);
         metrics.gauge(
                 "raftns.isolated",
                 "1 while this node has had no leader for raft.maxStaleness",
                 () -> parts.isolation.isIsolated() ? 1 : 0);
+        metrics.gauge(
+                "raftns.self.preservation",
+                "1 while this leader fences no broker because too many are silent at once",
+                () -> parts.liveness.selfPreservationOn() ? 1 : 0);
+        metrics.gauge(
+                "raftns.controller.missing",
+                "1 if the configuration sets enableControllerInNamesrv=true, although a node runs no controller",
+                () -> parts.config.missingController().isPresent() ? 1 : 0);
         metrics.gauge("raftns.addresses.listed", "Nodes on this node's address list", parts.addresses::size);
         metrics.gauge(
                 "raftns.space.free.bytes",
@@ -106,10 +152,16 @@ final class NodeGauges {
                 parts.space::freeBytes);
         metrics.gauge(
                 "raftns.space.least.bytes", "The value of raft.minFreeBytes", parts.config.health()::minFreeBytes);
+        Supplier<Number> certificateExpiry =
+                () -> parts.tls.notAfter().map(Instant::getEpochSecond).orElse(0L);
+        metrics.gauge(
+                "raftns.tls.certificate.expiry.timestamp.seconds",
+                "Expiry of the TLS certificate in Unix seconds; 0 while there is none",
+                certificateExpiry);
         metrics.gauge(
                 "raftns.tls.certificate.until",
-                "Expiry of the TLS certificate in Unix seconds; 0 while there is none",
-                () -> parts.tls.notAfter().map(Instant::getEpochSecond).orElse(0L));
+                deprecatedFor("raftns_tls_certificate_expiry_timestamp_seconds"),
+                certificateExpiry);
     }
 
     private static void registerLoad(NodeMetrics metrics, NodeAssembly parts) {
@@ -117,8 +169,37 @@ final class NodeGauges {
                 "raftns.watched.topics", "Topics named by watches, plus one for each watch", parts.watches::weight);
         metrics.gauge("raftns.workers.queued", "Tasks waiting for a worker thread", parts.workers::queued);
         metrics.gauge(
-                "raftns.desk.registrations",
+                "raftns.registrations.in.flight",
                 "Registrations queued or in progress in the leader's write path",
                 parts.controller::inFlight);
+        metrics.gauge(
+                "raftns.desk.registrations",
+                deprecatedFor("raftns_registrations_in_flight"),
+                parts.controller::inFlight);
+    }
+
+    private static void registerDurations(MetricsRegistry registry, NodeAssembly parts) {
+        registry.histograms(
+                "raftns.request.duration.seconds",
+                "Time from a decoded request to its reply; lookups of one topic are sampled",
+                "request",
+                RequestKind.values(),
+                parts.metrics::requestDurations);
+        registry.histogram(
+                "raftns.commit.duration.seconds",
+                "Time from a proposal of this leader until it was applied here, or its outcome became unknown",
+                parts.replication.commitDurations());
+        registry.histogram(
+                "raftns.log.fsync.duration.seconds",
+                "Time to write one batch of entries to the Raft log and sync it",
+                parts.replication.fsyncDurations());
+    }
+
+    private static double secondsOrNever(long ageMillis) {
+        return ageMillis < 0 ? -1 : ageMillis / 1e3;
+    }
+
+    private static String deprecatedFor(String replacement) {
+        return "Deprecated: use " + replacement;
     }
 }

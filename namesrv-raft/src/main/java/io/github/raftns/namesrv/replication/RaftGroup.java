@@ -8,7 +8,6 @@ import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.storage.LogManager;
-import com.codahale.metrics.Gauge;
 import io.github.raftns.namesrv.cluster.LogPosition;
 import io.github.raftns.namesrv.cluster.Peer;
 import io.github.raftns.namesrv.cluster.RaftConfiguration;
@@ -35,12 +34,14 @@ public final class RaftGroup {
 
     private final NodeImpl node;
     private final LiveNode live;
+    private final RaftMetrics metrics;
     private final Timers timers;
     private final Executor completion;
 
-    RaftGroup(NodeImpl node, LiveNode live, Timers timers, Executor completion) {
+    RaftGroup(NodeImpl node, LiveNode live, RaftMetrics metrics, Timers timers, Executor completion) {
         this.node = node;
         this.live = live;
+        this.metrics = metrics;
         this.timers = timers;
         this.completion = completion;
     }
@@ -109,7 +110,7 @@ public final class RaftGroup {
         return transfer(() -> node.listAlivePeers().stream()
                 .filter(peer -> !peer.equals(node.getNodeId().getPeerId()))
                 .filter(peer -> node.getRpcService().isConnected(peer.getEndpoint()))
-                .max(Comparator.comparingLong(this::nextIndex)));
+                .max(Comparator.comparingLong(metrics::matchIndex)));
     }
 
     private Status transfer(Supplier<Optional<PeerId>> choice) {
@@ -127,12 +128,5 @@ public final class RaftGroup {
     /** Starts an election without a pre-vote if this node is a follower and a voter, as a leader's handover does. */
     public void standForElection() {
         live.call(open -> TimeoutNow.deliverTo(node));
-    }
-
-    private long nextIndex(PeerId peer) {
-        String name = "replicator-" + node.getGroupId() + "/" + peer + ".next-index";
-        return node.getNodeMetrics().getMetricRegistry().getMetrics().get(name) instanceof Gauge<?> gauge
-                ? ((Number) gauge.getValue()).longValue()
-                : 0;
     }
 }

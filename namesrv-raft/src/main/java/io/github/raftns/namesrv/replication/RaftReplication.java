@@ -13,6 +13,7 @@ import io.github.raftns.namesrv.leadership.Forwarder;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.machine.StateFault;
+import io.github.raftns.namesrv.metrics.LatencyHistogram;
 import io.github.raftns.namesrv.read.ReadBarrier;
 import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.namesrv.replication.apply.AppliedIndexes;
@@ -49,7 +50,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
@@ -87,10 +87,14 @@ public final class RaftReplication implements AutoCloseable {
     private final FaultReporter faults = new FaultReporter();
     private final DigestHistory digests = new DigestHistory();
     private final WatchedWork work = WatchedWork.begin();
+    private final LatencyHistogram commitDurations = new LatencyHistogram();
+    private final LatencyHistogram fsyncDurations = new LatencyHistogram();
     private final NodeImpl node;
+    private final RaftMetrics raftMetrics;
     private final LiveNode live;
     private final AppliedIndexes indexes;
     private final LogProposer proposer;
+    private final Proposer timedProposer;
     private final RaftReadBarrier barrier;
     private final LeaderContact contact;
     private final PeerForwarder forwarder;
@@ -119,9 +123,11 @@ public final class RaftReplication implements AutoCloseable {
         this.clock = clock;
         this.timers = timers;
         this.node = new NodeImpl(config.group(), PeerIds.of(config.peer()));
+        this.raftMetrics = new RaftMetrics(node);
         this.live = new LiveNode(node);
         this.indexes = new AppliedIndexes(completion, timers, config.limits().waitersMax());
         this.proposer = new LogProposer(live, config, timers, completion, this::leaderHint);
+        this.timedProposer = new TimedProposer(proposer, commitDurations, clock);
         this.barrier = new RaftReadBarrier(live, indexes, completion, timers);
         this.contact = new LeaderContact(
                 clock,
@@ -130,7 +136,7 @@ public final class RaftReplication implements AutoCloseable {
                 config.timing().electionTimeout().multipliedBy(2));
         this.client = network.newAddressClient();
         this.forwarder = new PeerForwarder(client, config, completion, timers, contact);
-        this.group = new RaftGroup(node, live, timers, completion);
+        this.group = new RaftGroup(node, live, raftMetrics, timers, completion);
         this.leadership = new LeadershipEvents(watch, addresses, config.self());
     }
 
@@ -198,7 +204,7 @@ public final class RaftReplication implements AutoCloseable {
             throws ReplicationNotStarted {
         PeerNodeOptions options = NodeOptionsWriter.write(
                 config, new WatchedApply(loop, work.applying()), network.newPeerClient(addresses));
-        options.setServiceFactory(new WatchedStorages(work.logWrites()));
+        options.setServiceFactory(new WatchedStorages(work.logWrites(), fsyncDurations, clock));
         client.init(options);
         toClose.push(forwarder::close);
         NodeManager.getInstance().addAddress(PeerIds.endpointOf(config.peer()));
@@ -291,7 +297,7 @@ public final class RaftReplication implements AutoCloseable {
     }
 
     public Proposer proposer() {
-        return proposer;
+        return timedProposer;
     }
 
     public ReadBarrier barrier() {
@@ -315,9 +321,19 @@ public final class RaftReplication implements AutoCloseable {
         return work;
     }
 
-    /** What JRaft measures of itself, by its own names; empty until the node was started. */
-    public SortedMap<String, Double> measures() {
-        return RaftMetrics.of(node.getNodeMetrics());
+    /** Returns what JRaft measures of itself. */
+    public RaftMetrics raftMetrics() {
+        return raftMetrics;
+    }
+
+    /** Returns the times from a proposal on this node to its outcome. */
+    public LatencyHistogram commitDurations() {
+        return commitDurations;
+    }
+
+    /** Returns the times that it took to write a batch of entries to the log and sync it. */
+    public LatencyHistogram fsyncDurations() {
+        return fsyncDurations;
     }
 
     /**

@@ -3,24 +3,30 @@ package io.github.raftns.namesrv.replication;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
+import io.github.raftns.namesrv.metrics.LatencyHistogram;
 import io.github.raftns.namesrv.metrics.WatchedSection;
+import io.github.raftns.rpc.time.MonotonicClock;
 import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Wraps JRaft's log storage so that the watchdog can detect a stuck write. Writes all come from the log manager's one
- * disk thread (<a href="https://github.com/sofastack/sofa-jraft/blob/1.3.14/jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/LogManagerImpl.java">
+ * Wraps JRaft's log storage so that the watchdog can detect a stuck write, and times the appends. Writes all
+ * come from the log manager's one disk thread (<a href="https://github.com/sofastack/sofa-jraft/blob/1.3.14/jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/LogManagerImpl.java">
  * {@code LogManagerImpl.StableClosureEventHandler}</a>); reads come from any, and {@linkplain LastReadEntry the last one}
  * is kept until the next write.
  */
 final class WatchedLog implements LogStorage {
     private final LogStorage log;
     private final WatchedSection writes;
+    private final LatencyHistogram appends;
+    private final MonotonicClock clock;
     private final LastReadEntry lastRead;
 
-    WatchedLog(LogStorage log, WatchedSection writes) {
+    WatchedLog(LogStorage log, WatchedSection writes, LatencyHistogram appends, MonotonicClock clock) {
         this.log = log;
         this.writes = writes;
+        this.appends = appends;
+        this.clock = clock;
         this.lastRead = new LastReadEntry(log::getEntry);
     }
 
@@ -58,12 +64,12 @@ final class WatchedLog implements LogStorage {
 
     @Override
     public boolean appendEntry(LogEntry entry) {
-        return writing(() -> log.appendEntry(entry));
+        return appending(() -> log.appendEntry(entry));
     }
 
     @Override
     public int appendEntries(List<LogEntry> entries) {
-        return writing(() -> log.appendEntries(entries));
+        return appending(() -> log.appendEntries(entries));
     }
 
     @Override
@@ -79,6 +85,13 @@ final class WatchedLog implements LogStorage {
     @Override
     public boolean reset(long nextIndex) {
         return writing(() -> log.reset(nextIndex));
+    }
+
+    private <T> T appending(Supplier<T> append) {
+        long startNanos = clock.nanoTime();
+        T result = writing(append);
+        appends.record(clock.nanoTime() - startNanos);
+        return result;
     }
 
     private <T> T writing(Supplier<T> write) {

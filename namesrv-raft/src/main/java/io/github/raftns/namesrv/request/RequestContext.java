@@ -10,9 +10,11 @@ import io.github.raftns.rpc.model.WriteNumber;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Peer;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Holds one request and the route view from which it is answered, and sends the reply.
+ * Holds one request and the route view from which it is answered, sends the reply, and reports the time that
+ * this took to the {@link RequestTimer}.
  *
  * <p>A request from the native raftns client is <em>marked</em> by an extra header field. Its reply is stamped here
  * with the applied log index, the term and the leader. Handlers read the state only through {@link #view}, so that the
@@ -21,17 +23,24 @@ import java.util.Optional;
  * <p>Used by one thread at a time. A handler that continues on another thread hands the context over.
  */
 public final class RequestContext {
+    /** Stands in for a flag, which would make every context eight bytes larger. */
+    private static final long NOT_TIMED = Long.MIN_VALUE;
+
     private final Call call;
     private final RequestContextFactory node;
     private RouteView view; // null while the request waits
     private BrokerConnection connection; // null for producers and consumers, whose replies are not tracked
-    private long receivedNanos;
+    private long receivedNanos = NOT_TIMED;
     private WriteNumber writeNumber; // null unless the request is a write in a session
 
     RequestContext(Call call, RequestContextFactory node, RouteView view) {
         this.call = call;
         this.node = node;
         this.view = view;
+        int interval = node.timer().samplingInterval(call.header().code());
+        if (interval == 1 || ThreadLocalRandom.current().nextInt(interval) == 0) {
+            receivedNanos = node.nanoTime();
+        }
         trackReplyOn(BrokerConnection.find(call.peer()));
     }
 
@@ -46,7 +55,7 @@ public final class RequestContext {
         return connection;
     }
 
-    /** Returns when the request was received. Only set for requests on a broker's connection. */
+    /** Returns when the request was received. Only certain to be set for requests on a broker's connection. */
     public long receivedNanos() {
         return receivedNanos;
     }
@@ -54,7 +63,9 @@ public final class RequestContext {
     private void trackReplyOn(BrokerConnection brokerConnection) {
         connection = brokerConnection;
         if (brokerConnection != null) {
-            receivedNanos = node.nanoTime();
+            if (receivedNanos == NOT_TIMED) {
+                receivedNanos = node.nanoTime();
+            }
             if (!call.header().oneway()) {
                 brokerConnection.replies().requestReceived(receivedNanos);
             }
@@ -124,8 +135,9 @@ public final class RequestContext {
     }
 
     public void reply(Response response) {
+        long nowNanos = recordDuration();
         if (connection != null && !header().oneway()) {
-            connection.replies().replySent(response, receivedNanos, node.nanoTime());
+            connection.replies().replySent(response, receivedNanos, nowNanos);
         }
         Response stamped =
                 header().marked() ? response.stamped(node.stamp(view == null ? refreshView() : view)) : response;
@@ -134,10 +146,23 @@ public final class RequestContext {
     }
 
     public void closeInstead() {
+        recordDuration();
         releaseView();
         if (connection != null && !header().oneway()) {
             connection.replies().replyDropped();
         }
         call.closeInstead();
+    }
+
+    /** Ends the timing and returns the present time, if the request is timed. All on a broker's connection are. */
+    private long recordDuration() {
+        if (receivedNanos == NOT_TIMED) {
+            return NOT_TIMED;
+        }
+        int code = header().code();
+        long nowNanos = node.nanoTime();
+        int requests = connection == null ? node.timer().samplingInterval(code) : 1;
+        node.timer().record(code, nowNanos - receivedNanos, requests);
+        return nowNanos;
     }
 }

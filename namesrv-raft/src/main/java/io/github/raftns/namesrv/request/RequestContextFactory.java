@@ -19,18 +19,21 @@ public final class RequestContextFactory {
     private final LeadershipWatch leadership;
     private final LeaderAge leaderAge;
     private final MonotonicClock clock;
+    private final RequestTimer timer;
 
     public RequestContextFactory(
             String nodeId,
             RouteViewHolder views,
             LeadershipWatch leadership,
             LeaderAge leaderAge,
-            MonotonicClock clock) {
+            MonotonicClock clock,
+            RequestTimer timer) {
         this.nodeId = nodeId;
         this.views = views;
         this.leadership = leadership;
         this.leaderAge = leaderAge;
         this.clock = clock;
+        this.timer = timer;
     }
 
     /** Returns a context that reads the current view. Call it on the connection's event loop. */
@@ -49,6 +52,10 @@ public final class RequestContextFactory {
 
     long nanoTime() {
         return clock.nanoTime();
+    }
+
+    RequestTimer timer() {
+        return timer;
     }
 
     boolean hasLeader() {

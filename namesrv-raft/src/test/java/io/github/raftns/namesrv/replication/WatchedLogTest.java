@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
+import io.github.raftns.namesrv.metrics.LatencyHistogram;
 import io.github.raftns.namesrv.metrics.WatchedSection;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -14,19 +15,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class WatchedLogTest {
     private final WatchedSection writes = new WatchedSection();
     private final Set<String> marked = new TreeSet<>();
     private final List<String> called = new ArrayList<>();
+    private final LatencyHistogram appends = new LatencyHistogram();
     private boolean failing;
     private final WatchedLog log = new WatchedLog(
             (LogStorage) Proxy.newProxyInstance(
                     LogStorage.class.getClassLoader(),
                     new Class<?>[] {LogStorage.class},
                     (proxy, method, arguments) -> record(method)),
-            writes);
+            writes,
+            appends,
+            () -> TimeUnit.SECONDS.toNanos(called.size()));
 
     private Object record(Method method) {
         called.add(method.getName());
@@ -87,6 +92,17 @@ class WatchedLogTest {
         log.getEntry(1);
 
         assertThat(called).containsExactly("getEntry", "truncateSuffix", "getEntry");
+    }
+
+    /** The clock advances by a second with each call to the log. */
+    @Test
+    void onlyAppendsAreTimed() {
+        log.appendEntry(new LogEntry());
+        log.truncatePrefix(1);
+        log.appendEntries(List.of());
+
+        assertThat(appends.count()).isEqualTo(2);
+        assertThat(appends.sumSeconds()).isEqualTo(2);
     }
 
     @Test

@@ -31,13 +31,23 @@ class RequestContextTest {
     @MethodSource("ends")
     void oneThatIsOverHoldsNoView(Consumer<RequestContext> end) {
         RequestHeader header = new RequestHeader(0, 0, 1, false, HeaderForm.JSON, null);
-        RequestContextFactory contexts =
-                new RequestContextFactory("n1", node.log.window(), node.leadership, () -> 0, node.time);
+        RequestContextFactory contexts = new RequestContextFactory(
+                "n1", node.log.window(), node.leadership, () -> 0, node.time, new IgnoringTimer());
         RequestContext context = contexts.create(new RecordedCall(header, new ClusterInfoRequest(), node.peer));
         assertThat(context.view()).isNotNull();
 
         end.accept(context);
 
         assertThat(context.view()).isNull();
+    }
+
+    private static final class IgnoringTimer implements RequestTimer {
+        @Override
+        public int samplingInterval(int code) {
+            return 1;
+        }
+
+        @Override
+        public void record(int code, long nanos, int requests) {}
     }
 }
