@@ -225,9 +225,14 @@ public final class RaftnsNode {
 
     /** Scrapes its metrics. */
     public ScrapedMetrics meters() throws InterruptedException {
+        return ScrapedMetrics.parse(metricsText());
+    }
+
+    /** Returns the body of {@code /metrics}. */
+    public String metricsText() throws InterruptedException {
         return get("/metrics")
                 .filter(answer -> answer.statusCode() == 200)
-                .map(answer -> ScrapedMetrics.parse(answer.body()))
+                .map(HttpResponse::body)
                 .orElseThrow(() -> new AssertionError("no metrics from node " + id()));
     }
 
