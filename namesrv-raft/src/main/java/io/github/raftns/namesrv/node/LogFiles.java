@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Properties;
@@ -49,10 +50,13 @@ final class LogFiles {
         return file;
     }
 
-    /** The message of these two exceptions is only a path. */
+    /** The message of these exceptions is only a path. */
     private static String reason(IOException failed) {
         if (failed instanceof AccessDeniedException) {
             return "no permission for " + failed.getMessage();
+        }
+        if (failed instanceof NoSuchFileException) {
+            return failed.getMessage() + " cannot be created";
         }
         return failed instanceof FileAlreadyExistsException
                 ? failed.getMessage() + " is not a directory"

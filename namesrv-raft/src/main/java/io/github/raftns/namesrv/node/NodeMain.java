@@ -5,7 +5,9 @@ import io.github.raftns.namesrv.config.ConfigReader;
 import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.config.ProcessInputs;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -132,10 +134,12 @@ public final class NodeMain implements Callable<Integer> {
     }
 
     private void print(NodeConfig config) {
+        // The output is a properties file, whatever the locale; System.out would write ? for what it cannot encode.
+        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         if (showOrigin) {
-            config.values().linesWithOrigins().forEach(System.out::println);
+            config.values().linesWithOrigins().forEach(out::println);
         } else {
-            config.effective().forEach((key, value) -> System.out.println(key + "=" + value));
+            config.effective().forEach((key, value) -> out.println(key + "=" + value));
         }
         config.warnings().forEach(warning -> System.err.println("mqnamesrv: " + warning));
         config.missingController().ifPresent(reason -> System.err.println("mqnamesrv: error: " + reason));
