@@ -17,6 +17,7 @@ import io.github.raftns.rpc.time.Timers;
 import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Reads and changes the configuration and the leadership of this node's Raft group. Any thread may call it, but a call
@@ -90,11 +92,25 @@ public final class RaftGroup {
                 ended.completeExceptionally(new ConfigurationNotChanged(status.getErrorMsg()));
             }
         });
-        if (!live.call(open -> open.changePeers(PeerIds.of(target), done))) {
+        if (!live.call(open -> changePeers(target, done))) {
             return CompletableFuture.failedFuture(new ConfigurationNotChanged("the node is closed"));
         }
         Timers.Timer noOps = timers.every(NO_OP_INTERVAL, proposeNoOp);
         return ended.whenComplete((none, failure) -> noOps.cancel());
+    }
+
+    /** JRaft logs errors when it has no connection to a new peer, which is normal just after that peer's start. */
+    private void changePeers(RaftConfiguration target, Closure done) {
+        RaftConfiguration current = configuration();
+        List<Peer> unconnected = Stream.concat(target.voters().stream(), target.learners().stream())
+                .filter(peer -> !current.contains(peer))
+                .filter(peer -> !node.getRpcService().checkConnection(PeerIds.endpointOf(peer), true))
+                .toList();
+        if (unconnected.isEmpty()) {
+            node.changePeers(PeerIds.of(target), done);
+        } else {
+            done.run(new Status(RaftError.EAGAIN, "there is no connection to %s yet", unconnected));
+        }
     }
 
     /** Starts a transfer to this voter, and returns JRaft's answer. */

@@ -18,6 +18,9 @@ public final class JvmSettings {
                 "512",
                 "jraft.closure.threadpool.size.max",
                 "256",
+                // JRaft needs this, and warns when it has to set it
+                "bolt.rpc.dispatch-msg-list-in-default-executor",
+                "false",
                 // bolt would write log files of its own below the user's home; what matters JRaft reports too
                 "sofa.middleware.log.disable",
                 "true",
