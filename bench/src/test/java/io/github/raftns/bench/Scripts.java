@@ -30,12 +30,7 @@ public final class Scripts {
         Path file = Path.of(System.getProperty("raftns.basedir"), "bin", script);
         List<String> command = new ArrayList<>(List.of(file.toString()));
         command.addAll(Arrays.asList(arguments));
-        Path out = Files.createTempFile(scratch, "out", ".txt");
-        Path err = Files.createTempFile(scratch, "err", ".txt");
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(scratch.toFile())
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile());
+        ProcessBuilder builder = new ProcessBuilder(command);
         String classPath = System.getProperty("java.class.path");
         // A copy, because the scripts split their options at spaces, which the path of a checkout may contain.
         Path hosts = scratch.resolve("test-hosts");
@@ -54,10 +49,20 @@ public final class Scripts {
                         AS_SHIPPED + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djdk.net.hosts.file=" + hosts,
                         "JAVA_HOME",
                         System.getProperty("java.home")));
-        Process process = builder.start();
+        return run(builder);
+    }
+
+    /** Runs any command to its end, in the environment that the builder has. */
+    public Result run(ProcessBuilder builder) throws IOException, InterruptedException {
+        Path out = Files.createTempFile(scratch, "out", ".txt");
+        Path err = Files.createTempFile(scratch, "err", ".txt");
+        Process process = builder.directory(scratch.toFile())
+                .redirectOutput(out.toFile())
+                .redirectError(err.toFile())
+                .start();
         if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly();
-            throw new IOException(command + " did not end within " + PATIENCE_SECONDS + " s");
+            throw new IOException(builder.command() + " did not end within " + PATIENCE_SECONDS + " s");
         }
         return new Result(process.exitValue(), Files.readString(out), Files.readString(err));
     }
