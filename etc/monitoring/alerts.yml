@@ -3,7 +3,7 @@
 # The nodes of one cluster are the targets that agree in the labels cluster, namespace and job. Any of these may be
 # absent, but two clusters must differ in at least one. Scrape at least every 30 s.
 #
-# After a change, run: promtool test rules alerts-test.yml
+# The source tree has unit tests beside this file: promtool test rules alerts-test.yml
 groups:
   - name: raftns-cluster
     rules:

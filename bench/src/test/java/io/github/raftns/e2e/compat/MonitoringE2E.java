@@ -36,13 +36,8 @@ final class MonitoringE2E {
     /** An alert that a unit test expects among those that fire. */
     private static final Pattern EXPECTED_ALERT = Pattern.compile("(?m)^ +- \\{labels: '\\{alertname=\"(\\w+)\"");
 
-    /** Released names that break Prometheus's conventions. The last three are Micrometer's. */
-    private static final List<String> UNCONVENTIONAL_NAMES = List.of(
-            "raftns_leader_age_millis",
-            "raftns_snapshot_millis",
-            "jvm_classes_loaded_count_classes_total",
-            "process_cpu_time_ns_total",
-            "system_cpu_count");
+    /** Released names, both Micrometer's, that break Prometheus's conventions. */
+    private static final List<String> UNCONVENTIONAL_NAMES = List.of("process_cpu_time_ns_total", "system_cpu_count");
 
     @TempDir
     private Path scratch;

@@ -140,7 +140,7 @@ public final class RaftMetrics {
     private double usage(Queue queue) {
         OptionalLong slots = gauge(queue.disruptor + ".buffer-size");
         OptionalLong free = gauge(queue.disruptor + ".remaining-capacity");
-        return slots.isPresent() && free.isPresent() ? 1 - (double) free.getAsLong() / slots.getAsLong() : 0;
+        return slots.isPresent() && free.isPresent() ? 1 - (double) free.getAsLong() / slots.getAsLong() : Double.NaN;
     }
 
     private Distribution distribution(String name, double divisor) {

@@ -82,8 +82,13 @@ class MetricsIT {
         }
     }
 
-    /** JRaft's metrics are found by their names, so a renamed one would stay at zero. */
+    /** JRaft's metrics are found by their names, so a renamed one would never get a value. */
     private static void assertJraftHasMeasured(Cluster cluster, int leader, int follower) {
+        for (String queue : List.of("proposal", "log", "apply", "read_index")) {
+            assertThat(cluster.counter(leader, "raftns_jraft_queue_usage_ratio{queue=\"" + queue + "\"}"))
+                    .as(queue)
+                    .isNotNaN();
+        }
         Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
             for (String operation : List.of("append_log", "replicate", "apply")) {
                 assertThat(jraftCount(cluster, leader, "batch_entries", operation))
