@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.cluster.Peer;
 import io.github.raftns.namesrv.command.AppliedPoint;
 import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.Event;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.namesrv.leadership.ControllerApi;
@@ -188,6 +189,9 @@ public class ForwardBenchmark {
         public void applied(AppliedPoint point, List<RouteChange> changes) {
             // nobody looks at the state
         }
+
+        @Override
+        public void recorded(Event event) {}
 
         @Override
         public void reset(AppliedPoint point, Reads rows) {

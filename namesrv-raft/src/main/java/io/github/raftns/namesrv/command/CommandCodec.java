@@ -32,7 +32,11 @@ public final class CommandCodec {
 
     private CommandCodec() {}
 
-    /** @throws CommandFormatException when a text holds half a surrogate pair */
+    /**
+     * Returns an entry without an origin; {@link OriginCodec#append} adds one.
+     *
+     * @throws CommandFormatException when a text holds half a surrogate pair
+     */
     public static byte[] encode(Command command) {
         return toWire(command).toByteArray();
     }
@@ -42,11 +46,13 @@ public final class CommandCodec {
      *
      * @throws CommandFormatException when they are not exactly one command of this format
      */
-    public static Command decode(ByteBuffer bytes) {
+    public static CommandEntry decode(ByteBuffer bytes) {
         CommandWire.CommandEnvelope envelope =
                 StrictWire.parse(CommandWire.CommandEnvelope.parser(), bytes, "log entry");
         try {
-            return fromWire(envelope);
+            return new CommandEntry(
+                    fromWire(envelope.toBuilder().clearOrigin().build()),
+                    envelope.hasOrigin() ? OriginCodec.fromWire(envelope.getOrigin()) : Origin.NONE);
         } catch (IllegalArgumentException outOfRange) {
             throw new CommandFormatException(
                     "log entry holds an impossible value: " + outOfRange.getMessage(), outOfRange);
@@ -61,6 +67,9 @@ public final class CommandCodec {
     static Command fromWire(CommandWire.CommandEnvelope envelope) {
         StrictWire.format(envelope.hasFormat(), envelope.getFormat(), FORMAT, "CommandEnvelope");
         StrictWire.known(envelope); // a kind of a later release is an unknown field here
+        if (envelope.hasOrigin()) {
+            throw new CommandFormatException("only a whole log entry may have an origin");
+        }
         return switch (envelope.getCommandCase()) {
             case REGISTER_BROKER -> fromWire(envelope.getRegisterBroker());
             case UNREGISTER_BROKER -> fromWire(envelope.getUnregisterBroker());
@@ -191,7 +200,11 @@ public final class CommandCodec {
         StrictWire.present(wire.hasBroker(), "ChangePermission.broker");
         StrictWire.present(wire.hasWritable(), "ChangePermission.writable");
         StrictWire.present(wire.hasLeaderTimeMillis(), "ChangePermission.leader_time_millis");
-        return new ChangePermission(new BrokerName(wire.getBroker()), wire.getWritable(), wire.getLeaderTimeMillis());
+        return new ChangePermission(
+                new BrokerName(wire.getBroker()),
+                wire.getWritable(),
+                wire.getLeaderTimeMillis(),
+                StrictWire.flag(wire.hasDrain(), wire.getDrain(), "ChangePermission.drain"));
     }
 
     private static MarkState fromWire(CommandWire.MarkState wire) {
@@ -387,12 +400,14 @@ public final class CommandCodec {
 
         @Override
         public CommandWire.CommandEnvelope on(ChangePermission command) {
-            return envelope()
-                    .setChangePermission(CommandWire.ChangePermission.newBuilder()
-                            .setBroker(StrictWire.text(command.broker().value()))
-                            .setWritable(command.writable())
-                            .setLeaderTimeMillis(command.leaderTimeMillis()))
-                    .build();
+            CommandWire.ChangePermission.Builder wire = CommandWire.ChangePermission.newBuilder()
+                    .setBroker(StrictWire.text(command.broker().value()))
+                    .setWritable(command.writable())
+                    .setLeaderTimeMillis(command.leaderTimeMillis());
+            if (command.drain()) {
+                wire.setDrain(true);
+            }
+            return envelope().setChangePermission(wire).build();
         }
 
         @Override

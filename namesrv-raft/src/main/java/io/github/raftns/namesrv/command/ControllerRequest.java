@@ -96,10 +96,24 @@ public sealed interface ControllerRequest
         }
     }
 
-    /** A command that can be proposed as it is. */
-    record Direct(Command command) implements ControllerRequest {
+    /**
+     * A command that can be proposed as it is.
+     *
+     * @param requester the address that it came from, for its events
+     */
+    record Direct(Command command, String requester) implements ControllerRequest {
         public Direct {
             Objects.requireNonNull(command, "command");
+            Objects.requireNonNull(requester, "requester");
+        }
+
+        /** One that records no event. */
+        public Direct(Command command) {
+            this(command, "");
+        }
+
+        public Origin origin(long leaderTimeMillis) {
+            return requester.isEmpty() ? Origin.NONE : new Origin(leaderTimeMillis, requester, "");
         }
     }
 }

@@ -48,7 +48,11 @@ public final class ControllerRequestCodec {
                 envelope.getConfirmBuilder().setNewConnection(true);
             }
         } else {
-            envelope.setDirect(CommandCodec.toWire(((ControllerRequest.Direct) request).command()));
+            ControllerRequest.Direct direct = (ControllerRequest.Direct) request;
+            envelope.setDirect(CommandCodec.toWire(direct.command()));
+            if (!direct.requester().isEmpty()) {
+                envelope.setRequester(StrictWire.text(direct.requester()));
+            }
         }
         return envelope.build().toByteArray();
     }
@@ -166,7 +170,8 @@ public final class ControllerRequestCodec {
             case HASHED -> hashed(envelope.getHashed(), arrival);
             case OFFER -> offer(envelope.getOffer());
             case CONFIRM -> confirm(envelope.getConfirm());
-            case DIRECT -> new ControllerRequest.Direct(CommandCodec.fromWire(envelope.getDirect()));
+            case DIRECT -> new ControllerRequest.Direct(
+                    CommandCodec.fromWire(envelope.getDirect()), envelope.getRequester());
             case REQUEST_NOT_SET -> throw new CommandFormatException("ControllerRequestEnvelope holds no request");
         };
     }

@@ -38,8 +38,9 @@ public record GroupRecord(
      *
      * @param since index of the entry that wiped it
      * @param sinceMillis wall clock of the leader then, for display only
+     * @param drained whether it is a drain, which only an administrator ends; a wipe also ends with a restart
      */
-    public record Mask(LogIndex since, long sinceMillis) {
+    public record Mask(LogIndex since, long sinceMillis, boolean drained) {
         public Mask {
             Objects.requireNonNull(since, "since");
         }

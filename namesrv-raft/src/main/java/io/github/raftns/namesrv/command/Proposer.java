@@ -11,11 +11,11 @@ public interface Proposer {
      * certainly not proposed; with {@code Unknown} when leadership or time ran out meanwhile. It never completes
      * exceptionally.
      */
-    CompletionStage<Outcome> propose(Command command);
+    CompletionStage<Outcome> propose(Command command, Origin origin);
 
     /**
      * The same for a decision of the leader, such as an expiry: only an entry of exactly this term will carry it;
      * otherwise {@code NotLeader}.
      */
-    CompletionStage<Outcome> propose(Command command, Term expectedTerm);
+    CompletionStage<Outcome> propose(Command command, Origin origin, Term expectedTerm);
 }

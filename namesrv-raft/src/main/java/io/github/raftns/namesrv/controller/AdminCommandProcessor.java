@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.controller;
 
 import io.github.raftns.namesrv.command.ChangePermission;
 import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.SequencedWrite;
 import io.github.raftns.namesrv.read.ReadPolicy;
@@ -40,7 +41,8 @@ final class AdminCommandProcessor {
     }
 
     /** Returns empty when too many commands are in flight. */
-    Optional<CompletionStage<Outcome>> handle(Command command) {
+    Optional<CompletionStage<Outcome>> handle(ControllerRequest.Direct request) {
+        Command command = request.command();
         RouteView view = ports.views().view();
         Optional<Outcome> known = FinalOutcomes.find(view, command);
         if (known.isPresent()) {
@@ -52,11 +54,11 @@ final class AdminCommandProcessor {
         }
         // Inside a stage, so that the counter is also decremented if something throws.
         return Optional.of(CompletableFuture.completedStage(view)
-                .thenCompose(seen -> NoOpDetector.isNoOp(seen, command) ? confirmNoOp(command) : propose(command))
+                .thenCompose(seen -> NoOpDetector.isNoOp(seen, command) ? confirmNoOp(request) : propose(request))
                 .whenComplete((outcome, fault) -> inFlight.decrementAndGet()));
     }
 
-    private CompletionStage<Outcome> confirmNoOp(Command command) {
+    private CompletionStage<Outcome> confirmNoOp(ControllerRequest.Direct request) {
         return ports.barrier()
                 .await(ReadPolicy.LINEARIZABLE, limits.confirmation())
                 .handle((passed, fault) -> fault == null)
@@ -65,27 +67,27 @@ final class AdminCommandProcessor {
                         return CompletableFuture.completedStage(new Outcome.NotLeader(""));
                     }
                     RouteView view = ports.views().view();
-                    return NoOpDetector.isNoOp(view, command)
+                    return NoOpDetector.isNoOp(view, request.command())
                             ? CompletableFuture.completedStage(
                                     new Outcome.Unchanged(view.at().index()))
-                            : propose(command);
+                            : propose(request);
                 });
     }
 
-    private CompletionStage<Outcome> propose(Command command) {
-        return ports.proposer().propose(withLeaderTime(command));
+    private CompletionStage<Outcome> propose(ControllerRequest.Direct request) {
+        long now = ports.wallClock().millis();
+        return ports.proposer().propose(withLeaderTime(request.command(), now), request.origin(now));
     }
 
     /** A permission change carries the leader's time, whichever node received it. */
-    private Command withLeaderTime(Command command) {
+    private static Command withLeaderTime(Command command, long now) {
         if (command instanceof SequencedWrite sequenced && sequenced.write() instanceof ChangePermission change) {
-            return new SequencedWrite(sequenced.number(), withLeaderTime(change));
+            return new SequencedWrite(sequenced.number(), withLeaderTime(change, now));
         }
-        return command instanceof ChangePermission change ? withLeaderTime(change) : command;
+        return command instanceof ChangePermission change ? withLeaderTime(change, now) : command;
     }
 
-    private ChangePermission withLeaderTime(ChangePermission change) {
-        return new ChangePermission(
-                change.broker(), change.writable(), ports.wallClock().millis());
+    private static ChangePermission withLeaderTime(ChangePermission change, long now) {
+        return new ChangePermission(change.broker(), change.writable(), now, change.drain());
     }
 }

@@ -2,7 +2,6 @@ package io.github.raftns.namesrv.controller;
 
 import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.Base;
-import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
@@ -29,6 +28,7 @@ import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.WallClock;
 import java.util.ArrayDeque;
@@ -143,8 +143,8 @@ public final class Controller implements ControllerApi {
         }
         if (request instanceof ControllerRequest.Direct direct) {
             return direct.command() instanceof UnregisterBroker unregister
-                    ? unregister(unregister)
-                    : direct(direct.command());
+                    ? unregister(BrokerSender.of(unregister.broker()), direct)
+                    : direct(direct);
         }
         if (request instanceof ControllerRequest.Offer offer) {
             return answerOffer(offer, leadership.term());
@@ -218,17 +218,16 @@ public final class Controller implements ControllerApi {
                         applied ? enqueue(update) : CompletableFuture.completedStage(new Outcome.NotLeader("")));
     }
 
-    private CompletionStage<Outcome> direct(Command command) {
+    private CompletionStage<Outcome> direct(ControllerRequest.Direct request) {
         return adminCommands
-                .handle(command)
+                .handle(request)
                 .orElseGet(() -> CompletableFuture.completedStage(overloaded("admin commands")));
     }
 
     /**
      * A renewal that arrives meanwhile is evaluated after the unregister, so that it is not acknowledged and then lost.
      */
-    private CompletionStage<Outcome> unregister(UnregisterBroker unregister) {
-        BrokerSender broker = BrokerSender.of(unregister.broker());
+    private CompletionStage<Outcome> unregister(BrokerSender broker, ControllerRequest.Direct unregister) {
         refusedBrokers.unregistered(broker);
         unregisters.begins(broker);
         // Inside a stage, so that the unregister also ends if something throws.
@@ -278,6 +277,13 @@ public final class Controller implements ControllerApi {
     public List<String> troubles() {
         return ports.leadership().current().isLeader()
                 ? refusedBrokers.troubles(ports.views().view())
+                : List.of();
+    }
+
+    /** Returns the brokers whose report of this topic a full table keeps out. Empty unless this node leads. */
+    public List<BrokerIdentity> refusedReportsOf(TopicName topic) {
+        return ports.leadership().current().isLeader()
+                ? refusedBrokers.reporting(ports.views().view(), topic)
                 : List.of();
     }
 

@@ -52,7 +52,7 @@ final class NewProcessRule {
         if (group == null || !broker.id().isMaster()) {
             return Result.SAME;
         }
-        if (!group.isMasked()
+        if (!group.isWiped()
                 && group.tombstoneCount() == 0
                 && !group.row().hasFormerTopics()
                 && !lacksTopics(view, registration)) {

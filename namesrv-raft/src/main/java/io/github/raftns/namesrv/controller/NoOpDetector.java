@@ -57,7 +57,7 @@ final class NoOpDetector implements CommandHandler<Boolean> {
     @Override
     public Boolean on(ChangePermission command) {
         GroupView group = view.group(command.broker());
-        return group == null || group.isMasked() == !command.writable();
+        return group == null || !command.changes(group.row().mask());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.controller;
 
+import io.github.raftns.namesrv.command.TopicHashes;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tracks the brokers whose registrations the {@link StorageQuota} is refusing, for {@code ns status}. A refusal ends
+ * Tracks the brokers whose registrations the {@link StorageQuota} is refusing, for {@code ns status} and {@code ns explain}. A refusal ends
  * when the broker gets in, unregisters, or has not been refused for {@link #CURRENT_FOR}.
  *
  * <p>The broker has certainly got in when a topic that was missing is routed. If another registration succeeds instead,
@@ -29,6 +30,9 @@ final class RefusedBrokers {
     static final int NAMED_MAX = 10;
     private static final int BROKERS_MAX = 4_096;
 
+    /** Of all brokers together. They take four bytes each. */
+    private static final int TOPICS_MAX = 1 << 20;
+
     private enum State {
         REFUSED,
         /** Another registration has succeeded since. */
@@ -37,8 +41,16 @@ final class RefusedBrokers {
         PARTLY_REFUSED
     }
 
-    /** @param missing a topic of the refused registration that had no route; null if there was none */
-    private record Refused(BrokerIdentity broker, String detail, TopicName missing, long nanos, State state) {}
+    /**
+     * @param missing a topic of the refused registration that had no route; null if there was none
+     * @param allMissing all such topics, also of the broker's earlier refusals, which may have been other chunks
+     */
+    private record Refused(
+            BrokerIdentity broker, String detail, TopicName missing, TopicHashes allMissing, long nanos, State state) {
+        Refused presumedIn() {
+            return new Refused(broker, detail, missing, allMissing, nanos, State.PRESUMED_IN);
+        }
+    }
 
     private final MonotonicClock clock;
     private final Map<BrokerSender, Refused> brokers = new LinkedHashMap<>();
@@ -49,16 +61,23 @@ final class RefusedBrokers {
 
     synchronized void refused(RouteView view, Registration registration, String detail) {
         BrokerIdentity broker = registration.broker();
-        TopicName missing = registration.table().topics().stream()
+        List<TopicName> missing = registration.table().topics().stream()
                 .map(ReportedTopic::name)
                 .filter(topic -> view.topic(broker.name(), topic) == null)
-                .findFirst()
-                .orElse(null);
+                .toList();
         removeEnded(view);
         Refused before = brokers.get(BrokerSender.of(broker));
         State state = before == null || before.state() == State.REFUSED ? State.REFUSED : State.PARTLY_REFUSED;
         if (before != null || brokers.size() < BROKERS_MAX) {
-            brokers.put(BrokerSender.of(broker), new Refused(broker, detail, missing, clock.nanoTime(), state));
+            TopicHashes all = before == null ? TopicHashes.EMPTY : before.allMissing();
+            int kept = brokers.values().stream()
+                    .mapToInt(refused -> refused.allMissing().size())
+                    .sum();
+            if (kept + missing.size() <= TOPICS_MAX) {
+                all = all.union(TopicHashes.of(missing));
+            }
+            TopicName first = missing.isEmpty() ? null : missing.get(0);
+            brokers.put(BrokerSender.of(broker), new Refused(broker, detail, first, all, clock.nanoTime(), state));
         }
     }
 
@@ -68,8 +87,7 @@ final class RefusedBrokers {
         // An update of one topic says nothing about the others.
         boolean oneTopic = registration.table().topics().size() == 1;
         if (last != null && last.state() == State.REFUSED && (!oneTopic || last.missing() == null)) {
-            brokers.put(
-                    sender, new Refused(last.broker(), last.detail(), last.missing(), last.nanos(), State.PRESUMED_IN));
+            brokers.put(sender, last.presumedIn());
         }
     }
 
@@ -79,10 +97,7 @@ final class RefusedBrokers {
 
     /** Returns a line for each of the first brokers that are refused now, and one that counts the others. */
     synchronized List<String> troubles(RouteView view) {
-        removeEnded(view);
-        List<Refused> current = brokers.values().stream()
-                .filter(refused -> refused.state() != State.PRESUMED_IN)
-                .toList();
+        List<Refused> current = current(view);
         List<String> lines = new ArrayList<>();
         for (Refused refused : current.subList(0, Math.min(NAMED_MAX, current.size()))) {
             lines.add("the table is full: " + Printable.of(refused.detail())
@@ -92,6 +107,22 @@ final class RefusedBrokers {
             lines.add("the table is full: " + (current.size() - NAMED_MAX) + " more brokers are refused");
         }
         return lines;
+    }
+
+    /** Returns the brokers that are refused now and have reported this topic in vain. */
+    synchronized List<BrokerIdentity> reporting(RouteView view, TopicName topic) {
+        return current(view).stream()
+                .filter(refused -> refused.allMissing().contains(topic))
+                .map(Refused::broker)
+                .filter(broker -> view.topic(broker.name(), topic) == null)
+                .toList();
+    }
+
+    private List<Refused> current(RouteView view) {
+        removeEnded(view);
+        return brokers.values().stream()
+                .filter(refused -> refused.state() != State.PRESUMED_IN)
+                .toList();
     }
 
     private void removeEnded(RouteView view) {

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.controller;
 import io.github.raftns.namesrv.command.Base;
 import io.github.raftns.namesrv.command.BrokerProcess;
 import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegisterBroker;
@@ -230,8 +231,10 @@ final class RegistrationEvaluator {
             return;
         }
         GroupView group = ports.views().view().group(reduced.broker().name());
-        boolean endsWipe = reduced.broker().id().isMaster() && group != null && group.isMasked();
-        ports.proposer().propose(command).whenComplete((outcome, fault) -> {
+        boolean endsWipe = reduced.broker().id().isMaster() && group != null && group.isWiped();
+        Origin origin = new Origin(
+                command.leaderTimeMillis(), reduced.broker().address().value(), "");
+        ports.proposer().propose(command, origin).whenComplete((outcome, fault) -> {
             if (process.isNew() && outcome instanceof Outcome.Applied) {
                 LOG.info(
                         "event=new-process broker={} address={} wipeEnded={}",

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.controller;
 
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.DeleteTopic;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.PutKv;
@@ -69,7 +70,7 @@ final class StorageQuota implements Proposer {
     }
 
     @Override
-    public CompletionStage<Outcome> propose(Command command) {
+    public CompletionStage<Outcome> propose(Command command, Origin origin) {
         Reservation reservation = new Reservation();
         Optional<Outcome> refusal = reserve(reservation, command);
         if (refusal.isPresent()) {
@@ -77,7 +78,7 @@ final class StorageQuota implements Proposer {
         }
         // Inside a stage, so that the space is also released if the log throws.
         return CompletableFuture.completedStage(command)
-                .thenCompose(log::propose)
+                .thenCompose(accepted -> log.propose(accepted, origin))
                 .whenComplete((outcome, fault) -> release(reservation));
     }
 
@@ -127,8 +128,8 @@ final class StorageQuota implements Proposer {
 
     /** The leader's evictions remove rows and are never refused. */
     @Override
-    public CompletionStage<Outcome> propose(Command command, Term expectedTerm) {
-        return log.propose(command, expectedTerm);
+    public CompletionStage<Outcome> propose(Command command, Origin origin, Term expectedTerm) {
+        return log.propose(command, origin, expectedTerm);
     }
 
     private static boolean hasTooManyMembers(RouteView view, BrokerIdentity broker) {

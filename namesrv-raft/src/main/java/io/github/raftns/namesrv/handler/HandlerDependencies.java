@@ -1,11 +1,13 @@
 package io.github.raftns.namesrv.handler;
 
 import io.github.raftns.namesrv.admission.AdmissionController;
+import io.github.raftns.namesrv.command.EventHistory;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.health.IsolationMonitor;
 import io.github.raftns.namesrv.health.NodeCondition;
 import io.github.raftns.namesrv.health.PauseDetector;
+import io.github.raftns.namesrv.inspect.RefusedReports;
 import io.github.raftns.namesrv.leadership.LeaderAge;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.liveness.BrokerActivity;
@@ -27,6 +29,7 @@ import java.util.function.Supplier;
  * Lists the components of a node from which {@link HandlerWiring} builds the request handlers. No other class reads it.
  *
  * @param condition supplies this node's health; must be cheap and callable from any thread
+ * @param events opens the history of events, which the caller closes
  */
 public record HandlerDependencies(
         NodeInfo nodeInfo,
@@ -43,6 +46,8 @@ public record HandlerDependencies(
         PauseDetector pauseDetector,
         EventLoopLagMonitor eventLoopLag,
         StateAudit audit,
+        Supplier<EventHistory> events,
+        RefusedReports refusedReports,
         WatchManager watches,
         DeletionHolds deletions,
         RegistrationBodyDecoder decoder,

@@ -145,7 +145,10 @@ public final class HandlerWiring {
                 limits.sessionIdle(),
                 replies,
                 workerReplies,
-                new WatchHandler(node.watches()));
+                new WatchHandler(node.watches()),
+                new InspectionHandler(
+                        node.events(), node.refusedReports(), skippedTopics, node.leadership(), workerReplies),
+                new DrainHandler(adminWrites));
     }
 
     private ConnectionTracker connectionTracker() {

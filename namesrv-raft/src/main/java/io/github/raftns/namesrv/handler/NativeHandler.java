@@ -34,7 +34,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Handles the native requests for node status, state verification, sessions, watches and cluster commands, which only
+ * Handles the native requests for node status, state verification, sessions, watches, explanations, events, drains and cluster commands, which only
  * the raftns client sends. Reads are served locally. Marking the state, and opening or closing a session, go through the Raft log. Status
  * and digests are answered on the event loop, tables and recounts on a worker.
  */
@@ -47,6 +47,8 @@ final class NativeHandler {
     private final NativeReplies replies;
     private final WorkerReplies workerReplies;
     private final WatchHandler watches;
+    private final InspectionHandler inspection;
+    private final DrainHandler drains;
 
     /** @param sessionIdle how long a session may stay unused before it can be evicted */
     NativeHandler(
@@ -57,7 +59,9 @@ final class NativeHandler {
             Duration sessionIdle,
             NativeReplies replies,
             WorkerReplies workerReplies,
-            WatchHandler watches) {
+            WatchHandler watches,
+            InspectionHandler inspection,
+            DrainHandler drains) {
         this.admin = admin;
         this.leadership = leadership;
         this.submitter = submitter;
@@ -66,6 +70,8 @@ final class NativeHandler {
         this.replies = replies;
         this.workerReplies = workerReplies;
         this.watches = watches;
+        this.inspection = inspection;
+        this.drains = drains;
     }
 
     void handle(RequestContext context, NativeRequest request) {
@@ -131,13 +137,16 @@ final class NativeHandler {
                 onWorker(context, permit, () -> replies.bucket(asked.getIndex(), asked.getBucket()));
             }
             case RequestCode.KV_NAMESPACES -> onWorker(context, permit, () -> replies.kvNamespaces(context.view()));
+            case RequestCode.EXPLAIN_TOPIC -> inspection.explain(context, permit, request);
+            case RequestCode.LIST_EVENTS -> inspection.listEvents(context, permit, request);
+            case RequestCode.DRAIN_BROKER -> drains.handle(context, permit, request);
             case RequestCode.ADMINISTER_CLUSTER -> administer(context, permit, request);
             case RequestCode.END_WATCH -> watches.end(context, permit, request);
             case RequestCode.MARK_STATE -> submit(context, permit, new MarkState(), NativeHandler::markReply);
             case RequestCode.OPEN_SESSION -> submit(context, permit, new OpenSession(), this::sessionReply);
             case RequestCode.CLOSE_SESSION -> {
-                SessionId session =
-                        session(SessionClose.parseFrom(request.body().buffer()));
+                SessionId session = NativeFields.read(
+                        SessionClose.parseFrom(request.body().buffer()).getSession(), SessionId::new);
                 submit(context, permit, new CloseSession(session), outcome -> Response.ok());
             }
             default -> {
@@ -153,14 +162,6 @@ final class NativeHandler {
             permit.close();
             context.reply(Response.ok(EncodedBody.owning(reply)));
         });
-    }
-
-    private static SessionId session(SessionClose asked) throws InvalidProtocolBufferException {
-        try {
-            return new SessionId(asked.getSession());
-        } catch (IllegalArgumentException impossible) {
-            throw new InvalidProtocolBufferException(impossible.getMessage());
-        }
     }
 
     private static void inline(RequestContext context, Permit permit, MessageLite reply) {

@@ -123,7 +123,8 @@ final class NativeReplies {
             if (group.isMasked()) {
                 table.addMasks(WriteMask.newBuilder()
                         .setBrokerName(group.name().value())
-                        .setSinceMillis(group.row().mask().sinceMillis()));
+                        .setSinceMillis(group.row().mask().sinceMillis())
+                        .setDrained(group.row().mask().drained()));
             }
         }
         return table.build();

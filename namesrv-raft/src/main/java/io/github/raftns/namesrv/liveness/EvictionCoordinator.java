@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ExpireBroker;
 import io.github.raftns.namesrv.command.FenceBroker;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.leadership.LivenessQuery;
 import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
@@ -197,8 +198,10 @@ final class EvictionCoordinator {
     private void propose(PendingEviction pending) {
         pending.markProposed();
         Command command = command(pending);
+        Origin origin = Origin.decidedBy(
+                ports.self(), ports.wallClock().millis(), pending.cause().reason());
         GuardedCall.make(
-                () -> ports.proposer().propose(command, term),
+                () -> ports.proposer().propose(command, origin, term),
                 new Outcome.Unknown("a fault while proposing"),
                 owner,
                 outcome -> decided(pending, outcome));

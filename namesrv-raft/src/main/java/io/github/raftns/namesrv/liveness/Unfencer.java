@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.liveness;
 
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.UnfenceBroker;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -75,8 +76,10 @@ final class Unfencer {
             return;
         }
         inFlight.put(registered.broker(), new ArrayList<>(List.of(next)));
+        Origin origin = Origin.decidedBy(ports.self(), ports.wallClock().millis(), "it answers again");
         GuardedCall.make(
-                () -> ports.proposer().propose(new UnfenceBroker(registered.broker(), registered.epoch(), term), term),
+                () -> ports.proposer()
+                        .propose(new UnfenceBroker(registered.broker(), registered.epoch(), term), origin, term),
                 new Outcome.Unknown("a fault while proposing"),
                 owner,
                 outcome -> onOutcome(registered, outcome));

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.machine;
 
 import io.github.raftns.namesrv.command.AppliedPoint;
+import io.github.raftns.namesrv.command.Event;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.namesrv.command.StateDigest;
 import io.github.raftns.rpc.model.LogIndex;
@@ -18,11 +19,14 @@ import java.util.TreeMap;
  * @param changes in the order of the entries; within one entry and broker name the group's row comes first when it is
  *     put and last when it is removed; unmodifiable
  * @param digests the state's digest after each entry of the batch; unmodifiable
+ * @param events those that it added to the history, in order; unmodifiable
  */
-public record AppliedBatch(AppliedPoint applied, List<RouteChange> changes, SortedMap<LogIndex, StateDigest> digests) {
+public record AppliedBatch(
+        AppliedPoint applied, List<RouteChange> changes, SortedMap<LogIndex, StateDigest> digests, List<Event> events) {
     public AppliedBatch {
         Objects.requireNonNull(applied, "applied");
         changes = Collections.unmodifiableList(new ArrayList<>(changes));
         digests = Collections.unmodifiableSortedMap(new TreeMap<>(digests));
+        events = events.stream().toList();
     }
 }

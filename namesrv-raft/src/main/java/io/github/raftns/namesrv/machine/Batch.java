@@ -2,6 +2,9 @@ package io.github.raftns.namesrv.machine;
 
 import io.github.raftns.namesrv.command.AppliedPoint;
 import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.CommandEntry;
+import io.github.raftns.namesrv.command.Event;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.namesrv.command.StateDigest;
@@ -23,6 +26,7 @@ public final class Batch {
     private final RowOverlay rows;
     private final List<RouteChange> changes = new ArrayList<>();
     private final SortedMap<LogIndex, StateDigest> digests = new TreeMap<>();
+    private final List<Event> events = new ArrayList<>();
     private AppliedPoint applied;
     private Phase phase = Phase.OPEN;
 
@@ -33,19 +37,30 @@ public final class Batch {
         this.applied = start;
     }
 
+    /** Applies the next entry, which has no origin and so records no event. */
+    public Outcome apply(LogIndex index, Term term, Command command) {
+        return apply(index, term, new CommandEntry(command, Origin.NONE));
+    }
+
     /**
      * Applies the next entry.
      *
      * @throws StateFault when the entry is not after the last one, or a row is not readable
      */
-    public Outcome apply(LogIndex index, Term term, Command command) {
+    public Outcome apply(LogIndex index, Term term, CommandEntry content) {
         require(Phase.OPEN);
         if (index.compareTo(applied.index()) <= 0 || term.compareTo(applied.term()) < 0) {
             throw new StateFault("entry " + index + " of term " + term + " cannot follow entry " + applied.index()
                     + " of term " + applied.term());
         }
         phase = Phase.APPLYING; // stays so when this throws
-        Outcome outcome = command.accept(new CommandApplier(new Entry(index, term, rows, changes)));
+        Entry entry = new Entry(index, term, rows, changes, new ArrayList<>());
+        int earlierChanges = changes.size();
+        Outcome outcome = content.command().accept(new CommandApplier(entry));
+        if (!content.origin().equals(Origin.NONE)) {
+            EventRules.of(content.command(), entry.groups(), changes.subList(earlierChanges, changes.size()))
+                    .forEach(change -> events.add(EventTable.append(entry, content.origin(), change)));
+        }
         applied = new AppliedPoint(index, term, rows.digest());
         digests.put(index, rows.digest());
         phase = Phase.OPEN;
@@ -64,7 +79,7 @@ public final class Batch {
         if (!digests.isEmpty()) {
             machine.commit(start, rows, applied);
         }
-        return new AppliedBatch(applied, changes, digests);
+        return new AppliedBatch(applied, changes, digests, events);
     }
 
     private void require(Phase expected) {

@@ -63,7 +63,7 @@ final class BrokerRegistry {
         if (broker.id().isMaster()) {
             group.setMasterUnregistered(false);
             if (command.process().isNew()) {
-                group.clearMask();
+                group.endWipe();
                 group.setHasFormerTopics(command.process() == BrokerProcess.NEW_LACKING_TOPICS);
             }
         }
@@ -96,7 +96,7 @@ final class BrokerRegistry {
         leave(group, leaving.get());
         if (group.members().isEmpty()) {
             group.removeAllTombstones();
-            group.clearMask();
+            group.endWipe();
         } else if (leaving.get().key().id().isMaster()) {
             group.setMasterUnregistered(true);
         }

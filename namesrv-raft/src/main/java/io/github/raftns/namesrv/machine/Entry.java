@@ -13,14 +13,16 @@ import java.util.List;
  * list that collects its changes. Owned by the apply thread for the length of one command.
  *
  * @param changes of the whole batch, to which this entry's are added
+ * @param groups collects what this entry does to each broker name
  */
-record Entry(LogIndex index, Term term, RowOverlay rows, List<RouteChange> changes) {
+record Entry(LogIndex index, Term term, RowOverlay rows, List<RouteChange> changes, List<GroupChange> groups) {
     GroupEdit edit(BrokerName name) {
         return new GroupEdit(rows, name);
     }
 
     void close(GroupEdit edit) {
         edit.close(index, changes);
+        groups.add(edit.change());
     }
 
     /**

@@ -36,6 +36,7 @@ final class GroupEdit {
     private final RowOverlay rows;
     private final BrokerName name;
     private final GroupRecord before; // null when there was no row
+    private final SortedMap<BrokerId, MemberRecord> membersBefore;
     private final SortedMap<BrokerId, MemberRecord> members;
     private final List<RouteChange> changes = new ArrayList<>();
     private final byte[] topicRows;
@@ -49,7 +50,8 @@ final class GroupEdit {
         this.rows = rows;
         this.name = name;
         this.before = readGroup(rows, name);
-        this.members = readMembers(rows, name);
+        this.membersBefore = readMembers(rows, name);
+        this.members = new TreeMap<>(membersBefore);
         this.topicRows = RowKeys.rowsOf(Table.TOPIC, name);
         this.cluster = before == null ? null : before.cluster();
         this.mask = before == null ? null : before.mask();
@@ -71,8 +73,9 @@ final class GroupEdit {
         return cluster;
     }
 
-    boolean isMasked() {
-        return mask != null;
+    /** As edited so far, null without one. */
+    GroupRecord.Mask mask() {
+        return mask;
     }
 
     /** By id, as edited so far; not to be changed. */
@@ -213,12 +216,20 @@ final class GroupEdit {
         cluster = newCluster;
     }
 
+    /** @param newMask null for none */
     void setMask(GroupRecord.Mask newMask) {
         mask = newMask;
     }
 
-    void clearMask() {
-        mask = null;
+    /** Removes the mask unless it is a drain. */
+    void endWipe() {
+        if (mask != null && !mask.drained()) {
+            mask = null;
+        }
+    }
+
+    GroupChange change() {
+        return new GroupChange(name, membersBefore, members, before == null ? null : before.mask(), mask, changes);
     }
 
     /** Writes the group's row and hands the entry's changes of this name over. */

@@ -5,7 +5,7 @@ import io.github.raftns.namesrv.command.GroupRecord;
 import io.github.raftns.namesrv.command.Outcome;
 
 /**
- * Applies the commands that wipe and restore the write permission of a broker name. A wipe is stored as a mask over
+ * Applies the commands that wipe, drain and restore the write permission of a broker name. A wipe or drain is stored as a mask over
  * what the broker reports, so the next registration does not undo it. Called by {@link CommandApplier}; stateless.
  */
 final class PermissionMasks {
@@ -17,10 +17,11 @@ final class PermissionMasks {
         if (!group.exists()) {
             return entry.applied(0);
         }
-        if (command.writable()) {
-            group.clearMask();
-        } else if (!group.isMasked()) {
-            group.setMask(new GroupRecord.Mask(entry.index(), command.leaderTimeMillis()));
+        if (command.changes(group.mask())) {
+            group.setMask(
+                    command.writable()
+                            ? null
+                            : new GroupRecord.Mask(entry.index(), command.leaderTimeMillis(), command.drain()));
         }
         entry.close(group);
         return entry.applied(group.countTopics());

@@ -16,7 +16,7 @@ final class RowChange {
         return toRow.row;
     }
 
-    /** Of any table but the applied point's. */
+    /** Of any table that a view holds. */
     static RouteChange put(Table table, byte[] key, byte[] value) {
         return switch (table) {
             case MEMBERSHIP -> new RouteChange.MembershipPut(RowValues.membership(key, value));
@@ -29,7 +29,7 @@ final class RowChange {
             case SETTING -> RowValues.setting(key, value);
             case UNREGISTER -> new RouteChange.UnregisterPut(UnregisterTable.record(key, value));
             case SESSION -> new RouteChange.SessionPut(SessionValues.session(key, value));
-            case APPLIED -> throw new IllegalArgumentException("the applied point is no change of routes");
+            case APPLIED, EVENT, EVENT_RANGE -> throw new IllegalArgumentException("no view holds " + table.title());
         };
     }
 

@@ -17,6 +17,8 @@ import java.util.function.Function;
  * <pre>
  * a                              the applied point
  * c                              the cluster's membership
+ * e number                       event
+ * r                              the range of the stored events
  * g broker-name                  group
  * m broker-name. id              member
  * t broker-name. topic           topic
@@ -43,6 +45,14 @@ final class RowKeys {
 
     static byte[] membership() {
         return table(Table.MEMBERSHIP);
+    }
+
+    static byte[] event(long sequence) {
+        return KeyBytes.of(Table.EVENT).number(sequence).toByteArray();
+    }
+
+    static byte[] eventRange() {
+        return table(Table.EVENT_RANGE);
     }
 
     static byte[] group(BrokerName name) {
@@ -172,7 +182,8 @@ final class RowKeys {
     static String text(byte[] key) {
         Table table = tableOf(key);
         return switch (table) {
-            case APPLIED, MEMBERSHIP -> table.title();
+            case APPLIED, MEMBERSHIP, EVENT_RANGE -> table.title();
+            case EVENT -> table.title() + "/" + read(key, KeyBytes.Reader::number);
             case GROUP -> table.title() + "/" + groupName(key);
             case MEMBER -> table.title() + "/" + memberKey(key);
             case TOPIC, TOMBSTONE -> table.title() + "/" + brokerTopic(key);

@@ -72,9 +72,7 @@ final class RowValues {
                 .setCluster(StrictWire.text(group.cluster().value()))
                 .setRevision(group.revision().value());
         if (group.mask() != null) {
-            wire.setMask(RowWire.MaskValue.newBuilder()
-                    .setSince(group.mask().since().value())
-                    .setSinceMillis(group.mask().sinceMillis()));
+            wire.setMask(toWire(group.mask()));
         }
         if (group.masterUnregistered()) {
             wire.setMasterUnregistered(true);
@@ -100,11 +98,23 @@ final class RowValues {
         });
     }
 
+    private static RowWire.MaskValue toWire(GroupRecord.Mask mask) {
+        RowWire.MaskValue.Builder wire =
+                RowWire.MaskValue.newBuilder().setSince(mask.since().value()).setSinceMillis(mask.sinceMillis());
+        if (mask.drained()) {
+            wire.setDrained(true);
+        }
+        return wire.build();
+    }
+
     private static GroupRecord.Mask mask(RowWire.MaskValue wire) {
         StrictWire.known(wire);
         StrictWire.present(wire.hasSince(), "MaskValue.since");
         StrictWire.present(wire.hasSinceMillis(), "MaskValue.since_millis");
-        return new GroupRecord.Mask(new LogIndex(wire.getSince()), wire.getSinceMillis());
+        return new GroupRecord.Mask(
+                new LogIndex(wire.getSince()),
+                wire.getSinceMillis(),
+                StrictWire.flag(wire.hasDrained(), wire.getDrained(), "MaskValue.drained"));
     }
 
     static byte[] of(MemberRecord member) {

@@ -11,7 +11,8 @@ import java.util.Objects;
  * store that was swapped for a snapshot gets a machine of its own.
  *
  * <p>The table lists what each command does. "Name" is a broker name; every change of a row of a name moves its
- * revision to the entry's index; a command that changes no row moves nothing.
+ * revision to the entry's index; a command that changes no row moves nothing. An entry with an origin also adds its
+ * events to the history, as {@code EventRules} says.
  *
  * <pre>
  * command            state found                                  what becomes of it
@@ -24,7 +25,7 @@ import java.util.Objects;
  *                    the same one for another cluster             stays
  *                    id held by this address and cluster          renewal: epoch and registration time stay
  *                    new process                                  new registration, whoever holds the id
- *                    new process with id 0                        the mask goes; the name has former topics, or not, as
+ *                    new process with id 0                        a wipe ends; the name has former topics, or not, as
  *                                                                 the command says
  *                    id 0                                         the master no longer counts as unregistered
  *                    id held, and fenced                          the fence goes, whatever else happens
@@ -47,7 +48,8 @@ import java.util.Objects;
  *                    it has another epoch, and a later timestamp  refused STALE_EPOCH
  *                    others remain                                member goes, topics stay
  *                    others remain, and it was the master         the master counts as unregistered
- *                    last member                                  member, topics, tombstones, mask and group go
+ *                    last member                                  member, topics, tombstones and wipe go; so does the
+ *                                                                 group, unless it is drained
  * ExpireBroker       entry of another term                        refused WRONG_TERM
  *                    no such member                               refused UNKNOWN_BROKER
  *                    that member has another epoch                refused STALE_EPOCH
@@ -65,6 +67,8 @@ import java.util.Objects;
  * DeleteTopic        name (of the cluster, if given) has topic    topic goes, tombstone = data version of each member
  *                    name has it not                              nothing
  * ChangePermission   wipe, no mask                                mask = (index, leader time)
+ *                    drain, no mask or a wipe                     mask = (index, leader time, drained)
+ *                    drain, drained                               nothing
  *                    wipe, mask; or add, no mask; or no name      nothing
  *                    add, mask                                    mask goes; so does a group that has nothing else
  * RegisterBroker,    id held by this address and cluster          as without: turning the switch on removes nobody

@@ -33,14 +33,14 @@ public final class StateRows {
     }
 
     /**
-     * All rows but the applied point as the changes that would make them, in key order: table by table in the order of
+     * All rows but the applied point and the events as the changes that would make them, in key order: table by table in the order of
      * their letters ({@link Table}: the membership, groups, key-value items, members, namespaces, switches, topics,
      * unregistrations, sessions, tombstones), within a table by the names' UTF-8 bytes.
      */
     public static void forEach(Reads state, Consumer<RouteChange> consumer) {
         state.scan(EVERYTHING, (key, value) -> {
             Table table = RowKeys.tableOf(key);
-            if (table != Table.APPLIED) {
+            if (table != Table.APPLIED && !table.isHistory()) {
                 consumer.accept(RowChange.put(table, key, value));
             }
             return true;
@@ -56,6 +56,17 @@ public final class StateRows {
             }
             return true;
         });
+    }
+
+    /** Visits the digests of the rows that the digest covers but no view holds: those of the history of events. */
+    public static void forEachHistoryDigest(Reads state, DigestVisitor visitor) {
+        RowHash hash = new RowHash();
+        Arrays.stream(Table.values())
+                .filter(Table::isHistory)
+                .forEach(table -> state.scan(RowKeys.table(table), (key, value) -> {
+                    visitor.visit(key, hash.of(key, value));
+                    return true;
+                }));
     }
 
     /** Returns whether the key is that of the applied point, the only row that the digest does not cover. */

@@ -4,6 +4,8 @@ package io.github.raftns.namesrv.machine;
 enum Table {
     APPLIED('a', "applied"),
     MEMBERSHIP('c', "membership"),
+    EVENT('e', "event"),
+    EVENT_RANGE('r', "event-range"),
     GROUP('g', "group"),
     MEMBER('m', "member"),
     TOPIC('t', "topic"),
@@ -24,6 +26,11 @@ enum Table {
 
     byte letter() {
         return letter;
+    }
+
+    /** Returns whether it belongs to the history of events, which the digest covers but no view holds. */
+    boolean isHistory() {
+        return this == EVENT || this == EVENT_RANGE;
     }
 
     /** As it stands in key texts. */

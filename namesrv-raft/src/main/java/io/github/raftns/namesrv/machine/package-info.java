@@ -1,6 +1,6 @@
 /**
- * Applies committed Raft log entries to the replicated state: brokers, topics, key-value configuration, settings and
- * writer sessions. The state machine is a pure function of (index, term, command, state), so equal logs give equal rows
+ * Applies committed Raft log entries to the replicated state: brokers, topics, key-value configuration, settings,
+ * writer sessions and the history of events. The state machine is a pure function of (index, term, command, state), so equal logs give equal rows
  * on every node.
  *
  * <p>A committed registration takes this path:

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.node;
 import io.github.raftns.namesrv.command.ChangeSettings;
 import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.namesrv.command.ClusterSettings;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
@@ -14,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +51,7 @@ final class InitialSettings {
             LeadershipWatch leadership,
             BooleanSupplier caughtUp,
             Proposer proposer,
+            Supplier<Origin> origin,
             Timers timers,
             Consumer<String> warn) {}
 
@@ -102,7 +105,7 @@ final class InitialSettings {
     /** A failed proposal is repeated at the next check, here or by the next leader. */
     private void propose(ChangeSettings initial) {
         proposing = true;
-        ports.proposer().propose(initial).whenComplete((outcome, fault) -> {
+        ports.proposer().propose(initial, ports.origin().get()).whenComplete((outcome, fault) -> {
             proposing = false;
             if (outcome instanceof Outcome.Applied applied) {
                 LOG.info("event=initial-settings index={} switches={}", applied.index(), initial.values());

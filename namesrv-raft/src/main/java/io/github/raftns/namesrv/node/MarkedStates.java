@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Keeps the state as of each marker entry in the log, so that {@code ns verify --deep} can recompute the digests of a
@@ -85,7 +87,7 @@ final class MarkedStates implements StateAudit, AutoCloseable {
     public Optional<Recount> recount(long index) {
         return using(index, marked -> {
             List<StateDigest> rows = StateRows.recountByBucket(marked.rows());
-            List<StateDigest> view = bucketsOf(marked.view());
+            List<StateDigest> view = viewBuckets(marked);
             return new Recount(
                     marked.point().digest().toString(),
                     StateRows.sum(rows).toString(),
@@ -106,10 +108,9 @@ final class MarkedStates implements StateAudit, AutoCloseable {
                 }
             });
             Map<String, Row> view = new TreeMap<>();
-            marked.view().forEachRow(put -> {
-                StateDigest digest = StateRows.digestOf(put);
+            forEachViewRow(marked, (key, digest) -> {
                 if (StateRows.bucketOf(digest) == bucket) {
-                    String text = StateRows.keyText(put);
+                    String text = key.get();
                     view.put(text, new Row(text, digest.toString()));
                 }
             });
@@ -144,14 +145,20 @@ final class MarkedStates implements StateAudit, AutoCloseable {
         own.close();
     }
 
-    private static List<StateDigest> bucketsOf(RouteView view) {
+    private static List<StateDigest> viewBuckets(Marked marked) {
         List<StateDigest> buckets = new ArrayList<>(Collections.nCopies(BUCKETS, StateDigest.EMPTY));
-        view.forEachRow(put -> {
-            StateDigest digest = StateRows.digestOf(put);
+        forEachViewRow(marked, (key, digest) -> {
             int bucket = StateRows.bucketOf(digest);
             buckets.set(bucket, buckets.get(bucket).plus(digest));
         });
         return buckets;
+    }
+
+    /** Visits the key text and digest of each row that replies are made from. Events are read from the store. */
+    private static void forEachViewRow(Marked marked, BiConsumer<Supplier<String>, StateDigest> visitor) {
+        marked.view().forEachRow(put -> visitor.accept(() -> StateRows.keyText(put), StateRows.digestOf(put)));
+        StateRows.forEachHistoryDigest(
+                marked.rows(), (key, digest) -> visitor.accept(() -> StateRows.keyText(key), digest));
     }
 
     private static List<String> texts(List<StateDigest> digests) {

@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.addresses.StatusProbe;
 import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.admission.AdmissionLimits;
 import io.github.raftns.namesrv.backup.BackupExports;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.controller.Controller;
 import io.github.raftns.namesrv.controller.ControllerLimits;
@@ -25,6 +26,7 @@ import io.github.raftns.namesrv.leadership.LeaderAge;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.lifecycle.DiskState;
 import io.github.raftns.namesrv.liveness.LivenessService;
+import io.github.raftns.namesrv.machine.StoredEvents;
 import io.github.raftns.namesrv.metrics.Health;
 import io.github.raftns.namesrv.metrics.MetricsRegistry;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
@@ -284,8 +286,14 @@ final class NodeAssembly {
                         leadership,
                         caughtUp,
                         replication.proposer(),
+                        () -> ownDecision("its configuration has settings that the cluster lacked"),
                         time,
                         LoggerFactory.getLogger(NameServerNode.class)::warn));
+    }
+
+    /** Returns the origin of a command that this node proposes now by itself. */
+    Origin ownDecision(String reason) {
+        return Origin.decidedBy(config.self().id(), time.millis(), reason);
     }
 
     /** Listens on {@code address} with a new set of request handlers, which count in {@code requestMetrics}. */
@@ -316,6 +324,8 @@ final class NodeAssembly {
                         pauses,
                         loopLag,
                         marked,
+                        () -> new StoredEvents(replication.stateSnapshot()),
+                        controller::refusedReportsOf,
                         watches,
                         deletions,
                         new RegistrationBodyDecoder(ConfiguredLimits.bodies(config)),

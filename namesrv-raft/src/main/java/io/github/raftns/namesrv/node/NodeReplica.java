@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.MembershipText;
 import io.github.raftns.namesrv.cluster.Peer;
 import io.github.raftns.namesrv.cluster.RaftConfiguration;
 import io.github.raftns.namesrv.command.ChangeMembership;
@@ -196,7 +197,8 @@ final class NodeReplica implements Replica {
 
     @Override
     public CompletionStage<Outcome> propose(ChangeMembership change) {
-        return parts.replication.proposer().propose(change);
+        String text = MembershipText.of(parts.views.view().configuration().membership(), change.next());
+        return parts.replication.proposer().propose(change, parts.ownDecision(text));
     }
 
     @Override

@@ -3,7 +3,9 @@ package io.github.raftns.namesrv.node;
 import io.github.raftns.namesrv.cluster.ClusterMember;
 import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.command.AppliedPoint;
+import io.github.raftns.namesrv.command.Event;
 import io.github.raftns.namesrv.command.RouteChange;
+import io.github.raftns.namesrv.inspect.EventText;
 import io.github.raftns.namesrv.machine.StateRows;
 import io.github.raftns.namesrv.notify.BrokerNotifier;
 import io.github.raftns.namesrv.registration.DeletionHolds;
@@ -55,6 +57,11 @@ final class ViewPublisher implements StateListener {
         notifier.applied(before, changes);
         watches.applied(before, changes, views.view());
         reportMembership(before);
+    }
+
+    @Override
+    public void recorded(Event event) {
+        LOG.info("event=change {}", EventText.logFields(event));
     }
 
     @Override

@@ -208,7 +208,7 @@ public final class OmittedTopics {
         DropTopics command = new DropTopics(broker.key(), base, first, first.size() == omitted.size());
         return submitter
                 .submit(
-                        new ControllerRequest.Direct(command),
+                        new ControllerRequest.Direct(command, broker.address().value()),
                         submitter.limits().adminTimeout())
                 .thenAccept(outcome -> {
                     forget(broker);

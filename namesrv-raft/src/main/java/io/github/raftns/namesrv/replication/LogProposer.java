@@ -3,6 +3,8 @@ package io.github.raftns.namesrv.replication;
 import com.alipay.sofa.jraft.entity.Task;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.CommandCodec;
+import io.github.raftns.namesrv.command.Origin;
+import io.github.raftns.namesrv.command.OriginCodec;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.Refusal;
@@ -48,13 +50,13 @@ final class LogProposer implements Proposer {
     }
 
     @Override
-    public CompletionStage<Outcome> propose(Command command) {
-        return propose(command, ANY_TERM);
+    public CompletionStage<Outcome> propose(Command command, Origin origin) {
+        return propose(command, origin, ANY_TERM);
     }
 
     @Override
-    public CompletionStage<Outcome> propose(Command command, Term expectedTerm) {
-        return propose(command, expectedTerm.number());
+    public CompletionStage<Outcome> propose(Command command, Origin origin, Term expectedTerm) {
+        return propose(command, origin, expectedTerm.number());
     }
 
     /** How many commands JRaft holds, or will. */
@@ -62,12 +64,15 @@ final class LogProposer implements Proposer {
         return capacity - free.availablePermits();
     }
 
-    private CompletionStage<Outcome> propose(Command command, long expectedTerm) {
-        byte[] entry = CommandCodec.encode(command);
-        if (entry.length > entryBytesMax) {
+    private CompletionStage<Outcome> propose(Command command, Origin origin, long expectedTerm) {
+        // The limit leaves the origin out, so that a command that is too large is so on every retry.
+        byte[] encoded = CommandCodec.encode(command);
+        if (encoded.length > entryBytesMax) {
             return CompletableFuture.completedFuture(new Outcome.Refused(
-                    Refusal.TOO_LARGE, "a command of " + entry.length + " bytes; an entry may have " + entryBytesMax));
+                    Refusal.TOO_LARGE,
+                    "a command of " + encoded.length + " bytes; an entry may have " + entryBytesMax));
         }
+        byte[] entry = OriginCodec.append(encoded, origin);
         if (!node.isLeader()) {
             return CompletableFuture.completedFuture(new Outcome.NotLeader(leader.get()));
         }

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.replication;
 
 import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.metrics.LatencyHistogram;
@@ -25,13 +26,13 @@ final class TimedProposer implements Proposer {
     }
 
     @Override
-    public CompletionStage<Outcome> propose(Command command) {
-        return timed(() -> proposer.propose(command));
+    public CompletionStage<Outcome> propose(Command command, Origin origin) {
+        return timed(() -> proposer.propose(command, origin));
     }
 
     @Override
-    public CompletionStage<Outcome> propose(Command command, Term expectedTerm) {
-        return timed(() -> proposer.propose(command, expectedTerm));
+    public CompletionStage<Outcome> propose(Command command, Origin origin, Term expectedTerm) {
+        return timed(() -> proposer.propose(command, origin, expectedTerm));
     }
 
     private CompletionStage<Outcome> timed(Supplier<CompletionStage<Outcome>> proposal) {

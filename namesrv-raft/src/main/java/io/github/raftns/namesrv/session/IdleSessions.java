@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.session;
 
 import io.github.raftns.namesrv.command.EvictSession;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.SessionRecord;
@@ -113,7 +114,7 @@ public final class IdleSessions {
 
     private void evict(EvictSession eviction) {
         inFlight.incrementAndGet();
-        ports.proposer().propose(eviction, eviction.term()).whenComplete((outcome, fault) -> {
+        ports.proposer().propose(eviction, Origin.NONE, eviction.term()).whenComplete((outcome, fault) -> {
             inFlight.decrementAndGet();
             if (outcome instanceof Outcome.Applied) {
                 ports.meters().sessionEvicted();

@@ -119,6 +119,11 @@ public final class GroupView {
         return row.mask() != null;
     }
 
+    /** Whether it has a mask that a restart of its master would end. */
+    public boolean isWiped() {
+        return isMasked() && !row.mask().drained();
+    }
+
     /** The flag of the live member with the lowest id; false when it sent none or there is no such member. */
     public boolean actingMaster() {
         return summary != null && summary.group().actingMaster();

@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.command.Tombstone;
 import io.github.raftns.namesrv.command.UnregisterRecord;
 import io.github.raftns.rpc.codec.BodyDialect;
 import io.github.raftns.rpc.codec.MemberGroupBody;
+import io.github.raftns.rpc.message.TopicRoute;
 import io.github.raftns.rpc.message.UnitTopicsRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -112,6 +113,19 @@ public final class RouteView {
         RouteBodies bodies = rows.bodies(topic, this);
         BodyDialect dialect = BodyDialect.of(standardJson);
         return zone == null ? bodies.body(rows, dialect) : bodies.body(rows, dialect, zone);
+    }
+
+    /** Returns what {@link #route} encodes, and caches nothing. It has no groups where that finds no route. */
+    public TopicRoute describeRoute(TopicName topic, String zone) {
+        TopicRows rows = topics.get(topic);
+        if (rows == null) {
+            return new TopicRoute(
+                    List.of(), List.of(), Collections.emptySortedMap(), Collections.emptySortedMap(), null);
+        }
+        RouteOptions options = configuration.routeOptions(topic);
+        return zone == null
+                ? RouteAssembly.whole(rows, rows.summaries(this), options)
+                : RouteAssembly.inZone(rows, rows.summaries(this), options, zone);
     }
 
     /**

@@ -124,7 +124,7 @@ final class TopicRows {
     }
 
     /** By row; null where the broker name has no live member. */
-    private BrokerGroupSummary[] summaries(RouteView view) {
+    BrokerGroupSummary[] summaries(RouteView view) {
         BrokerGroupSummary[] summaries = new BrokerGroupSummary[brokers.length];
         for (int i = 0; i < brokers.length; i++) {
             summaries[i] = view.summary(brokers[i]);

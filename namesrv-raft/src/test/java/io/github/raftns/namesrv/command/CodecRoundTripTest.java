@@ -29,10 +29,11 @@ class CodecRoundTripTest {
     void aCommandIsReadBackEqual(@ForAll("commands") Command command) {
         byte[] bytes = CommandCodec.encode(command);
 
-        assertThat(CommandCodec.decode(ByteBuffer.wrap(bytes))).isEqualTo(command);
-        assertThat(CommandCodec.decode(amidOthers(bytes))).isEqualTo(command);
-        assertThat(CommandCodec.decode(direct(bytes))).isEqualTo(command);
-        assertThat(CommandCodec.encode(CommandCodec.decode(ByteBuffer.wrap(bytes))))
+        assertThat(CommandCodec.decode(ByteBuffer.wrap(bytes)).command()).isEqualTo(command);
+        assertThat(CommandCodec.decode(amidOthers(bytes)).command()).isEqualTo(command);
+        assertThat(CommandCodec.decode(direct(bytes)).command()).isEqualTo(command);
+        assertThat(CommandCodec.encode(
+                        CommandCodec.decode(ByteBuffer.wrap(bytes)).command()))
                 .isEqualTo(bytes);
     }
 
@@ -60,7 +61,7 @@ class CodecRoundTripTest {
         int position = bytes.position();
         int limit = bytes.limit();
 
-        CommandCodec.decode(bytes);
+        CommandCodec.decode(bytes).command();
 
         assertThat(bytes.position()).isEqualTo(position);
         assertThat(bytes.limit()).isEqualTo(limit);

@@ -82,7 +82,10 @@ class DamagedBytesTest {
     @Property(tries = 3000)
     void aDamagedCommandIsACommandOrRefused(
             @ForAll("commands") byte[] original, @ForAll @From("damages") List<Damage> damages) {
-        check(damaged(original, damages), CommandCodec::decode, CommandCodec::encode);
+        check(
+                damaged(original, damages),
+                CommandCodec::decode,
+                entry -> OriginCodec.append(CommandCodec.encode(entry.command()), entry.origin()));
     }
 
     @Property(tries = 2000)
@@ -99,7 +102,10 @@ class DamagedBytesTest {
 
     @Property(tries = 1000)
     void randomBytesAreAValueOrRefused(@ForAll @Size(max = 60) byte[] bytes) {
-        check(bytes, CommandCodec::decode, CommandCodec::encode);
+        check(
+                bytes,
+                CommandCodec::decode,
+                entry -> OriginCodec.append(CommandCodec.encode(entry.command()), entry.origin()));
         check(bytes, ControllerRequestCodec::decode, ControllerRequestCodec::encode);
         check(bytes, OutcomeCodec::decode, OutcomeCodec::encode);
     }

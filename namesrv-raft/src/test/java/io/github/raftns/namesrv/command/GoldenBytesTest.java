@@ -35,7 +35,7 @@ class GoldenBytesTest {
         String written = hex(CommandCodec.encode(command));
 
         assertThat(written).as("%s: %s", file, written).isEqualTo(golden(file));
-        assertThat(CommandCodec.decode(bytes(file))).isEqualTo(command);
+        assertThat(CommandCodec.decode(bytes(file)).command()).isEqualTo(command);
     }
 
     @ParameterizedTest

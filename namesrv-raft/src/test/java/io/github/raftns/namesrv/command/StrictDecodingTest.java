@@ -393,7 +393,7 @@ class StrictDecodingTest {
     }
 
     private static Command decode(byte[] bytes) {
-        return CommandCodec.decode(ByteBuffer.wrap(bytes));
+        return CommandCodec.decode(ByteBuffer.wrap(bytes)).command();
     }
 
     /** A message that differs from a good one in one place. */

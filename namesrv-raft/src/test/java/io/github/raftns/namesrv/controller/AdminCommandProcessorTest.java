@@ -3,8 +3,10 @@ package io.github.raftns.namesrv.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.MarkState;
 import io.github.raftns.namesrv.command.OpenSession;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.PutKv;
@@ -52,7 +54,7 @@ class AdminCommandProcessorTest {
     void aProposerThatThrowsTakesNoPlaceForGood() {
         broken = true;
         for (int i = 0; i < 3 * JOBS; i++) {
-            Optional<CompletionStage<Outcome>> result = processor.handle(new MarkState());
+            Optional<CompletionStage<Outcome>> result = processor.handle(new ControllerRequest.Direct(new MarkState()));
             assertThat(result).isPresent();
             assertThat(result.get().toCompletableFuture()).isCompletedExceptionally();
         }
@@ -68,7 +70,10 @@ class AdminCommandProcessorTest {
         for (int i = 0; i < 3 * JOBS; i++) {
             log.append(PUT);
             barrier.meanwhile(() -> log.append(new PutKv(PUT.item(), new KvValue("other"))));
-            assertThat(processor.handle(PUT).orElseThrow().toCompletableFuture())
+            assertThat(processor
+                            .handle(new ControllerRequest.Direct(PUT))
+                            .orElseThrow()
+                            .toCompletableFuture())
                     .isCompletedExceptionally();
         }
 
@@ -102,21 +107,25 @@ class AdminCommandProcessorTest {
     }
 
     private Outcome handle(Command command) {
-        return processor.handle(command).orElseThrow().toCompletableFuture().join();
+        return processor
+                .handle(new ControllerRequest.Direct(command))
+                .orElseThrow()
+                .toCompletableFuture()
+                .join();
     }
 
     private final class Breaking implements Proposer {
         @Override
-        public CompletionStage<Outcome> propose(Command command) {
+        public CompletionStage<Outcome> propose(Command command, Origin origin) {
             if (broken) {
                 throw new IllegalStateException("broken by the test");
             }
-            return log.propose(command);
+            return log.propose(command, Origin.NONE);
         }
 
         @Override
-        public CompletionStage<Outcome> propose(Command command, Term expectedTerm) {
-            return log.propose(command, expectedTerm);
+        public CompletionStage<Outcome> propose(Command command, Origin origin, Term expectedTerm) {
+            return log.propose(command, Origin.NONE, expectedTerm);
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.handler.WorkerPool;
@@ -88,13 +89,13 @@ class ControllerRaceTest {
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         Proposer onItsThread = new Proposer() {
             @Override
-            public CompletionStage<Outcome> propose(Command command) {
+            public CompletionStage<Outcome> propose(Command command, Origin origin) {
                 return CompletableFuture.supplyAsync(() -> log.append(command), apply)
                         .thenApplyAsync(outcome -> outcome, workers);
             }
 
             @Override
-            public CompletionStage<Outcome> propose(Command command, Term expectedTerm) {
+            public CompletionStage<Outcome> propose(Command command, Origin origin, Term expectedTerm) {
                 throw new AssertionError("the controller proposes no evictions");
             }
         };

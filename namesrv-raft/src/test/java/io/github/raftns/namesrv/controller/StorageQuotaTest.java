@@ -10,6 +10,7 @@ import io.github.raftns.namesrv.command.DeleteTopic;
 import io.github.raftns.namesrv.command.ExpireBroker;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.OpenSession;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.PutKv;
@@ -172,7 +173,8 @@ class StorageQuotaTest {
     void growthInFlightCountsUntilItIsDecided() {
         StorageQuota bound = bound(900);
         log.hold();
-        CompletableFuture<Outcome> first = bound.propose(registers(broker("b").with(Brokers.topics(names(4)))))
+        CompletableFuture<Outcome> first = bound.propose(
+                        registers(broker("b").with(Brokers.topics(names(4)))), Origin.NONE)
                 .toCompletableFuture();
         assertThat(isFull(propose(bound, registers(broker("c").with(Brokers.topics(names(4)))))))
                 .isTrue();
@@ -202,7 +204,8 @@ class StorageQuotaTest {
                 900,
                 new ManualTime(),
                 new NodeMetrics(registry));
-        CompletableFuture<Outcome> first = bound.propose(registers(broker("b").with(Brokers.topics(names(4)))))
+        CompletableFuture<Outcome> first = bound.propose(
+                        registers(broker("b").with(Brokers.topics(names(4)))), Origin.NONE)
                 .toCompletableFuture();
         assertThat(first).isNotDone();
         assertThat(isFull(propose(bound, registers(broker("c").with(Brokers.topics(names(4)))))))
@@ -214,12 +217,12 @@ class StorageQuotaTest {
     void whatALogThatThrowsDidNotTakeIsNotCounted() {
         Proposer broken = new Proposer() {
             @Override
-            public CompletionStage<Outcome> propose(Command command) {
+            public CompletionStage<Outcome> propose(Command command, Origin origin) {
                 throw new IllegalStateException("broken by the test");
             }
 
             @Override
-            public CompletionStage<Outcome> propose(Command command, Term expectedTerm) {
+            public CompletionStage<Outcome> propose(Command command, Origin origin, Term expectedTerm) {
                 throw new IllegalStateException("broken by the test");
             }
         };
@@ -227,7 +230,7 @@ class StorageQuotaTest {
                 new StorageQuota(broken, log.window()::view, 5_000, new ManualTime(), new NodeMetrics(registry));
         Command big = registers(broker("b").with(Brokers.topics(names(10))));
         for (int i = 0; i < 20; i++) {
-            assertThat(bound.propose(big).toCompletableFuture()).isCompletedExceptionally();
+            assertThat(bound.propose(big, Origin.NONE).toCompletableFuture()).isCompletedExceptionally();
         }
         assertThat(registry.get("raftns.table.refusals").counter().count()).isZero();
     }
@@ -241,7 +244,7 @@ class StorageQuotaTest {
     }
 
     private static Outcome propose(StorageQuota bound, Command command) {
-        return bound.propose(command).toCompletableFuture().join();
+        return bound.propose(command, Origin.NONE).toCompletableFuture().join();
     }
 
     private static boolean isFull(Outcome outcome) {

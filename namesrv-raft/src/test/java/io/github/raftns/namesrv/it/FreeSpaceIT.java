@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.PutKv;
 import io.github.raftns.namesrv.node.TestNodes;
 import io.github.raftns.namesrv.replication.RaftReplication;
@@ -59,7 +60,7 @@ class FreeSpaceIT {
     /** JRaft picks whoever has most of the log: after a write not the node that was killed. */
     private static void give(RaftReplication leader) {
         var ignored = leader.proposer()
-                .propose(new PutKv(new KvKey(new KvNamespace("n"), "k"), new KvValue("v")))
+                .propose(new PutKv(new KvKey(new KvNamespace("n"), "k"), new KvValue("v")), Origin.NONE)
                 .toCompletableFuture()
                 .orTimeout(10, TimeUnit.SECONDS)
                 .join();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ExpireBroker;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.Refusal;
@@ -517,12 +518,12 @@ class LivenessServiceTest {
         }
 
         @Override
-        public CompletionStage<Outcome> propose(Command command) {
+        public CompletionStage<Outcome> propose(Command command, Origin origin) {
             throw new AssertionError("an eviction without its term: " + command);
         }
 
         @Override
-        public CompletionStage<Outcome> propose(Command command, Term expectedTerm) {
+        public CompletionStage<Outcome> propose(Command command, Origin origin, Term expectedTerm) {
             if (failing) {
                 throw new IllegalStateException("failing");
             }

@@ -53,7 +53,8 @@ class RandomGamesTest {
             while (replayed.term().compareTo(entry.term()) < 0) {
                 replayed.nextTerm();
             }
-            Command read = CommandCodec.decode(ByteBuffer.wrap(CommandCodec.encode(entry.command())));
+            Command read = CommandCodec.decode(ByteBuffer.wrap(CommandCodec.encode(entry.command())))
+                    .command();
             assertThat(replayed.append(read)).isEqualTo(entry.outcome());
         }
 

@@ -62,7 +62,10 @@ class RowGoldenTest {
         rows.put(
                 "row-1-group-masked",
                 new RouteChange.GroupPut(new GroupRecord(
-                        BROKER, new ClusterName("c"), new LogIndex(300), new GroupRecord.Mask(new LogIndex(7), -5))));
+                        BROKER,
+                        new ClusterName("c"),
+                        new LogIndex(300),
+                        new GroupRecord.Mask(new LogIndex(7), -5, false))));
         rows.put(
                 "row-1-group",
                 new RouteChange.GroupPut(new GroupRecord(BROKER, new ClusterName("c"), new LogIndex(300), null)));

@@ -472,7 +472,7 @@ class StateMachineTest {
         node.append(new ChangePermission(name("a"), false, 5));
         expire(0);
 
-        assertThat(group().mask()).isEqualTo(new GroupRecord.Mask(new LogIndex(3), 5));
+        assertThat(group().mask()).isEqualTo(new GroupRecord.Mask(new LogIndex(3), 5, false));
         assertThat(node.tombstone(name("a"), T1)).isPresent();
         assertThat(node.topic(name("a"), T2)).isEmpty();
 
@@ -558,7 +558,7 @@ class StateMachineTest {
         assertApplied(node.append(new ChangePermission(name("a"), false, 6)), 2);
 
         assertThat(node.rows()).isEqualTo(rows);
-        assertThat(group().mask()).isEqualTo(new GroupRecord.Mask(new LogIndex(2), 5));
+        assertThat(group().mask()).isEqualTo(new GroupRecord.Mask(new LogIndex(2), 5, false));
         assertThat(node.topic(name("a"), T1)).as("stored as reported").contains(topic("t1", 4));
     }
 
@@ -597,7 +597,7 @@ class StateMachineTest {
         expire(0);
 
         assertApplied(node.append(new ChangePermission(name("a"), false, 6)), 0);
-        assertThat(group().mask()).isEqualTo(new GroupRecord.Mask(new LogIndex(2), 5));
+        assertThat(group().mask()).isEqualTo(new GroupRecord.Mask(new LogIndex(2), 5, false));
     }
 
     @Test

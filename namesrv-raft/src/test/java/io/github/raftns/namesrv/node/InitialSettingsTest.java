@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.command.ChangeSettings;
 import io.github.raftns.namesrv.command.ClusterSetting;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.testing.InMemoryLog;
@@ -122,7 +123,8 @@ class InitialSettingsTest {
     private void start(Map<ClusterSetting, Boolean> configured) {
         new InitialSettings(
                         new TreeMap<>(configured),
-                        new InitialSettings.Ports(log.window(), leadership, () -> caughtUp, log, time, warnings::add))
+                        new InitialSettings.Ports(
+                                log.window(), leadership, () -> caughtUp, log, () -> Origin.NONE, time, warnings::add))
                 .start();
     }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.raftns.namesrv.cluster.Membership;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.PutKv;
 import io.github.raftns.namesrv.config.ConfigFile;
 import io.github.raftns.namesrv.config.NodeConfig;
@@ -172,7 +173,7 @@ class WatchdogOfNodeIT {
     private static void put(NameServerNode node) {
         var ignored = TestNodes.replication(node)
                 .proposer()
-                .propose(new PutKv(new KvKey(new KvNamespace("n"), "k"), new KvValue("v")));
+                .propose(new PutKv(new KvKey(new KvNamespace("n"), "k"), new KvValue("v")), Origin.NONE);
     }
 
     private NodeConfig config(String more) throws Exception {

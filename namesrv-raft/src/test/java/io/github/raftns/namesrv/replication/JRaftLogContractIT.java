@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.replication;
 
 import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.namesrv.testing.LogContract;
@@ -61,12 +62,12 @@ class JRaftLogContractIT extends LogContract {
 
         @Override
         public CompletionStage<Outcome> propose(int node, Command command) {
-            return replicas.replica(node).replication().proposer().propose(command);
+            return replicas.replica(node).replication().proposer().propose(command, Origin.NONE);
         }
 
         @Override
         public CompletionStage<Outcome> propose(int node, Command command, Term expected) {
-            return replicas.replica(node).replication().proposer().propose(command, expected);
+            return replicas.replica(node).replication().proposer().propose(command, Origin.NONE, expected);
         }
 
         @Override

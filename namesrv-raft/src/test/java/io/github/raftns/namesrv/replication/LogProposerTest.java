@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.entity.Task;
 import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.cluster.NodeId;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
@@ -58,15 +59,15 @@ class LogProposerTest {
     /** Its caller got an unknown outcome, and may have read the state since. */
     @Test
     void whatExpiredWhileQueuedIsNeverWritten() {
-        proposer.propose(Brokers.register("first"));
+        proposer.propose(Brokers.register("first"), Origin.NONE);
         CompletableFuture<Outcome> late =
-                proposer.propose(Brokers.register("late")).toCompletableFuture();
+                proposer.propose(Brokers.register("late"), Origin.NONE).toCompletableFuture();
         CompletableFuture<Outcome> next = new CompletableFuture<>();
         assertThat(log).hasSize(1);
 
         timers.advance(Duration.ofMinutes(1));
         assertThat(late.join()).isInstanceOf(Outcome.Unknown.class);
-        proposer.propose(Brokers.register("next")).thenAccept(next::complete);
+        proposer.propose(Brokers.register("next"), Origin.NONE).thenAccept(next::complete);
         log.get(0).getDone().run(new Status(1, "lost"));
 
         assertThat(log).as("the first and the last").hasSize(2);

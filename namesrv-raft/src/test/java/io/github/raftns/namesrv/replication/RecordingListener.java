@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.replication;
 
 import io.github.raftns.namesrv.command.AppliedPoint;
+import io.github.raftns.namesrv.command.Event;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.namesrv.machine.StateRows;
 import io.github.raftns.namesrv.replication.apply.StateListener;
@@ -30,6 +31,9 @@ public class RecordingListener implements StateListener {
         changes.forEach(this::note);
         applied.set(point);
     }
+
+    @Override
+    public void recorded(Event event) {}
 
     @Override
     public void reset(AppliedPoint point, Reads rows) {

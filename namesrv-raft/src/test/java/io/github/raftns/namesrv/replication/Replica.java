@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.leadership.ControllerApi;
 import io.github.raftns.namesrv.leadership.HeartbeatReport;
@@ -93,7 +94,7 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
 
     /** Proposes and waits for the outcome. */
     public Outcome propose(Command command) {
-        return outcomeOf(replication.proposer().propose(command));
+        return outcomeOf(replication.proposer().propose(command, Origin.NONE));
     }
 
     /** Proposes what the rest of a test stands on: anything but an applied change ends it here, with its reason. */
@@ -134,7 +135,7 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
 
     @Override
     public CompletionStage<Outcome> handle(ControllerRequest request) {
-        return replication.proposer().propose(((ControllerRequest.Direct) request).command());
+        return replication.proposer().propose(((ControllerRequest.Direct) request).command(), Origin.NONE);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.github.raftns.namesrv.command.ChangePermission;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.MarkState;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.leadership.HeartbeatReport;
@@ -64,7 +65,7 @@ class ReplicaGroupIT {
             Replica leader = group.leader();
             List<CompletionStage<Outcome>> outcomes = new ArrayList<>();
             for (int i = 0; i < 1_000; i++) {
-                outcomes.add(leader.replication().proposer().propose(Brokers.register("b" + i)));
+                outcomes.add(leader.replication().proposer().propose(Brokers.register("b" + i), Origin.NONE));
             }
             List<Outcome> words = outcomes.stream().map(Replica::outcomeOf).toList();
 
@@ -88,7 +89,7 @@ class ReplicaGroupIT {
                 String name = "b" + i;
                 CompletionStage<String> seenBy = leader.replication()
                         .proposer()
-                        .propose(Brokers.register(name))
+                        .propose(Brokers.register(name), Origin.NONE)
                         .thenApply(word -> leader.listener().brokers().contains(name)
                                 ? Thread.currentThread().getName()
                                 : "nobody");
@@ -283,7 +284,7 @@ class ReplicaGroupIT {
         try (ReplicaGroup group = ReplicaGroup.started(directory)) {
             Replica first = group.leader();
             List<CompletionStage<Outcome>> outcomes = IntStream.range(0, 200)
-                    .mapToObj(i -> first.replication().proposer().propose(Brokers.register("b" + i)))
+                    .mapToObj(i -> first.replication().proposer().propose(Brokers.register("b" + i), Origin.NONE))
                     .toList();
             List<String> acknowledged = new ArrayList<>();
             int index = group.indexOf(first);
@@ -392,7 +393,7 @@ class ReplicaGroupIT {
                             .group()
                             .reconfigure(target, () -> leader.replication()
                                     .proposer()
-                                    .propose(new ChangeMembership(Membership.NONE)))
+                                    .propose(new ChangeMembership(Membership.NONE), Origin.NONE))
                             .toCompletableFuture()
                             .get(20, TimeUnit.SECONDS));
             assertThat(leader.replication().group().configuration()).isEqualTo(target);
@@ -432,7 +433,7 @@ class ReplicaGroupIT {
             Replica old = group.leader();
             old.applied(Brokers.register("before"));
             group.isolate(group.indexOf(old));
-            CompletionStage<Outcome> lost = old.replication().proposer().propose(Brokers.register("lost"));
+            CompletionStage<Outcome> lost = old.replication().proposer().propose(Brokers.register("lost"), Origin.NONE);
 
             Replica next = group.leaderAmong(group.others(old));
             Outcome word = next.propose(Brokers.register("kept"));
@@ -457,14 +458,16 @@ class ReplicaGroupIT {
             Term term = leader.watch().current().term();
             Command verdict = Brokers.register("verdict");
 
-            assertThat(Replica.outcomeOf(leader.replication().proposer().propose(verdict, new Term(term.number() - 1))))
+            assertThat(Replica.outcomeOf(
+                            leader.replication().proposer().propose(verdict, Origin.NONE, new Term(term.number() - 1))))
                     .isInstanceOf(Outcome.NotLeader.class);
-            assertThat(Replica.outcomeOf(leader.replication().proposer().propose(verdict, new Term(term.number() + 1))))
+            assertThat(Replica.outcomeOf(
+                            leader.replication().proposer().propose(verdict, Origin.NONE, new Term(term.number() + 1))))
                     .isInstanceOf(Outcome.NotLeader.class);
             assertThat(leader.passes(ReadPolicy.LINEARIZABLE, ReplicaGroup.STABLE))
                     .isTrue();
             assertThat(leader.listener().brokers()).isEmpty();
-            assertThat(Replica.outcomeOf(leader.replication().proposer().propose(verdict, term)))
+            assertThat(Replica.outcomeOf(leader.replication().proposer().propose(verdict, Origin.NONE, term)))
                     .isInstanceOf(Outcome.Applied.class);
         }
     }
@@ -477,7 +480,7 @@ class ReplicaGroupIT {
             Replica leader = group.leader();
             group.isolate(group.indexOf(leader));
             List<CompletionStage<Outcome>> outcomes = IntStream.range(0, 12)
-                    .mapToObj(i -> leader.replication().proposer().propose(Brokers.register("b" + i)))
+                    .mapToObj(i -> leader.replication().proposer().propose(Brokers.register("b" + i), Origin.NONE))
                     .toList();
 
             assertThat(outcomes.subList(8, 12))
@@ -528,7 +531,7 @@ class ReplicaGroupIT {
             Command tooLong = new ChangePermission(new BrokerName("b".repeat(120)), true, 0);
             Outcome outcome = leader.replication()
                     .proposer()
-                    .propose(tooLong)
+                    .propose(tooLong, Origin.NONE)
                     .toCompletableFuture()
                     .join();
             assertThat(outcome).isInstanceOfSatisfying(Outcome.Refused.class, refused -> {
@@ -595,7 +598,7 @@ class ReplicaGroupIT {
             int index = group.indexOf(failing);
             group.stores(index).fail(true);
             List<CompletionStage<Outcome>> outcomes = IntStream.range(0, 20)
-                    .mapToObj(i -> failing.replication().proposer().propose(Brokers.register("b" + i)))
+                    .mapToObj(i -> failing.replication().proposer().propose(Brokers.register("b" + i), Origin.NONE))
                     .toList();
 
             assertThat(outcomes).extracting(Replica::outcomeOf).allMatch(word -> !word.isSuccess());
@@ -625,7 +628,8 @@ class ReplicaGroupIT {
             FailingStores disk = group.stores(group.indexOf(hanging));
             disk.hang();
             try {
-                CompletionStage<Outcome> lost = hanging.replication().proposer().propose(Brokers.register("b"));
+                CompletionStage<Outcome> lost =
+                        hanging.replication().proposer().propose(Brokers.register("b"), Origin.NONE);
                 Replica next = group.leaderAmong(group.others(hanging));
                 assertThat(next.propose(Brokers.register("later"))).isInstanceOf(Outcome.Applied.class);
                 assertThat(Replica.outcomeOf(lost)).isInstanceOf(Outcome.Unknown.class);

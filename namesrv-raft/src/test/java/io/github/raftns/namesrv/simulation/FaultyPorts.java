@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.ExpireBroker;
 import io.github.raftns.namesrv.command.FenceBroker;
 import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.RegisterBroker;
@@ -79,12 +80,12 @@ final class FaultyPorts {
     static Proposer verdicts(Proposer real, BiFunction<Command, Term, CompletionStage<Outcome>> instead) {
         return new Proposer() {
             @Override
-            public CompletionStage<Outcome> propose(Command command) {
-                return real.propose(command);
+            public CompletionStage<Outcome> propose(Command command, Origin origin) {
+                return real.propose(command, origin);
             }
 
             @Override
-            public CompletionStage<Outcome> propose(Command command, Term expectedTerm) {
+            public CompletionStage<Outcome> propose(Command command, Origin origin, Term expectedTerm) {
                 return instead.apply(command, expectedTerm);
             }
         };
@@ -98,7 +99,7 @@ final class FaultyPorts {
                         real,
                         (command, term) -> kind.isInstance(command)
                                 ? CompletableFuture.completedStage(new Outcome.Unknown("lost"))
-                                : real.propose(command, term));
+                                : real.propose(command, Origin.NONE, term));
             }
         };
     }

@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.DropTopics;
 import io.github.raftns.namesrv.command.ExpireBroker;
 import io.github.raftns.namesrv.command.FenceBroker;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.RegisterBroker;
@@ -64,7 +65,7 @@ enum PlantedBug {
 
         @Override
         public Proposer proposer(Proposer real) {
-            return FaultyPorts.verdicts(real, (command, expectedTerm) -> real.propose(command));
+            return FaultyPorts.verdicts(real, (command, expectedTerm) -> real.propose(command, Origin.NONE));
         }
     }),
 
@@ -192,13 +193,15 @@ enum PlantedBug {
                     (controller, log, shown, request) -> request instanceof ControllerRequest.Register register
                                     && register.arrival().newConnection()
                                     && register.base() != null
-                            ? log.propose(new RegisterBroker(
-                                    register.registration(),
-                                    register.base(),
-                                    true,
-                                    0,
-                                    BrokerProcess.NEW,
-                                    LogIndex.NONE))
+                            ? log.propose(
+                                    new RegisterBroker(
+                                            register.registration(),
+                                            register.base(),
+                                            true,
+                                            0,
+                                            BrokerProcess.NEW,
+                                            LogIndex.NONE),
+                                    Origin.NONE)
                             : controller.handle(request),
                     real,
                     proposer,
@@ -369,6 +372,6 @@ enum PlantedBug {
         others.removeAll(
                 registration.table().topics().stream().map(ReportedTopic::name).toList());
         Base base = StaleCommandInvariant.base(shown, registration.broker().key());
-        return log.propose(new DropTopics(registration.broker().key(), base, others));
+        return log.propose(new DropTopics(registration.broker().key(), base, others), Origin.NONE);
     }
 }

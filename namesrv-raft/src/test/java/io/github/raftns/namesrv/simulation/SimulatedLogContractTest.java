@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.read.ReadPolicy;
@@ -117,12 +118,12 @@ class SimulatedLogContractTest extends LogContract {
 
         @Override
         public CompletionStage<Outcome> propose(int node, Command command) {
-            return raft.proposer(nodes.get(node)).propose(command);
+            return raft.proposer(nodes.get(node)).propose(command, Origin.NONE);
         }
 
         @Override
         public CompletionStage<Outcome> propose(int node, Command command, Term expected) {
-            return raft.proposer(nodes.get(node)).propose(command, expected);
+            return raft.proposer(nodes.get(node)).propose(command, Origin.NONE, expected);
         }
 
         @Override

@@ -344,6 +344,10 @@ final class SimulatedNode {
                         pauses,
                         noLoops,
                         new NoAudit(),
+                        () -> {
+                            throw new AssertionError("no event is asked for here");
+                        },
+                        topic -> List.of(),
                         nobodyWatches(metrics),
                         deletions,
                         new RegistrationBodyDecoder(BodyLimits.defaults()),

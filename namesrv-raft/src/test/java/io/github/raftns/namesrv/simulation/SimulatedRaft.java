@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.simulation;
 import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.MarkState;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.leadership.Leadership;
@@ -363,12 +364,12 @@ final class SimulatedRaft {
     Proposer proposer(SimulatedNode node) {
         return new Proposer() {
             @Override
-            public CompletionStage<Outcome> propose(Command command) {
+            public CompletionStage<Outcome> propose(Command command, Origin origin) {
                 return SimulatedRaft.this.propose(node, command, -1);
             }
 
             @Override
-            public CompletionStage<Outcome> propose(Command command, Term expectedTerm) {
+            public CompletionStage<Outcome> propose(Command command, Origin origin, Term expectedTerm) {
                 return SimulatedRaft.this.propose(node, command, expectedTerm.number());
             }
         };

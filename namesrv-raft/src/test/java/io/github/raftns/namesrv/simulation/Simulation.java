@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ExpireBroker;
 import io.github.raftns.namesrv.command.FenceBroker;
 import io.github.raftns.namesrv.command.MarkState;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.metrics.Transition;
 import java.util.ArrayList;
@@ -177,7 +178,7 @@ final class Simulation {
             }
             SortedMap<ClusterSetting, Boolean> on =
                     new TreeMap<>(Map.of(ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION, true));
-            raft.proposer(nodes.get(raft.leader())).propose(new ChangeSettings(on, false));
+            raft.proposer(nodes.get(raft.leader())).propose(new ChangeSettings(on, false), Origin.NONE);
         });
     }
 

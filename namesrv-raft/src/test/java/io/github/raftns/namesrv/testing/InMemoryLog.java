@@ -1,6 +1,9 @@
 package io.github.raftns.namesrv.testing;
 
 import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.CommandEntry;
+import io.github.raftns.namesrv.command.EventHistory;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.RouteChange;
@@ -8,6 +11,7 @@ import io.github.raftns.namesrv.machine.AppliedBatch;
 import io.github.raftns.namesrv.machine.Batch;
 import io.github.raftns.namesrv.machine.StateMachine;
 import io.github.raftns.namesrv.machine.StateRows;
+import io.github.raftns.namesrv.machine.StoredEvents;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.model.LogIndex;
@@ -27,7 +31,7 @@ import java.util.concurrent.CompletionStage;
  * when the test releases it. For one thread.
  */
 public final class InMemoryLog implements Proposer {
-    private record Proposal(Command command, CompletableFuture<Outcome> word) {}
+    private record Proposal(CommandEntry entry, CompletableFuture<Outcome> word) {}
 
     private final MemoryStore store = new MemoryStore();
     private final StateMachine machine = new StateMachine(store);
@@ -71,14 +75,18 @@ public final class InMemoryLog implements Proposer {
 
     /** Applies an entry at once, past all that is held. */
     public Outcome append(Command command) {
+        return append(new CommandEntry(command, Origin.NONE));
+    }
+
+    public Outcome append(CommandEntry entry) {
         LogIndex index = new LogIndex(machine.applied().index().value() + 1);
         Batch batch = machine.begin();
-        Outcome outcome = batch.apply(index, term, command);
+        Outcome outcome = batch.apply(index, term, entry);
         AppliedBatch applied = batch.commit();
         RouteView before = views.view();
         views.publish(applied.applied(), applied.changes());
         follower.applied(before, applied.changes(), views.view());
-        entries.add(command);
+        entries.add(entry.command());
         return outcome;
     }
 
@@ -96,7 +104,7 @@ public final class InMemoryLog implements Proposer {
     public void release() {
         held = false;
         for (Proposal next = waiting.poll(); next != null; next = waiting.poll()) {
-            next.word().complete(commit(next.command()));
+            next.word().complete(commit(next.entry()));
         }
     }
 
@@ -115,8 +123,8 @@ public final class InMemoryLog implements Proposer {
         goingAfter.add(command);
     }
 
-    private Outcome commit(Command command) {
-        Outcome outcome = append(command);
+    private Outcome commit(CommandEntry entry) {
+        Outcome outcome = append(entry);
         if (!goingAfter.isEmpty()) {
             append(goingAfter.poll());
         }
@@ -124,27 +132,31 @@ public final class InMemoryLog implements Proposer {
     }
 
     @Override
-    public CompletionStage<Outcome> propose(Command command) {
+    public CompletionStage<Outcome> propose(Command command, Origin origin) {
         if (!answersInstead.isEmpty()) {
             return CompletableFuture.completedStage(answersInstead.poll());
         }
         if (!goingFirst.isEmpty()) {
             append(goingFirst.poll());
         }
-        Proposal proposal = new Proposal(command, new CompletableFuture<>());
+        Proposal proposal = new Proposal(new CommandEntry(command, origin), new CompletableFuture<>());
         if (held) {
             waiting.add(proposal);
         } else {
-            proposal.word().complete(commit(command));
+            proposal.word().complete(commit(proposal.entry()));
         }
         return proposal.word();
     }
 
     @Override
-    public CompletionStage<Outcome> propose(Command command, Term expectedTerm) {
+    public CompletionStage<Outcome> propose(Command command, Origin origin, Term expectedTerm) {
         return expectedTerm.equals(term)
-                ? propose(command)
+                ? propose(command, origin)
                 : CompletableFuture.completedStage(new Outcome.NotLeader(""));
+    }
+
+    public EventHistory events() {
+        return new StoredEvents(store.snapshot());
     }
 
     /** Every row by its key, both as text, save the applied point: what two logs are compared by. */

@@ -136,6 +136,8 @@ public final class TestNode {
                 pauseDetector,
                 eventLoopLag,
                 audit,
+                log::events,
+                controller::refusedReportsOf,
                 watches,
                 deletions,
                 new RegistrationBodyDecoder(BodyLimits.defaults()),

@@ -247,7 +247,7 @@ final class RouteHistory {
     private void touch(String broker, boolean masked, List<RouteChange> batch) {
         revision++;
         GroupRecord before = groups.get(new BrokerName(broker));
-        GroupRecord.Mask mask = masked ? new GroupRecord.Mask(new LogIndex(revision), 1) : null;
+        GroupRecord.Mask mask = masked ? new GroupRecord.Mask(new LogIndex(revision), 1, false) : null;
         GroupRecord group = new GroupRecord(
                 new BrokerName(broker),
                 before == null ? new ClusterName(random.nextBoolean() ? "CL" : "C2") : before.cluster(),

@@ -47,7 +47,7 @@ final class Rows {
                 new BrokerName(name),
                 new ClusterName(cluster),
                 new LogIndex(revision),
-                masked ? new GroupRecord.Mask(new LogIndex(revision), 7) : null));
+                masked ? new GroupRecord.Mask(new LogIndex(revision), 7, false) : null));
     }
 
     static MemberSketch member(String name, long id, String address) {

@@ -1,6 +1,7 @@
 package io.github.raftns.rpc.codec;
 
 import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.model.TopicName;
 
 /**
  * Names a topic, or its static mapping, that a registration reports but that cannot be stored.
@@ -13,6 +14,11 @@ public record SkippedTopic(String name, String reason) {
     public static final int NAMED_MAX = 16;
 
     private static final int CHARACTERS_SHOWN = 64;
+
+    /** Returns whether it is this topic, as far as the shown name tells. */
+    public boolean isOf(TopicName topic) {
+        return equals(of(topic.value(), reason));
+    }
 
     /** @param reported the name as the broker sent it; null if it sent none */
     static SkippedTopic of(String reported, String reason) {

@@ -4,6 +4,7 @@ import java.util.stream.IntStream;
 
 /** Topic permission bits as they go over the wire: 4 read, 2 write, 1 inherit, 8 priority. */
 public record Permission(int bits) {
+    private static final int READ = 4;
     private static final int WRITE = 2;
     private static final Permission[] KNOWN =
             IntStream.range(0, 16).mapToObj(Permission::new).toArray(Permission[]::new);
@@ -11,6 +12,10 @@ public record Permission(int bits) {
     /** One instance for all topics that have the same, instead of hundreds of thousands. */
     public static Permission of(int bits) {
         return bits >= 0 && bits < KNOWN.length ? KNOWN[bits] : new Permission(bits);
+    }
+
+    public boolean isReadable() {
+        return (bits & READ) != 0;
     }
 
     public boolean isWritable() {

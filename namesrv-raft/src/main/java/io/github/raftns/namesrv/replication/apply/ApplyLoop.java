@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.github.raftns.namesrv.command.ChangeMembership;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.CommandCodec;
+import io.github.raftns.namesrv.command.CommandEntry;
 import io.github.raftns.namesrv.command.MarkState;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.machine.AppliedBatch;
@@ -132,13 +133,14 @@ public final class ApplyLoop extends StateMachineAdapter {
         if (!history.isNew(index, new Term(entries.getTerm()))) {
             return; // it has a proposal only if JRaft delivers it twice; the outcome is then no longer known
         }
-        Command command = CommandCodec.decode(entries.getData());
+        CommandEntry entry = CommandCodec.decode(entries.getData());
+        Command command = entry.command();
         if (command instanceof ChangeMembership change && change.next().featureLevel() > supportedLevel) {
             throw new StateFault(
                     "the cluster has moved to feature level " + change.next().featureLevel()
                             + ", but this release supports only level " + supportedLevel + "; upgrade this node");
         }
-        progress.applied(batch.apply(index, new Term(entries.getTerm()), command), command instanceof MarkState);
+        progress.applied(batch.apply(index, new Term(entries.getTerm()), entry), command instanceof MarkState);
     }
 
     private void publish(AppliedBatch applied, BatchProgress progress) {

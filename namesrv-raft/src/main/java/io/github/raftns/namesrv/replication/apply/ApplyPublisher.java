@@ -38,6 +38,7 @@ public final class ApplyPublisher {
     /** @param marked a snapshot of the state for the listener if the batch ends with a {@code MarkState}, else null */
     void applied(AppliedBatch batch, StoreSnapshot marked) {
         listener.applied(batch.applied(), batch.changes());
+        batch.events().forEach(listener::recorded);
         if (marked != null) {
             listener.marked(batch.applied(), marked);
         }

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.replication.apply;
 
 import io.github.raftns.namesrv.command.AppliedPoint;
+import io.github.raftns.namesrv.command.Event;
 import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.StoreSnapshot;
@@ -17,6 +18,9 @@ public interface StateListener {
      * has its outcome yet.
      */
     void applied(AppliedPoint point, List<RouteChange> changes);
+
+    /** Reports an event that those entries added to the history. */
+    void recorded(Event event);
 
     /**
      * Reports that the whole state was replaced: at start, and when a snapshot was installed.

@@ -1,0 +1,72 @@
+package io.github.raftns.namesrv.handler;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import io.github.raftns.namesrv.admission.Permit;
+import io.github.raftns.namesrv.command.EventHistory;
+import io.github.raftns.namesrv.inspect.EventSearch;
+import io.github.raftns.namesrv.inspect.RefusedReports;
+import io.github.raftns.namesrv.inspect.TopicExplainer;
+import io.github.raftns.namesrv.inspect.TopicFacts;
+import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.registration.SkippedTopics;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.rpc.message.NativeRequest;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.EventQuery;
+import io.github.raftns.rpc.wire.ExplainRequest;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Handles {@code EXPLAIN_TOPIC} and {@code LIST_EVENTS} from this node's own state. Called on event loops; the replies
+ * are built on a worker, because they read the store.
+ */
+final class InspectionHandler {
+    private final Supplier<EventHistory> events;
+    private final RefusedReports refusedReports;
+    private final SkippedTopics skippedTopics;
+    private final LeadershipWatch leadership;
+    private final WorkerReplies workerReplies;
+
+    InspectionHandler(
+            Supplier<EventHistory> events,
+            RefusedReports refusedReports,
+            SkippedTopics skippedTopics,
+            LeadershipWatch leadership,
+            WorkerReplies workerReplies) {
+        this.events = events;
+        this.refusedReports = refusedReports;
+        this.skippedTopics = skippedTopics;
+        this.leadership = leadership;
+        this.workerReplies = workerReplies;
+    }
+
+    void explain(RequestContext context, Permit permit, NativeRequest request) throws InvalidProtocolBufferException {
+        ExplainRequest asked = ExplainRequest.parseFrom(request.body().buffer());
+        TopicName topic = NativeFields.read(asked.getTopic(), TopicName::new);
+        String zone = asked.getZone().isBlank() ? null : asked.getZone();
+        answer(context, permit, history -> TopicExplainer.explain(
+                        new TopicFacts(context.view(), history, topic, zone, refusedReports, skippedTopics::of))
+                .setFromLeader(leadership.current().isLeader())
+                .build());
+    }
+
+    void listEvents(RequestContext context, Permit permit, NativeRequest request)
+            throws InvalidProtocolBufferException {
+        EventQuery query = EventQuery.parseFrom(request.body().buffer());
+        BrokerName broker = NativeFields.readOptional(query.getBroker(), BrokerName::new);
+        TopicName topic = NativeFields.readOptional(query.getTopic(), TopicName::new);
+        answer(context, permit, history -> EventSearch.page(context.view(), history, query, broker, topic));
+    }
+
+    private void answer(RequestContext context, Permit permit, Function<EventHistory, MessageLite> work) {
+        workerReplies.answer(context, permit, () -> {
+            try (EventHistory history = events.get()) {
+                return EncodedBody.owning(work.apply(history).toByteArray());
+            }
+        });
+    }
+}

@@ -1,0 +1,23 @@
+package io.github.raftns.namesrv.handler;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import java.util.function.Function;
+
+/** Turns the fields of native requests into values, and reports one that no such value can hold as unreadable. */
+final class NativeFields {
+    private NativeFields() {}
+
+    /** @param constructor throws {@link IllegalArgumentException} for an impossible field */
+    static <F, V> V read(F field, Function<F, V> constructor) throws InvalidProtocolBufferException {
+        try {
+            return constructor.apply(field);
+        } catch (IllegalArgumentException impossible) {
+            throw new InvalidProtocolBufferException(impossible.getMessage(), impossible);
+        }
+    }
+
+    /** Returns null for an empty text. */
+    static <V> V readOptional(String field, Function<String, V> constructor) throws InvalidProtocolBufferException {
+        return field.isEmpty() ? null : read(field, constructor);
+    }
+}

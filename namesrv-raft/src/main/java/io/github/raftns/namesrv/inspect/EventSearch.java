@@ -1,0 +1,70 @@
+package io.github.raftns.namesrv.inspect;
+
+import io.github.raftns.namesrv.command.Event;
+import io.github.raftns.namesrv.command.EventHistory;
+import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.EventPage;
+import io.github.raftns.rpc.wire.EventQuery;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Selects a page of the history of events. Stateless. */
+public final class EventSearch {
+    static final int PAGE_MAX = 1_000;
+
+    private EventSearch() {}
+
+    /**
+     * @param broker the query's broker name, or null for any
+     * @param topic the query's topic, or null for any
+     */
+    public static EventPage page(
+            RouteView view, EventHistory history, EventQuery query, BrokerName broker, TopicName topic) {
+        int limit = query.getLimit() <= 0 ? PAGE_MAX : Math.min(PAGE_MAX, query.getLimit());
+        Stream<Event> events = history.backTo(query.getAfterSequence());
+        if (topic != null) {
+            events = events.filter(affecting(view, topic));
+        }
+        events = events.filter(event -> event.origin().timeMillis() >= query.getSinceMillis())
+                .filter(event -> broker == null || event.change().brokers().contains(broker));
+        if (query.getNewest()) {
+            events = events.limit(limit + 1L);
+        }
+        List<io.github.raftns.rpc.wire.Event> found =
+                events.map(EventText::toWire).collect(Collectors.toCollection(ArrayList::new));
+        Collections.reverse(found);
+        int size = Math.min(limit, found.size());
+        int from = query.getNewest() ? found.size() - size : 0;
+        return EventPage.newBuilder()
+                .addAllEvents(found.subList(from, from + size))
+                .setMore(found.size() > size)
+                .setOldestSequence(history.oldest())
+                .setNewestSequence(history.newest())
+                .build();
+    }
+
+    /**
+     * Returns a filter that must see every event, the newest first. Going back in time, a broker name counts from the
+     * start if it has the topic now, and otherwise from the event in which it lost the topic.
+     */
+    private static Predicate<Event> affecting(RouteView view, TopicName topic) {
+        Set<BrokerName> holders = new HashSet<>(view.brokersOf(topic));
+        return event -> {
+            Event.Change change = event.change();
+            if (change.topics().contains(topic)) {
+                holders.addAll(change.brokers());
+                return true;
+            }
+            return change.brokers().stream().anyMatch(holders::contains)
+                    && (!change.kind().isAboutTopicsOnly() || change.topics().isIncomplete());
+        };
+    }
+}

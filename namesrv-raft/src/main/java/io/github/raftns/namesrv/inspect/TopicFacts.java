@@ -1,0 +1,84 @@
+package io.github.raftns.namesrv.inspect;
+
+import io.github.raftns.namesrv.command.Event;
+import io.github.raftns.namesrv.command.EventHistory;
+import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.command.Origin;
+import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.rpc.codec.SkippedTopic;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.TopicName;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Gathers what a node knows about one topic from its view and, in one pass, from its history of events. */
+public final class TopicFacts {
+    final RouteView view;
+    final TopicName topic;
+    /** Null for a client without one. */
+    final String zone;
+
+    final List<BrokerIdentity> refused;
+    final Function<MemberRecord, List<SkippedTopic>> skippedTopics;
+
+    /** For each broker name that had the topic and lacks it now, the event in which it lost it. */
+    final SortedMap<BrokerName, Event> losses = new TreeMap<>();
+
+    /** For each broker name, the last event in which its master unregistered or expired. */
+    final Map<BrokerName, Event> masterDepartures = new HashMap<>();
+
+    private final Map<LogIndex, Origin> origins = new HashMap<>();
+
+    /** Whether the history has dropped events. */
+    final boolean historyIsPartial;
+
+    /** @param zone null for a client without one */
+    public TopicFacts(
+            RouteView view,
+            EventHistory history,
+            TopicName topic,
+            String zone,
+            RefusedReports refusedReports,
+            Function<MemberRecord, List<SkippedTopic>> skippedTopics) {
+        this.view = view;
+        this.topic = topic;
+        this.zone = zone;
+        this.refused = refusedReports.of(topic);
+        this.skippedTopics = skippedTopics;
+        this.historyIsPartial = history.oldest() > 1;
+        history.backTo(0)
+                .filter(event -> event.index().compareTo(view.at().index()) <= 0) // the store may be ahead of the view
+                .forEach(this::note);
+    }
+
+    private void note(Event event) {
+        Event.Change change = event.change();
+        origins.put(event.index(), event.origin());
+        if (!change.kind().removesTopics()) {
+            return;
+        }
+        if (change.member() != null && change.member().id().isMaster()) {
+            masterDepartures.putIfAbsent(change.brokers().get(0), event);
+        }
+        if (change.topics().contains(topic)) {
+            change.brokers().stream()
+                    .filter(broker -> view.topic(broker, topic) == null)
+                    .forEach(broker -> losses.putIfAbsent(broker, event));
+        }
+    }
+
+    /**
+     * Returns the origin of a log entry.
+     *
+     * @param timeMillis what the state knows of its time, in case the history has dropped it; 0 if nothing
+     */
+    Origin origin(LogIndex index, long timeMillis) {
+        return origins.getOrDefault(index, new Origin(timeMillis, "", ""));
+    }
+}

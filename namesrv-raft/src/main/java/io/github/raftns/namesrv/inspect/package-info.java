@@ -1,0 +1,9 @@
+/**
+ * Explains the state to operators: why a topic has the route that it has, and what has changed.
+ *
+ * <p>{@code EventSearch} selects from the replicated history of events, and {@code EventText} puts an event into words.
+ * {@code TopicExplainer} compares a topic's route with the {@code TopicFacts} that the view and the history hold, and
+ * {@code Findings} words each cause with its advice. The package keeps no state. Workers call it, and the apply thread
+ * calls it for the log line of an event.
+ */
+package io.github.raftns.namesrv.inspect;

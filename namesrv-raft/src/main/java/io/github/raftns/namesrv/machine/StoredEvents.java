@@ -1,0 +1,40 @@
+package io.github.raftns.namesrv.machine;
+
+import io.github.raftns.namesrv.command.Event;
+import io.github.raftns.namesrv.command.EventHistory;
+import io.github.raftns.store.StoreSnapshot;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Reads the history of events from a snapshot of the store, so that the history takes no heap. */
+public final class StoredEvents implements EventHistory {
+    private final StoreSnapshot state;
+
+    /** Takes the handle over. */
+    public StoredEvents(StoreSnapshot state) {
+        this.state = state;
+    }
+
+    @Override
+    public long oldest() {
+        return EventTable.Range.of(state).oldest();
+    }
+
+    @Override
+    public long newest() {
+        return EventTable.Range.of(state).newest();
+    }
+
+    @Override
+    public Stream<Event> backTo(long after) {
+        EventTable.Range range = EventTable.Range.of(state);
+        long last = Math.max(after, Math.max(0, range.oldest() - 1));
+        return LongStream.iterate(range.newest(), sequence -> sequence > last, sequence -> sequence - 1)
+                .mapToObj(sequence -> EventValues.event(sequence, EventTable.stored(state, sequence)));
+    }
+
+    @Override
+    public void close() {
+        state.close();
+    }
+}
