@@ -99,6 +99,14 @@ class ArchitectureTest {
                 "rpc.time");
         allow("namesrv.machine", "namesrv.cluster", "namesrv.command", "namesrv.wire", "rpc.model", "store");
         allow("namesrv.view", "namesrv.cluster", "namesrv.command", "rpc.codec", "rpc.message", "rpc.model");
+        allow(
+                "namesrv.inspect",
+                "namesrv.command",
+                "namesrv.view",
+                "rpc.codec",
+                "rpc.message",
+                "rpc.model",
+                "rpc.wire");
         allow("namesrv.replication.config", "namesrv.cluster", "namesrv.leadership", "rpc.model");
         allow(
                 "namesrv.replication.apply",
@@ -208,6 +216,7 @@ class ArchitectureTest {
                 "namesrv.controller",
                 "namesrv.forwarding",
                 "namesrv.health",
+                "namesrv.inspect",
                 "namesrv.leadership",
                 "namesrv.liveness",
                 "namesrv.metrics",
@@ -268,7 +277,20 @@ class ArchitectureTest {
                 "namesrv.leadership",
                 "namesrv.metrics",
                 "namesrv.view",
+                "rpc.model",
                 "rpc.time");
+        allow(
+                "namesrv.console",
+                "namesrv.cluster",
+                "namesrv.command",
+                "namesrv.http",
+                "namesrv.view",
+                "rpc.client",
+                "rpc.codec",
+                "rpc.message",
+                "rpc.model",
+                "rpc.time",
+                "rpc.wire");
         allow("namesrv.config", "namesrv.cluster", "namesrv.command", "namesrv.leadership", "rpc.model", "rpc.tls");
         allow("client.api", "rpc.message", "rpc.model");
         allow("client.leader", "rpc.model");
@@ -343,8 +365,10 @@ class ArchitectureTest {
                 "client.api",
                 "client.node",
                 "client.proxy",
+                "rpc.codec",
                 "rpc.message",
                 "rpc.model",
+                "rpc.time",
                 "rpc.wire");
         ALLOWED.put("namesrv.node", new TreeSet<>(ALLOWED.keySet())); // the composition root sees all
         TreeSet<String> product = new TreeSet<>(ALLOWED.keySet());
@@ -404,6 +428,7 @@ class ArchitectureTest {
                 "rpc.transport",
                 "rpc.server",
                 "rpc.client",
+                "namesrv.http",
                 "namesrv.replication.peer",
                 "bench.lab.traffic");
         library(
@@ -412,23 +437,32 @@ class ArchitectureTest {
                 "rpc.transport",
                 "rpc.server",
                 "rpc.client",
+                "namesrv.http",
                 "namesrv.replication.peer");
-        library("com.fasterxml.jackson..", "rpc.codec", "client.cli", "bench.report");
+        library(
+                "com.fasterxml.jackson..",
+                "rpc.codec",
+                "namesrv.http",
+                "namesrv.console",
+                "client.cli",
+                "bench.report");
         library("org.HdrHistogram..", "bench.load", "bench.scenario");
         library("org.openjdk.jmh..", "bench.micro");
         library("com.sun.jna..", "namesrv.node", "bench.lab.network");
         library("picocli..", "client.cli", "namesrv.node");
         library("io.micrometer..", "namesrv.metrics", "client.observe");
         library("io.prometheus..", "namesrv.metrics");
-        library("com.sun.net.httpserver..", "namesrv.http");
+        library("com.sun.net.httpserver.."); // the HTTP port is served with Netty
         library(
                 "com.google.protobuf..",
                 "namesrv.admin",
                 "namesrv.lifecycle",
                 "namesrv.backup",
                 "namesrv.replication.disk",
+                "rpc.codec",
                 "rpc.wire",
                 "namesrv.wire",
+                "namesrv.console",
                 "namesrv.command",
                 "namesrv.machine",
                 "namesrv.replication.apply",

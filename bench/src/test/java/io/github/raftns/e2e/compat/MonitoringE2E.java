@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Group.COMPAT)
 @Timeout(300)
 final class MonitoringE2E {
-    private static final Duration READY_TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
     /** An alert that a unit test expects among those that fire. */
     private static final Pattern EXPECTED_ALERT = Pattern.compile("(?m)^ +- \\{labels: '\\{alertname=\"(\\w+)\"");
