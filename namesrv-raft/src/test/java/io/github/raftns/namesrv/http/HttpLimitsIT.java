@@ -127,8 +127,14 @@ class HttpLimitsIT {
     @Test
     void aChunkedBodyIsAskedForAndRead() throws IOException {
         start(SMALL);
-        Socket socket = send("POST /count HTTP/1.1\r\nExpect: 100-continue\r\nTransfer-Encoding: chunked\r\n"
-                + "Connection: close\r\n\r\n");
+        Socket socket = send(
+                """
+                POST /count HTTP/1.1\r
+                Expect: 100-continue\r
+                Transfer-Encoding: chunked\r
+                Connection: close\r
+                \r
+                """);
         assertThat(socket.getInputStream().readNBytes(12))
                 .asString(StandardCharsets.US_ASCII)
                 .isEqualTo("HTTP/1.1 100");
