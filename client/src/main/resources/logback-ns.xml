@@ -13,7 +13,7 @@
       <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %level %logger{0}: %replace(%msg){'[\p{Cc}\p{Cf}\p{Zl}\p{Zp}&amp;&amp;[^\t]]', '?'}%n</pattern>
     </encoder>
   </appender>
-  <logger name="io.github.raftns.client.NameServerClient" level="INFO" additivity="false">
+  <logger name="io.github.raftns.client.NameServerClient" level="${raftns.ns.clientLogLevel:-ERROR}" additivity="false">
     <appender-ref ref="SERVICE"/>
   </logger>
   <logger name="io.github.raftns.client.proxy" level="INFO" additivity="false">

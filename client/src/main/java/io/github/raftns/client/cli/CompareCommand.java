@@ -31,7 +31,8 @@ import picocli.CommandLine.ParentCommand;
             "0:everything that was compared is equal",
             "1:something differs",
             "2:no difference was found, but not everything could be compared; or wrong usage"
-        })
+        },
+        footer = "  ns compare --stock old-1:9876,old-2:9876")
 final class CompareCommand implements Callable<Integer> {
     private static final int EQUAL = 0;
     private static final int DIFFERENT = 1;
@@ -46,15 +47,14 @@ final class CompareCommand implements Callable<Integer> {
             names = "--stock",
             required = true,
             paramLabel = "host:port",
-            split = "[,;]",
-            splitSynopsisLabel = ",",
+            converter = ListConverter.NameServers.class,
             description = "The stock NameServers, each of which is compared, separated by commas or semicolons.")
     private List<HostPort> stock;
 
     @Option(
             names = "--namespace",
             paramLabel = "name",
-            split = ",",
+            converter = ListConverter.Namespaces.class,
             description = "Key-value namespaces to compare beside ORDER_TOPIC_CONFIG and those of the cluster. A stock "
                     + "NameServer cannot list its namespaces; its file kvConfig.json does.")
     private List<KvNamespace> namespaces = new ArrayList<>();

@@ -5,6 +5,7 @@ import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.WriteMask;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -259,12 +260,12 @@ final class Comparison {
         if (!table.given()) {
             return differences;
         }
-        SortedMap<String, Long> masks = new TreeMap<>();
-        table.value().getMasksList().forEach(mask -> masks.put(mask.getBrokerName(), mask.getSinceMillis()));
+        SortedMap<String, WriteMask> masks = new TreeMap<>();
+        table.value().getMasksList().forEach(mask -> masks.put(mask.getBrokerName(), mask));
         long now = nodes.wallMillis();
         return differences.stream()
                 .map(difference -> {
-                    for (Map.Entry<String, Long> mask : masks.entrySet()) {
+                    for (Map.Entry<String, WriteMask> mask : masks.entrySet()) {
                         if (isPermission(difference) && difference.field().equals(mask.getKey() + PERMISSION)) {
                             return difference.with("write permission of " + mask.getKey() + " "
                                     + Masks.text(mask.getValue(), now)

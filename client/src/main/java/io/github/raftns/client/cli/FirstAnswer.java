@@ -29,6 +29,12 @@ final class FirstAnswer {
                 + problems.stream().map(FirstAnswer::describe).collect(Collectors.joining("; ")));
     }
 
+    /** Finds the members, and asks the leader before the others. */
+    static <T> Answer<T> ofLeader(NsMain ns, Nodes nodes, Function<NodeConnection, CompletableFuture<T>> request)
+            throws CliFailure {
+        return of(ns, nodes, Survey.take(nodes, ns.addresses()).leaderFirst(), request);
+    }
+
     private static String describe(Answer<?> answer) {
         return answer.address() + ": " + answer.problem();
     }

@@ -12,8 +12,7 @@ final class HttpFallback {
     @Option(
             names = "--http",
             paramLabel = "host:port",
-            split = "[,;]",
-            splitSynopsisLabel = ",",
+            converter = ListConverter.Addresses.class,
             description = "The HTTP ports to ask when no remoting port accepts a connection."
                     + " Default: each port of --address plus 20000")
     private List<HostPort> given;

@@ -23,7 +23,8 @@ import picocli.CommandLine.ParentCommand;
             "The whole file is checked before the first write. Equal items are skipped, so the command can be run "
                     + "again.",
             "Exits with 1 when an item was not written because the cluster has another value, or failed."
-        })
+        },
+        footer = "  ns import-kv kvConfig.json --dry-run")
 final class ImportKvCommand implements Callable<Integer> {
     @ParentCommand
     private NsMain ns;

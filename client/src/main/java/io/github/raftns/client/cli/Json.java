@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.google.protobuf.Message;
+import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.Printable;
 import java.io.IOException;
@@ -35,6 +37,11 @@ final class Json {
             throw new UncheckedIOException("writing JSON to memory failed", impossible);
         }
         out.println(printable(text.toString()));
+    }
+
+    /** Prints the reply to a native request, in the form that the HTTP port gives it. */
+    static void print(PrintWriter out, Message reply) {
+        out.println(printable(MessageJson.text(reply)));
     }
 
     /** A document that a node sent. */

@@ -9,7 +9,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code ns leader transfer}, which moves the leadership to another voter. */
-@Command(name = "transfer", description = "Moves the leadership to another voter, and waits until that one leads.")
+@Command(
+        name = "transfer",
+        description = "Moves the leadership to another voter, and waits until that one leads.",
+        footer = {"  ns leader transfer", "  ns leader transfer 2"})
 final class LeaderTransferCommand implements Callable<Integer> {
     @Mixin
     private AdminOptions admin;

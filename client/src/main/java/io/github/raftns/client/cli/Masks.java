@@ -1,5 +1,7 @@
 package io.github.raftns.client.cli;
 
+import io.github.raftns.rpc.model.ShellText;
+import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.time.Instant;
@@ -8,15 +10,30 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Formats a write mask, which is a wiped write permission. A mask is easily forgotten, so its age is always shown. */
+/** Formats a write mask, which is a wipe or a drain. A mask is easily forgotten, so its age is always shown. */
 final class Masks {
     private Masks() {}
 
     /** {@code wiped 3 h ago (2026-01-01T00:00:00Z)}; empty when there is none. */
-    static String text(long sinceMillis, long now) {
-        return sinceMillis == 0
+    static String text(WriteMask mask, long now) {
+        long since = mask.getSinceMillis();
+        return since == 0
                 ? ""
-                : "wiped " + Ages.text(age(sinceMillis, now)) + " ago (" + since(sinceMillis) + ")";
+                : (mask.getDrained() ? "drained " : "wiped ") + Ages.ago(since, now) + " (" + since(since) + ")";
+    }
+
+    /** Returns the mask of a broker, whose time is 0 if it has none. Only the table says whether it is a drain. */
+    static WriteMask of(BrokerRow row, BrokerTable table) {
+        return table.getMasksList().stream()
+                .filter(mask -> mask.getBrokerName().equals(row.getName()))
+                .findFirst()
+                .orElseGet(() -> WriteMask.newBuilder()
+                        .setSinceMillis(row.getMaskSinceMillis())
+                        .build());
+    }
+
+    static String undrainCommand(String broker) {
+        return ShellText.command("ns undrain", broker);
     }
 
     /** Of names that have no broker at the moment: a mask waits for one. */
@@ -30,10 +47,5 @@ final class Masks {
 
     static String since(long sinceMillis) {
         return Instant.ofEpochMilli(sinceMillis).truncatedTo(ChronoUnit.SECONDS).toString();
-    }
-
-    /** The leader dated it by its clock and this is ours, so it may look younger than nothing. */
-    static long age(long sinceMillis, long now) {
-        return Math.max(0, now - sinceMillis);
     }
 }

@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code ns member add}, which reserves a node id and prints the settings of the new node. */
 @Command(
         name = "add",
-        description = "Adds a member and prints the settings that it needs. The node joins when it starts.")
+        description = "Adds a member and prints the settings that it needs. The node joins when it starts.",
+        footer = {"  ns member add 4=ns-4:9876:19876", "  ns member add 5=ns-5:9876:19876 --replica"})
 final class MemberAddCommand implements Callable<Integer> {
     @Mixin
     private AdminOptions admin;

@@ -11,7 +11,8 @@ import picocli.CommandLine.Command;
             MemberAddCommand.class,
             MemberRemoveCommand.class,
             MemberPromoteCommand.class
-        })
+        },
+        footer = "  ns member list")
 final class MemberCommand {
     MemberCommand() {}
 }

@@ -8,7 +8,8 @@ import picocli.CommandLine.Mixin;
 /** Implements {@code ns member list}, which shows the members and the leader. */
 @Command(
         name = "list",
-        description = "Shows the members, the leader, and how many more failures the cluster tolerates.")
+        description = "Shows the members, the leader, and how many more failures the cluster tolerates.",
+        footer = "  ns member list")
 final class MemberListCommand implements Callable<Integer> {
     @Mixin
     private AdminOptions admin;

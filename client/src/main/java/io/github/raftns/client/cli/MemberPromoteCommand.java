@@ -8,7 +8,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code ns member promote}, which makes a replica a voter. */
-@Command(name = "promote", description = "Makes a replica a voter, and waits until it votes.")
+@Command(
+        name = "promote",
+        description = "Makes a replica a voter, and waits until it votes.",
+        footer = "  ns member promote 5")
 final class MemberPromoteCommand implements Callable<Integer> {
     @Mixin
     private AdminOptions admin;

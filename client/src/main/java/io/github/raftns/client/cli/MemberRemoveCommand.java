@@ -19,7 +19,8 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code ns member remove}, which removes a member and waits until it is gone. */
 @Command(
         name = "remove",
-        description = "Removes a member, whose process then exits. Refused if the cluster would lose its quorum.")
+        description = "Removes a member, whose process then exits. Refused if the cluster would lose its quorum.",
+        footer = "  ns member remove 4")
 final class MemberRemoveCommand implements Callable<Integer> {
     @Mixin
     private AdminOptions admin;

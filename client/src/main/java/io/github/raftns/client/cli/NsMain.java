@@ -4,16 +4,21 @@ import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.api.NodeView;
+import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.client.node.NodeConnector;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.model.TopicName;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,11 +43,19 @@ import picocli.CommandLine.Spec;
             "1:something is wrong, or it could not be done; stderr says what",
             "2:wrong usage"
         },
+        footerHeading = "%nExamples:%n",
+        footer = {"  ns status", "  ns -n ns-1:9876,ns-2:9876 explain TopicTest"},
         subcommands = {
             StatusCommand.class,
-            RouteCommand.class,
             BrokersCommand.class,
             TopicsCommand.class,
+            RouteCommand.class,
+            ExplainCommand.class,
+            EventsCommand.class,
+            WatchCommand.class,
+            KvCommand.class,
+            DrainCommand.Drain.class,
+            DrainCommand.Undrain.class,
             VerifyCommand.class,
             MemberCommand.class,
             LeaderCommand.class,
@@ -51,15 +64,20 @@ import picocli.CommandLine.Spec;
             UpgradeCommand.class,
             ImportKvCommand.class,
             CompareCommand.class,
-            ProxyCommand.class
+            ProxyCommand.class,
+            CompletionCommand.class
         })
 public final class NsMain {
+    /** A call of the native client may try this many nodes, each for as long as {@code --timeout} allows. */
+    private static final int TIMEOUTS_PER_CALL = 3;
+
     @Option(
-            names = "--address",
+            names = {"-n", "--address", "--namesrvAddr"},
             scope = ScopeType.INHERIT,
             paramLabel = "host:port",
             defaultValue = "${env:NAMESRV_ADDR:-127.0.0.1:9876;127.0.0.1:9877;127.0.0.1:9878}",
-            description = "Some nodes, separated by commas or semicolons; the others are discovered. Or one source of"
+            description = "Some nodes, separated by commas or semicolons; the default port is 9876, and the other nodes"
+                    + " are discovered. Or one source of"
                     + " addresses: dns:///name:port, or http://host:port/path of a page with such a list."
                     + " Default: NAMESRV_ADDR, or else the local cluster: 127.0.0.1:9876, 9877 and 9878")
     private List<AddressArgument.Entries> addressLists;
@@ -101,21 +119,24 @@ public final class NsMain {
 
     static CommandLine commandLine(PrintWriter out, PrintWriter err) {
         return new CommandLine(new NsMain())
-                .registerConverter(HostPort.class, text -> converted(text, HostPort::parse))
                 .registerConverter(
                         AddressArgument.Entries.class, text -> converted(text, AddressArgument.Entries::parse))
                 .registerConverter(KvNamespace.class, text -> converted(text, KvNamespace::new))
+                .registerConverter(KvValue.class, text -> converted(text, KvValue::new))
+                .registerConverter(TopicName.class, text -> converted(text, TopicName::new))
+                .registerConverter(BrokerName.class, text -> converted(text, BrokerName::new))
                 .registerConverter(Duration.class, text -> converted(text, Timeouts::parse))
                 .registerConverter(NewMember.class, text -> converted(text, NewMember::parse))
+                .setExpandAtFiles(false) // a name or value may start with @
                 .setOut(out)
                 .setErr(err)
                 .setParameterExceptionHandler((wrong, given) -> {
-                    err.println("ns: " + Printable.of(firstLine(wrong.getMessage())) + "; see 'ns --help'");
+                    err.println("ns: " + Printable.of(Suggestions.usage(wrong)));
                     return CommandLine.ExitCode.USAGE;
                 })
                 .setExecutionExceptionHandler((fault, command, parsed) -> {
-                    if (fault instanceof CliFailure failure) {
-                        err.println("ns: " + Printable.of(failure.getMessage()));
+                    if (fault instanceof CliFailure || fault instanceof NameServerException) {
+                        err.println("ns: " + Printable.of(fault.getMessage()));
                         return command.getCommandSpec().exitCodeOnExecutionException();
                     }
                     throw fault;
@@ -123,7 +144,7 @@ public final class NsMain {
     }
 
     /** picocli shows the message of this exception alone, and of any other its class too. */
-    private static <T> T converted(String text, Function<String, T> form) {
+    static <T> T converted(String text, Function<String, T> form) {
         try {
             return form.apply(text);
         } catch (IllegalArgumentException wrong) {
@@ -204,6 +225,24 @@ public final class NsMain {
         return new Nodes(new NodeConnector(timeout));
     }
 
+    /**
+     * Returns the options of a native client for the cluster.
+     *
+     * @throws CliFailure when no node answers now, which the client would report only after all its retries
+     */
+    ClientOptions clientOptions() throws CliFailure {
+        try (Nodes nodes = connect()) {
+            FirstAnswer.of(this, nodes, addresses(), NodeConnection::status);
+        }
+        String listed = addresses().stream().map(HostPort::toString).collect(Collectors.joining(","));
+        return ClientOptions.of(discoveryAddress().orElse(listed)).withTimeout(timeout.multipliedBy(TIMEOUTS_PER_CALL));
+    }
+
+    /** Returns whether a write to the output has failed, as it does once the reader of a pipe has gone. */
+    boolean outputClosed() {
+        return out().checkError();
+    }
+
     /** For what is fit to be printed: a {@link Table}, JSON. */
     PrintWriter out() {
         return spec.commandLine().getOut();
@@ -217,10 +256,5 @@ public final class NsMain {
     /** A line for people, beside the output. */
     void note(String line) {
         spec.commandLine().getErr().println("ns: " + Printable.of(line));
-    }
-
-    private static String firstLine(String text) {
-        int end = text.indexOf('\n');
-        return (end < 0 ? text : text.substring(0, end)).strip();
     }
 }

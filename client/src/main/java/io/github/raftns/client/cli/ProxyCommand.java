@@ -24,7 +24,8 @@ import picocli.CommandLine.ParentCommand;
             "Serves stock clients of any language on this machine: an application that names the proxy as its NameServer"
                     + " gets the cluster's answers, and the proxy handles nodes that hang, restart or are down.",
             "Brokers must name the nodes themselves. On SIGTERM the proxy answers the pending" + " requests and exits."
-        })
+        },
+        footer = "  ns proxy -n ns-1,ns-2,ns-3 --listen 127.0.0.1:9876")
 final class ProxyCommand implements Callable<Integer> {
     /** Answers are held in memory; a lookup beyond it gets the last known route, or its connection is closed. */
     private static final int CALLS_MAX = 2_000;
@@ -35,8 +36,7 @@ final class ProxyCommand implements Callable<Integer> {
     @Option(
             names = "--listen",
             paramLabel = "host:port",
-            split = ",",
-            splitSynopsisLabel = ",",
+            converter = ListConverter.Addresses.class,
             defaultValue = "127.0.0.1:9876",
             description =
                     "The addresses to listen on, such as 127.0.0.1:9876,[::1]:9876." + " Default: ${DEFAULT-VALUE}")
@@ -47,6 +47,8 @@ final class ProxyCommand implements Callable<Integer> {
     @Override
     @SuppressWarnings("try") // closed by the hook: a signal ends the process, and no block is left then
     public Integer call() throws CliFailure, InterruptedException {
+        // logback-ns.xml reads it. Other commands report what matters of the client's log in their own words.
+        System.setProperty("raftns.ns.clientLogLevel", "INFO");
         String cluster = cluster();
         try (NameServerClient client = NameServerClient.start(options(cluster));
                 NameServerProxy proxy = serve(client)) {
@@ -58,12 +60,26 @@ final class ProxyCommand implements Callable<Integer> {
                             },
                             "raftns-proxy-stop"));
             // so that the first application does not have to wait for what comes up with a process
-            boolean answered = NsMain.probe(client).isEmpty();
-            ns.print("proxy on " + joined(listen) + " for the cluster at " + cluster
-                    + (answered ? "" : ", where nobody answers yet"));
+            announce(cluster, NsMain.probe(client).isEmpty());
             new CountDownLatch(1).await(); // the process ends by a signal
         }
         return 0;
+    }
+
+    private void announce(String cluster, boolean answered) {
+        if (ns.json()) {
+            Json.print(ns.out(), json -> {
+                json.writeStartObject();
+                Json.texts(
+                        json, "listen", listen.stream().map(HostPort::toString).toList());
+                json.writeStringField("cluster", cluster);
+                json.writeBooleanField("answered", answered);
+                json.writeEndObject();
+            });
+        } else {
+            ns.print("proxy on " + joined(listen) + " for the cluster at " + cluster
+                    + (answered ? "" : ", where nobody answers yet"));
+        }
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.github.raftns.client.cli;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.rpc.model.ShellText;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.AdminResult;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,13 +27,12 @@ import picocli.CommandLine.Spec;
             "Recovers a cluster that has lost its majority for good, from the surviving node with the newest log.",
             "Without --confirm it changes nothing and prints the plan, what may be lost,"
                     + " and the command that carries it out."
-        })
+        },
+        footer = {"  ns recover", "  ns recover --confirm HISTORY_ID --lost 2,3"})
 final class RecoverCommand implements Callable<Integer> {
     /** The options that the printed command repeats, so that it reaches the same nodes. */
     private static final List<String> REPEATED_OPTIONS =
             List.of("--address", "--http", "--token-file", "--timeout", "--wait");
-
-    private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[A-Za-z0-9_.,:/-]+");
 
     @Mixin
     private AdminOptions admin;
@@ -47,7 +46,7 @@ final class RecoverCommand implements Callable<Integer> {
     @Option(
             names = "--lost",
             paramLabel = "ID",
-            split = ",",
+            converter = ListConverter.Words.class,
             description = "A voter that does not answer and is lost for good. Every silent voter must be named.")
     private List<String> lost;
 
@@ -128,11 +127,7 @@ final class RecoverCommand implements Callable<Integer> {
                 }
             }
         }
-        return words.stream().map(RecoverCommand::shellQuoted).collect(Collectors.joining(" "));
-    }
-
-    private static String shellQuoted(String word) {
-        return NEEDS_NO_QUOTES.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+        return words.stream().map(ShellText::quoted).collect(Collectors.joining(" "));
     }
 
     /** The node that recovers may stop answering for a while. Another must not take it for lost and recover as well. */

@@ -23,11 +23,11 @@ record Route(SortedMap<String, Broker> brokers, SortedMap<String, Queues> queues
     /** @param addresses by broker id, which is text here: nothing is computed with it */
     record Broker(String cluster, SortedMap<String, String> addresses) {}
 
-    record Queues(int permission, int read, int write) {
-        /** {@code rw}, {@code r-}, {@code -w} or {@code --}. */
-        String permissionText() {
-            return ((permission & 4) == 0 ? "-" : "r") + ((permission & 2) == 0 ? "-" : "w");
-        }
+    record Queues(int permission, int read, int write) {}
+
+    /** Returns {@code rw}, {@code r-}, {@code -w} or {@code --}. */
+    static String permissionText(int permission) {
+        return ((permission & 4) == 0 ? "-" : "r") + ((permission & 2) == 0 ? "-" : "w");
     }
 
     /** @throws IOException when the bytes are no such JSON */

@@ -3,6 +3,7 @@ package io.github.raftns.client.cli;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.ShellText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,7 +22,8 @@ import picocli.CommandLine.ParentCommand;
         description = {
             "Shows a topic's route from the first reachable node (with --json: the reply body unchanged).",
             "Exits with 1 when there is no such topic."
-        })
+        },
+        footer = {"  ns route TopicTest", "  ns route TopicTest --all"})
 final class RouteCommand implements Callable<Integer> {
     @ParentCommand
     private NsMain ns;
@@ -50,7 +52,8 @@ final class RouteCommand implements Callable<Integer> {
             answer = FirstAnswer.of(ns, nodes, ns.addresses(), node -> node.route(topic));
         }
         EncodedBody body = answer.value()
-                .orElseThrow(() -> new CliFailure("no topic '" + topic + "' (asked " + answer.address() + ")"));
+                .orElseThrow(
+                        () -> new CliFailure("no topic '" + topic + "' (asked " + answer.address() + ")" + hint()));
         if (ns.json()) {
             Json.print(ns.out(), body);
         } else {
@@ -90,9 +93,13 @@ final class RouteCommand implements Callable<Integer> {
         if (groups.size() > 1) {
             ns.note("the nodes answer differently");
         } else if (groups.containsKey(Optional.empty())) {
-            ns.note("no topic '" + topic + "'");
+            ns.note("no topic '" + topic + "'" + hint());
         }
         return groups.size() == 1 && silent.isEmpty() && !groups.containsKey(Optional.empty()) ? 0 : 1;
+    }
+
+    private String hint() {
+        return "; to see why, run: " + ShellText.command("ns explain", topic);
     }
 
     private void print(Map<Optional<EncodedBody>, List<HostPort>> groups) throws CliFailure {
@@ -127,7 +134,7 @@ final class RouteCommand implements Callable<Integer> {
                             broker.cluster(),
                             id,
                             address,
-                            queues == null ? "" : queues.permissionText(),
+                            queues == null ? "" : Route.permissionText(queues.permission()),
                             queues == null ? "" : queues.read(),
                             queues == null ? "" : queues.write()));
         });

@@ -13,10 +13,11 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "status",
         description = {
-            "Shows each node's role, term, applied index and state digest.",
+            "Shows each node's role, term, applied index, state digest and version.",
             "Exits with 1 when a node cannot be reached, there is no leader, the nodes belong to different histories,"
                     + " or a node reports a problem. A warning does not change the exit code."
-        })
+        },
+        footer = {"  ns status", "  ns status -n ns-1:9876 --json"})
 final class StatusCommand implements Callable<Integer> {
     /** Enough to see by eye whether two are equal; 'verify' and --json show all 32. */
     private static final int DIGEST_DIGITS_SHOWN = 16;
@@ -46,7 +47,7 @@ final class StatusCommand implements Callable<Integer> {
     private void print(Survey survey) {
         List<String> headers = new ArrayList<>(List.of(
                 "NODE", "ADDRESS", "PROCESS", "ROLE", "TERM", "LEADER", "APPLIED", "DIGEST", "CONTACT", "BROKERS",
-                "TOPICS"));
+                "TOPICS", "VERSION"));
         boolean someAbsent = !survey.absent().isEmpty();
         if (someAbsent) {
             headers.add("PROBLEM");
@@ -66,15 +67,16 @@ final class StatusCommand implements Callable<Integer> {
                     digest.substring(0, Math.min(DIGEST_DIGITS_SHOWN, digest.length())),
                     Ages.text(status.getLeaderAgeMillis()),
                     status.getBrokers(),
-                    status.getTopics()));
+                    status.getTopics(),
+                    status.getVersion()));
             if (someAbsent) {
                 row.add("");
             }
             table.row(row);
         }
         for (Survey.Absent node : survey.absent()) {
-            table.row(
-                    List.of(node.id(), node.address(), "", "UNREACHABLE", "", "", "", "", "", "", "", node.problem()));
+            table.row(List.of(
+                    node.id(), node.address(), "", "UNREACHABLE", "", "", "", "", "", "", "", "", node.problem()));
         }
         table.printTo(ns.out());
     }

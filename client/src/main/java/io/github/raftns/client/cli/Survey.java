@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Collects the status of all nodes of the cluster: those at the given addresses, and the members that they report.
@@ -123,6 +125,24 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
 
     List<HostPort> addresses() {
         return present.stream().map(Present::address).toList();
+    }
+
+    /**
+     * Returns the addresses of the nodes that answered, with the leader's first.
+     *
+     * @throws CliFailure when none did, with every reason
+     */
+    List<HostPort> leaderFirst() throws CliFailure {
+        if (present.isEmpty()) {
+            throw new CliFailure("no node answers: "
+                    + absent.stream()
+                            .map(node -> node.address() + ": " + node.problem())
+                            .collect(Collectors.joining("; ")));
+        }
+        return Stream.concat(leader().stream(), present.stream())
+                .map(Present::address)
+                .distinct()
+                .toList();
     }
 
     /** What is wrong with the cluster or with a node of it, one line each; empty when nothing is. */

@@ -11,6 +11,8 @@ import java.util.List;
 final class Table {
     private final List<List<String>> rows = new ArrayList<>();
     private final int columns;
+    private final int[] widths;
+    private boolean hasNewRows;
 
     Table(String... headers) {
         this(List.of(headers));
@@ -18,6 +20,7 @@ final class Table {
 
     Table(List<String> headers) {
         columns = headers.size();
+        widths = new int[columns];
         rows.add(List.copyOf(headers));
     }
 
@@ -36,10 +39,15 @@ final class Table {
             row.add(text.isEmpty() ? "-" : text);
         }
         rows.add(row);
+        hasNewRows = true;
     }
 
+    boolean hasNewRows() {
+        return hasNewRows;
+    }
+
+    /** Prints the rows that were added since the last call, the first time with the headers. No column shrinks. */
     void printTo(PrintWriter out) {
-        int[] widths = new int[columns];
         for (List<String> row : rows) {
             for (int i = 0; i < columns; i++) {
                 widths[i] = Math.max(widths[i], width(row.get(i)));
@@ -56,6 +64,8 @@ final class Table {
             }
             out.println(line);
         }
+        rows.clear();
+        hasNewRows = false;
     }
 
     private static int width(String cell) {

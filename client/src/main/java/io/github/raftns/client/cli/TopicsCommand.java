@@ -13,7 +13,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;
 
 /** Implements {@code ns topics}, which lists all topics. */
-@Command(name = "topics", description = "Lists all topics, one a line, as the first reachable node knows them.")
+@Command(
+        name = "topics",
+        description = "Lists all topics, one a line, as the first reachable node knows them.",
+        footer = "  ns topics")
 final class TopicsCommand implements Callable<Integer> {
     @ParentCommand
     private NsMain ns;

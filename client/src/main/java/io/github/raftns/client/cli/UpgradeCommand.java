@@ -6,7 +6,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "upgrade",
         description = "Shows and raises the cluster's feature level.",
-        subcommands = {UpgradeStatusCommand.class, UpgradeFinalizeCommand.class})
+        subcommands = {UpgradeStatusCommand.class, UpgradeFinalizeCommand.class},
+        footer = "  ns upgrade status")
 final class UpgradeCommand {
     UpgradeCommand() {}
 }

@@ -10,7 +10,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "finalize",
         description = "Raises the feature level to the highest that every member supports. Releases that do not support"
-                + " it can no longer run in the cluster.")
+                + " it can no longer run in the cluster.",
+        footer = "  ns upgrade finalize")
 final class UpgradeFinalizeCommand implements Callable<Integer> {
     @Mixin
     private AdminOptions admin;

@@ -12,7 +12,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "status",
         description =
-                "Shows the feature level, each member's release and supported level, and whether finalizing is due.")
+                "Shows the feature level, each member's release and supported level, and whether finalizing is due.",
+        footer = "  ns upgrade status")
 final class UpgradeStatusCommand implements Callable<Integer> {
     @Mixin
     private AdminOptions admin;

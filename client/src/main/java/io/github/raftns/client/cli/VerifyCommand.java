@@ -16,7 +16,8 @@ import picocli.CommandLine.ParentCommand;
         description = {
             "Compares the state digests of all nodes at one common index.",
             "Exits with 1 when they differ or a node cannot be asked."
-        })
+        },
+        footer = "  ns verify --deep")
 final class VerifyCommand implements Callable<Integer> {
     @ParentCommand
     private NsMain ns;

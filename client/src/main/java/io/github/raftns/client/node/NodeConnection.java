@@ -21,11 +21,17 @@ import io.github.raftns.rpc.wire.BucketReply;
 import io.github.raftns.rpc.wire.BucketRequest;
 import io.github.raftns.rpc.wire.DigestReply;
 import io.github.raftns.rpc.wire.DigestRequest;
+import io.github.raftns.rpc.wire.DrainReply;
+import io.github.raftns.rpc.wire.DrainRequest;
+import io.github.raftns.rpc.wire.EventPage;
+import io.github.raftns.rpc.wire.EventQuery;
+import io.github.raftns.rpc.wire.ExplainRequest;
 import io.github.raftns.rpc.wire.KvNamespaces;
 import io.github.raftns.rpc.wire.MarkReply;
 import io.github.raftns.rpc.wire.NodeStatus;
 import io.github.raftns.rpc.wire.RecountReply;
 import io.github.raftns.rpc.wire.RecountRequest;
+import io.github.raftns.rpc.wire.TopicExplanation;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -70,6 +76,21 @@ public final class NodeConnection implements AutoCloseable {
     /** Every broker; leases are known to the leader alone. */
     public CompletableFuture<BrokerTable> brokers() {
         return ask(RequestCode.BROKER_TABLE, EncodedBody.EMPTY, timeout, BrokerTable.parser());
+    }
+
+    /** Asks why a topic has the route that it has. Only the leader knows of refused registrations. */
+    public CompletableFuture<TopicExplanation> explain(ExplainRequest request) {
+        return ask(RequestCode.EXPLAIN_TOPIC, body(request), timeout, TopicExplanation.parser());
+    }
+
+    /** Reads a page of the history of changes. */
+    public CompletableFuture<EventPage> events(EventQuery query) {
+        return ask(RequestCode.LIST_EVENTS, body(query), timeout, EventPage.parser());
+    }
+
+    /** Takes the write permission of a broker name, or gives it back. It may be repeated at any node. */
+    public CompletableFuture<DrainReply> drain(DrainRequest request) {
+        return ask(RequestCode.DRAIN_BROKER, body(request), timeout, DrainReply.parser());
     }
 
     /** Writes a mark into the log; each node keeps its state at that index for a while. */

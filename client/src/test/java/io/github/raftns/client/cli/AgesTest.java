@@ -2,6 +2,7 @@ package io.github.raftns.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -11,5 +12,11 @@ class AgesTest {
     })
     void anAgeIsGivenInTheUnitThatPeopleWouldUse(long millis, String text) {
         assertThat(Ages.text(millis)).isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30s, PT30S", "10m, PT10M", "1h, PT1H", "7d, P7D"})
+    void anAgeIsTypedInSecondsMinutesHoursOrDays(String text, Duration age) {
+        assertThat(Ages.parse(text)).isEqualTo(age);
     }
 }

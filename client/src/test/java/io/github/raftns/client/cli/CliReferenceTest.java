@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.testing.ReferencePage;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,9 +27,7 @@ class CliReferenceTest {
     private static final Pattern HEADING = Pattern.compile("`(ns(?: [^`]+)?)`");
     private static final Pattern OPTION_ITEM = Pattern.compile("- (`-[^`]+`(?:, `-[^`]+`)*):.*");
 
-    private final CommandSpec ns = NsMain.commandLine(
-                    new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()))
-            .getCommandSpec();
+    private final CommandSpec ns = Ns.parser().getCommandSpec();
 
     @Test
     void thePageListsExactlyTheCommandsAndOptionsThatExist() throws IOException {
@@ -89,7 +85,8 @@ class CliReferenceTest {
     }
 
     private static String label(PositionalParamSpec parameter) {
-        return parameter.arity().min() == 0 ? "[" + parameter.paramLabel() + "]" : parameter.paramLabel();
+        String label = parameter.paramLabel() + (parameter.isMultiValue() ? "..." : "");
+        return parameter.arity().min() == 0 ? "[" + label + "]" : label;
     }
 
     private static void collect(CommandSpec command, Set<String> entries) {

@@ -28,6 +28,12 @@ import io.github.raftns.rpc.wire.BucketReply;
 import io.github.raftns.rpc.wire.BucketRequest;
 import io.github.raftns.rpc.wire.DigestReply;
 import io.github.raftns.rpc.wire.DigestRequest;
+import io.github.raftns.rpc.wire.DrainReply;
+import io.github.raftns.rpc.wire.DrainRequest;
+import io.github.raftns.rpc.wire.Event;
+import io.github.raftns.rpc.wire.EventPage;
+import io.github.raftns.rpc.wire.EventQuery;
+import io.github.raftns.rpc.wire.ExplainRequest;
 import io.github.raftns.rpc.wire.KvNamespaces;
 import io.github.raftns.rpc.wire.MarkReply;
 import io.github.raftns.rpc.wire.NodeMember;
@@ -35,6 +41,7 @@ import io.github.raftns.rpc.wire.NodeStatus;
 import io.github.raftns.rpc.wire.RecountReply;
 import io.github.raftns.rpc.wire.RecountRequest;
 import io.github.raftns.rpc.wire.RowDigest;
+import io.github.raftns.rpc.wire.TopicExplanation;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -88,6 +95,14 @@ final class FakeNode implements RequestHandler, AutoCloseable {
     /** Answers administration commands. A null reply leaves the request unanswered. */
     volatile Function<AdminRequest, AdminReply> admin = request ->
             AdminReply.newBuilder().setResult(AdminResult.NOT_AUTHORIZED).build();
+
+    volatile Function<ExplainRequest, TopicExplanation> explain = request -> TopicExplanation.getDefaultInstance();
+    volatile Function<DrainRequest, DrainReply> drain = request -> DrainReply.getDefaultInstance();
+
+    /** The events that the node keeps, oldest first. */
+    volatile List<Event> events = List.of();
+
+    final List<EventQuery> eventQueries = new CopyOnWriteArrayList<>();
 
     volatile boolean silent;
     volatile boolean broken;
@@ -193,6 +208,9 @@ final class FakeNode implements RequestHandler, AutoCloseable {
                 case RequestCode.DIGEST_AT -> ok(
                         digestAt(DigestRequest.parseFrom(body(call)).getIndex()));
                 case RequestCode.BROKER_TABLE -> ok(brokers);
+                case RequestCode.EXPLAIN_TOPIC -> ok(explain.apply(ExplainRequest.parseFrom(body(call))));
+                case RequestCode.DRAIN_BROKER -> ok(drain.apply(DrainRequest.parseFrom(body(call))));
+                case RequestCode.LIST_EVENTS -> ok(events(EventQuery.parseFrom(body(call))));
                 case RequestCode.MARK_STATE -> ok(
                         MarkReply.newBuilder().setIndex(MARK).build());
                 case RequestCode.RECOUNT -> ok(
@@ -217,6 +235,25 @@ final class FakeNode implements RequestHandler, AutoCloseable {
         adminRequests.add(request);
         AdminReply reply = admin.apply(request);
         return reply == null ? null : ok(reply);
+    }
+
+    private EventPage events(EventQuery query) {
+        List<Event> kept = events;
+        eventQueries.add(query);
+        List<Event> matching = kept.stream()
+                .filter(event -> event.getSequence() > query.getAfterSequence()
+                        && event.getTimeMillis() >= query.getSinceMillis()
+                        && (query.getBroker().isEmpty() || query.getBroker().equals(event.getBroker())))
+                .toList();
+        int count = Math.min(matching.size(), query.getLimit() == 0 ? 1_000 : Math.min(1_000, query.getLimit()));
+        int from = query.getNewest() ? matching.size() - count : 0;
+        return EventPage.newBuilder()
+                .addAllEvents(matching.subList(from, from + count))
+                .setMore(count < matching.size())
+                .setOldestSequence(kept.isEmpty() ? 0 : kept.get(0).getSequence())
+                .setNewestSequence(
+                        kept.isEmpty() ? 0 : kept.get(kept.size() - 1).getSequence())
+                .build();
     }
 
     private KvNamespaces namespaces() {

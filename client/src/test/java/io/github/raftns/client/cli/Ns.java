@@ -4,10 +4,12 @@ import io.github.raftns.client.testing.Waits;
 import io.github.raftns.testkit.FreePorts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import picocli.CommandLine;
 
 /** One run of {@code ns} and what came of it. */
 record Ns(int code, String out, String err) {
@@ -46,6 +48,11 @@ record Ns(int code, String out, String err) {
         all.add("--address");
         all.add(nodes.stream().map(FakeNode::address).collect(Collectors.joining(",")));
         return run(all.toArray(new String[0]));
+    }
+
+    /** Returns the parser, for tests that run no command. */
+    static CommandLine parser() {
+        return NsMain.commandLine(new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()));
     }
 
     List<String> lines() {

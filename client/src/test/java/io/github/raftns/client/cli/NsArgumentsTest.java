@@ -2,11 +2,14 @@ package io.github.raftns.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 class NsArgumentsTest {
     @ParameterizedTest
@@ -39,7 +42,20 @@ class NsArgumentsTest {
                 "import-kv | FILE",
                 "import-kv a b | b",
                 "compare | --stock",
-                "compare --stock here | 'here' is not host:port",
+                "compare --stock 9876 | '9876' is not host:port",
+                "compare --stock ; | the list ';' is empty",
+                "stauts | unknown command 'stauts'; see 'ns --help'; did you mean 'status'?",
+                "kv delte a b | see 'ns kv --help'; did you mean 'delete'?",
+                "events --folow | unknown option '--folow'; see 'ns events --help'; did you mean '--follow'?",
+                "status --addr=127.0.0.1:1 | did you mean '--address'?",
+                "compare --stok 127.0.0.1:1 | did you mean '--stock'?",
+                "events --since 5 | '5' is not an age",
+                "events --limit -1 | --limit -1 is negative",
+                "events --broker= | blank",
+                "explain | TOPIC",
+                "drain | NAME",
+                "kv put a b | VALUE",
+                "completion fish | fish",
                 "proxy --listen 9876 | '9876' is not host:port",
                 "proxy extra | extra"
             })
@@ -90,6 +106,29 @@ class NsArgumentsTest {
         assertThat(ns.code()).isEqualTo(1);
         assertThat(ns.err()).startsWith("ns: 'dns:///localhost:" + port + "' names all nodes");
         assertThat(ns.err().lines()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-n @ kv list", "kv -n @ list", "kv list -n @", "kv list --namesrvAddr @"})
+    void theAddressIsGivenAsInMqadminBeforeOrAfterTheCommand(String line) throws CliFailure {
+        CommandLine parser = Ns.parser();
+
+        parser.parseArgs(line.replace("@", "localhost;127.0.0.1:1").split(" ", -1));
+
+        assertThat(parser.<NsMain>getCommand().addresses())
+                .containsExactly(new HostPort("localhost", 9876), new HostPort("127.0.0.1", 1));
+    }
+
+    @Test
+    void listsAreSplitAsPeopleTypeThem() {
+        CommandSpec compare = Ns.parser()
+                .parseArgs(
+                        "compare", "--stock", " localhost ; 127.0.0.1:1,", "--namespace", "a; b,", "--namespace", "c")
+                .subcommand()
+                .commandSpec();
+
+        assertThat(compare.findOption("--stock").<Object>getValue()).hasToString("[localhost:9876, 127.0.0.1:1]");
+        assertThat(compare.findOption("--namespace").<Object>getValue()).hasToString("[a, b, c]");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.time.Duration;
 import java.time.Instant;
@@ -117,6 +118,69 @@ class NsBrokersIT {
 
         assertThat(table.lines()).last().asString().contains(" gone ", "wiped 3 h ago (");
         assertThat(json.out()).contains("{\"name\":\"gone\",\"maskSinceMillis\":" + since + ",");
+    }
+
+    @Test
+    void aDrainIsToldFromAWipe() {
+        drain("b1");
+
+        assertThat(Ns.ask(cluster.all(), "brokers").out()).contains("drained ").doesNotContain("wiped");
+        assertThat(Ns.ask(cluster.all(), "brokers", "--json").out()).contains("\"drained\":true");
+    }
+
+    @Test
+    void oneNameIsShownWithItsMaskSkippedTopicsAndEvents() {
+        skips(1, 7, "");
+        drain("b1");
+        drain("other");
+        cluster.node(1).events = List.of(event(1, "b1"), event(2, "other"));
+
+        Ns ns = Ns.ask(cluster.all(), "brokers", "b1");
+
+        assertThat(ns.code()).isZero();
+        assertThat(ns.lines()).startsWith("broker name: b1", "state: active", "topics: 12");
+        assertThat(ns.out())
+                .contains("run: ns undrain b1", "LEASE LEFT", "SKIPPED TOPIC", "About b1.")
+                .doesNotContain("other");
+        assertThat(Ns.ask(cluster.all(), "brokers", "b1", "--json").out())
+                .startsWith("{\"name\":\"b1\",\"state\":\"active\",\"topics\":12,")
+                .contains("\"drained\":true,\"members\":[{\"cluster\":\"CL\"", "\"events\":[{\"sequence\":1,");
+    }
+
+    @Test
+    void aMistypedNameGetsTheNearOnes() {
+        Ns ns = Ns.ask(cluster.all(), "brokers", "b2");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.out()).isEmpty();
+        assertThat(ns.err().lines()).containsExactly("ns: there is no broker name 'b2'; did you mean 'b1'?");
+    }
+
+    @Test
+    void theEventsOfANameThatIsGoneAreStillShown() {
+        cluster.node(1).events = List.of(event(1, "gone"));
+
+        Ns ns = Ns.ask(cluster.all(), "brokers", "gone");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.out()).contains("state: not-registered", "About gone.");
+    }
+
+    private void drain(String name) {
+        cluster.node(1).brokers = cluster.node(1).brokers.toBuilder()
+                .addMasks(WriteMask.newBuilder()
+                        .setBrokerName(name)
+                        .setSinceMillis(1)
+                        .setDrained(true))
+                .build();
+    }
+
+    private static Event event(long sequence, String broker) {
+        return Event.newBuilder()
+                .setSequence(sequence)
+                .setBroker(broker)
+                .setDetail("About " + broker + ".")
+                .build();
     }
 
     @Test

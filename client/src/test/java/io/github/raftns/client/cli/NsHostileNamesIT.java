@@ -6,6 +6,11 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.DrainReply;
+import io.github.raftns.rpc.wire.Event;
+import io.github.raftns.rpc.wire.Finding;
+import io.github.raftns.rpc.wire.RouteEntry;
+import io.github.raftns.rpc.wire.TopicExplanation;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +60,23 @@ class NsHostileNamesIT {
                 + "\"},\"brokerName\":\"" + EVIL_JSON + "\",\"cluster\":\"" + EVIL_JSON
                 + "\"}},\"clusterAddrTable\":{\"" + EVIL_JSON + "\":[\"" + EVIL_JSON + "\"]}}";
         ours.kv(EVIL, EVIL, EVIL);
+        ours.events = List.of(Event.newBuilder()
+                .setSequence(1)
+                .setKind(EVIL)
+                .setDetail(EVIL)
+                .setRequester(EVIL)
+                .build());
+        ours.drain = request -> DrainReply.newBuilder().addNearNames(EVIL).build();
+        ours.explain = request -> TopicExplanation.newBuilder()
+                .setSummary(EVIL)
+                .addRoute(RouteEntry.newBuilder().setBroker(EVIL))
+                .addFindings(Finding.newBuilder()
+                        .setBroker(EVIL)
+                        .setDetail(EVIL)
+                        .setRequester(EVIL)
+                        .setAdvice(EVIL))
+                .addNearNames(EVIL)
+                .build();
         ours.row("topic " + EVIL, "0123456789abcdef0123456789abcdef");
     }
 
@@ -62,6 +84,15 @@ class NsHostileNamesIT {
     @ValueSource(
             strings = {
                 "brokers",
+                "brokers x",
+                "explain T",
+                "explain T --json",
+                "events",
+                "events --json",
+                "drain b",
+                "drain b --json",
+                "kv list",
+                "kv list --json",
                 "topics",
                 "route T",
                 "route T --all",

@@ -51,8 +51,8 @@ class NsRouteIT {
         assertThat(ns.code()).isEqualTo(1);
         assertThat(ns.out()).isEmpty();
         assertThat(ns.err())
-                .isEqualToIgnoringNewLines(
-                        "ns: no topic 'nowhere' (asked " + cluster.node(1).address() + ")");
+                .isEqualToIgnoringNewLines("ns: no topic 'nowhere' (asked "
+                        + cluster.node(1).address() + "); to see why, run: ns explain nowhere");
     }
 
     /** A page as nodes serve it; the same look-up serves every command. */

@@ -18,9 +18,11 @@ class NsStatusIT {
         assertThat(ns.code()).isZero();
         assertThat(ns.err()).isEmpty();
         assertThat(ns.lines()).hasSize(4);
-        assertThat(ns.lines().get(0)).startsWith("NODE  ADDRESS").doesNotContain("PROBLEM");
+        assertThat(ns.lines().get(0)).startsWith("NODE  ADDRESS").endsWith("VERSION");
         assertThat(ns.lines().get(1)).contains("1 ", cluster.node(1).address(), "LEADER", "0123456789abcdef");
-        assertThat(ns.lines().get(3)).contains("3 ", cluster.node(3).address(), "FOLLOWER", "12 ms");
+        assertThat(ns.lines().get(3))
+                .contains("3 ", cluster.node(3).address(), "FOLLOWER", "12 ms")
+                .endsWith("  test");
     }
 
     @Test

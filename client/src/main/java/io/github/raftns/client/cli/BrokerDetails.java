@@ -1,0 +1,94 @@
+package io.github.raftns.client.cli;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.wire.BrokerRow;
+import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.Event;
+import io.github.raftns.rpc.wire.WriteMask;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Holds and prints what {@code ns brokers NAME} shows of one broker name.
+ *
+ * @param table only the members and the mask of this name
+ * @param events its latest, oldest first
+ */
+record BrokerDetails(String name, BrokerTable table, List<Event> events) {
+    static final int EVENTS_SHOWN = 10;
+
+    static BrokerDetails of(String name, BrokerTable all, List<Event> events) {
+        BrokerTable.Builder own = BrokerTable.newBuilder();
+        all.getBrokersList().stream().filter(row -> row.getName().equals(name)).forEach(own::addBrokers);
+        all.getMasksList().stream()
+                .filter(mask -> mask.getBrokerName().equals(name))
+                .forEach(own::addMasks);
+        return new BrokerDetails(name, own.build(), events);
+    }
+
+    boolean exists() {
+        return table.getBrokersCount() > 0 || table.getMasksCount() > 0;
+    }
+
+    void print(NsMain ns, long now) {
+        ns.print("broker name: " + name);
+        ns.print("state: " + state());
+        ns.print("topics: " + topics());
+        ns.print("write mask: "
+                + mask().map(mask -> Masks.text(mask, now) + "; to end it, run: " + Masks.undrainCommand(name))
+                        .orElse("none"));
+        if (table.getBrokersCount() > 0) {
+            ns.print("");
+            BrokerRows.print(ns, table, now);
+        }
+        if (!events.isEmpty()) {
+            ns.print("");
+            new EventPrinter(ns).print(events);
+        }
+    }
+
+    void write(JsonGenerator json, long now) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("name", name);
+        json.writeStringField("state", state());
+        json.writeNumberField("topics", topics());
+        BrokerRows.writeMask(json, mask().orElse(WriteMask.getDefaultInstance()), now);
+        json.writeArrayFieldStart("members");
+        for (BrokerRow row : table.getBrokersList()) {
+            BrokerRows.write(json, row, table, now);
+        }
+        json.writeEndArray();
+        json.writeArrayFieldStart("events");
+        for (Event event : events) {
+            MessageJson.write(json, event);
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+
+    private Optional<WriteMask> mask() {
+        return table.getMasksList().stream().findFirst();
+    }
+
+    private int topics() {
+        return table.getBrokersList().stream()
+                .mapToInt(BrokerRow::getTopics)
+                .max()
+                .orElse(0);
+    }
+
+    private String state() {
+        if (table.getBrokersCount() == 0) {
+            return "not-registered";
+        }
+        List<BrokerRow> routed =
+                table.getBrokersList().stream().filter(row -> !row.getFenced()).toList();
+        if (routed.isEmpty()) {
+            return "fenced";
+        }
+        return routed.stream().anyMatch(row -> new BrokerId(row.getId()).isMaster()) ? "active" : "no-master";
+    }
+}

@@ -1,0 +1,97 @@
+package io.github.raftns.client.cli;
+
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.ExplainRequest;
+import io.github.raftns.rpc.wire.Finding;
+import io.github.raftns.rpc.wire.RouteEntry;
+import io.github.raftns.rpc.wire.TopicExplanation;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** Implements {@code ns explain}, which shows why a topic has its route, or none. The node writes the sentences. */
+@Command(
+        name = "explain",
+        description = {
+            "Says why a topic has the route it has, or none, and what to do.",
+            "Exits with 1 unless producers and consumers can use the topic."
+        },
+        footer = {"  ns explain TopicTest", "  ns explain TopicTest --zone zone-a"})
+final class ExplainCommand implements Callable<Integer> {
+    @ParentCommand
+    private NsMain ns;
+
+    @Parameters(paramLabel = "TOPIC", description = "The topic's name.")
+    private TopicName topic;
+
+    @Option(names = "--zone", paramLabel = "ZONE", description = "Explain the route that a client in this zone gets.")
+    private String zone = "";
+
+    ExplainCommand() {}
+
+    @Override
+    public Integer call() throws CliFailure {
+        ExplainRequest request = ExplainRequest.newBuilder()
+                .setTopic(topic.value())
+                .setZone(zone)
+                .build();
+        Answer<TopicExplanation> answer;
+        long now;
+        try (Nodes nodes = ns.connect()) {
+            answer = FirstAnswer.ofLeader(ns, nodes, node -> node.explain(request));
+            now = nodes.wallMillis();
+        }
+        TopicExplanation explanation = answer.value();
+        if (ns.json()) {
+            Json.print(ns.out(), explanation);
+        } else {
+            print(explanation, now);
+        }
+        if (!explanation.getFromLeader()) {
+            ns.note("the answer is from " + answer.address()
+                    + ", which does not lead; refused registrations are known only to a leader");
+        }
+        return explanation.getWritable() && explanation.getReadable() ? 0 : 1;
+    }
+
+    private void print(TopicExplanation explanation, long now) {
+        ns.print(explanation.getSummary());
+        if (explanation.getRouteCount() > 0) {
+            Table table = new Table("BROKER", "CLUSTER", "MASTER", "PERM", "READ", "WRITE");
+            for (RouteEntry entry : explanation.getRouteList()) {
+                table.row(
+                        entry.getBroker(),
+                        entry.getCluster(),
+                        entry.getMasterAddress(),
+                        Route.permissionText(entry.getPermission()),
+                        entry.getReadQueues(),
+                        entry.getWriteQueues());
+            }
+            ns.print("");
+            table.printTo(ns.out());
+        }
+        explanation.getFindingsList().forEach(finding -> print(finding, now));
+        if (explanation.getNearNamesCount() > 0) {
+            ns.print("");
+            ns.print("Topics with a similar name: " + String.join(", ", explanation.getNearNamesList()));
+        }
+    }
+
+    private void print(Finding finding, long now) {
+        ns.print("");
+        ns.print(finding.getCause() + (finding.getBroker().isEmpty() ? "" : ": " + finding.getBroker()));
+        ns.print("  what:   " + finding.getDetail());
+        long time = finding.getTimeMillis();
+        if (time != 0) {
+            ns.print("  when:   " + Ages.localTime(time) + " (" + Ages.ago(time, now) + ")");
+        }
+        if (!finding.getRequester().isEmpty()) {
+            ns.print("  by:     " + finding.getRequester());
+        }
+        if (!finding.getAdvice().isEmpty()) {
+            ns.print("  advice: " + finding.getAdvice());
+        }
+    }
+}

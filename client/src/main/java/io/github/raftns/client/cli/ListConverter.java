@@ -1,0 +1,51 @@
+package io.github.raftns.client.cli;
+
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.ListText;
+import java.util.List;
+import java.util.function.Function;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Splits the value of a list option as {@link ListText} does. Picocli adds all its items to the option's list. */
+abstract class ListConverter<T> implements ITypeConverter<List<T>> {
+    private final Function<String, T> parser;
+
+    private ListConverter(Function<String, T> parser) {
+        this.parser = parser;
+    }
+
+    @Override
+    public final List<T> convert(String text) {
+        List<String> items = ListText.items(text);
+        if (items.isEmpty()) {
+            throw new TypeConversionException("the list '" + text + "' is empty");
+        }
+        return items.stream().map(item -> NsMain.converted(item, parser)).toList();
+    }
+
+    static final class Addresses extends ListConverter<HostPort> {
+        Addresses() {
+            super(HostPort::parse);
+        }
+    }
+
+    static final class NameServers extends ListConverter<HostPort> {
+        NameServers() {
+            super(HostPort::parseNameServer);
+        }
+    }
+
+    static final class Namespaces extends ListConverter<KvNamespace> {
+        Namespaces() {
+            super(KvNamespace::new);
+        }
+    }
+
+    static final class Words extends ListConverter<String> {
+        Words() {
+            super(Function.identity());
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.github.raftns.client.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.rpc.wire.DrainReply;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class NsDrainIT {
+    @RegisterExtension
+    final FakeCluster cluster = new FakeCluster();
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "drain | true | a b is drained (2 topics); to end the drain, run: ns undrain 'a b'",
+                "drain | false | a b was already drained (2 topics); to end the drain, run: ns undrain 'a b'",
+                "undrain | true | a b has its write permission back (2 topics)",
+                "undrain | false | a b was neither drained nor wiped (2 topics)"
+            })
+    void theOutcomeIsOneLine(String command, boolean changed, String line) {
+        cluster.node(1).drain = request -> DrainReply.newBuilder()
+                .setKnown(request.getBroker().equals("a b") && request.getDrain() == command.equals("drain"))
+                .setChanged(changed)
+                .setTopics(2)
+                .build();
+
+        Ns ns = Ns.ask(cluster.all(), command, "a b");
+
+        assertThat(ns.code()).isZero();
+        assertThat(ns.lines()).containsExactly(line);
+    }
+
+    @Test
+    void anUnknownNameGetsTheNearOnes() {
+        cluster.node(1).drain = request ->
+                DrainReply.newBuilder().addNearNames("b1").addNearNames("b2").build();
+
+        Ns ns = Ns.ask(cluster.all(), "drain", "b", "--json");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.out()).startsWith("{\"known\":false,");
+        assertThat(ns.err().lines()).containsExactly("ns: there is no broker name 'b'; did you mean 'b1' or 'b2'?");
+    }
+}
