@@ -25,8 +25,8 @@ public final class AdminGateway implements ClusterAdministration {
     }
 
     @Override
-    public CompletionStage<byte[]> handle(ByteBuffer request, boolean fromLoopback) {
-        return execute(request, fromLoopback)
+    public CompletionStage<byte[]> handle(ByteBuffer request, String requester, boolean fromLoopback) {
+        return execute(request, requester, fromLoopback)
                 .exceptionally(failure -> {
                     LOG.error("a cluster command failed", failure);
                     return AdminReplies.of(AdminResult.UNAVAILABLE, "the command failed; the node's log says why");
@@ -34,7 +34,7 @@ public final class AdminGateway implements ClusterAdministration {
                 .thenApply(AdminReply::toByteArray);
     }
 
-    private CompletionStage<AdminReply> execute(ByteBuffer bytes, boolean fromLoopback) {
+    private CompletionStage<AdminReply> execute(ByteBuffer bytes, String requester, boolean fromLoopback) {
         AdminRequest request;
         try {
             request = AdminRequest.parseFrom(bytes);
@@ -47,6 +47,6 @@ public final class AdminGateway implements ClusterAdministration {
                     "cluster commands are accepted only over loopback, or with the file " + AdminToken.FILE_NAME
                             + " from this node's data directory");
         }
-        return commands.apply(request);
+        return commands.apply(request.toBuilder().setRequester(requester).build());
     }
 }

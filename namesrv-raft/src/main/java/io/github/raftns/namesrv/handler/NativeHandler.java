@@ -158,10 +158,14 @@ final class NativeHandler {
 
     private void administer(RequestContext context, Permit permit, NativeRequest request) {
         context.releaseView();
-        admin.handle(request.body().buffer(), context.peer().isLoopback()).thenAccept(reply -> {
-            permit.close();
-            context.reply(Response.ok(EncodedBody.owning(reply)));
-        });
+        admin.handle(
+                        request.body().buffer(),
+                        context.peer().remoteAddress(),
+                        context.peer().isLoopback())
+                .thenAccept(reply -> {
+                    permit.close();
+                    context.reply(Response.ok(EncodedBody.owning(reply)));
+                });
     }
 
     private static void inline(RequestContext context, Permit permit, MessageLite reply) {

@@ -215,6 +215,8 @@ public final class RequestRouter implements RequestHandler {
                         RequestCode.BROKER_TABLE,
                         RequestCode.RECOUNT,
                         RequestCode.RECOUNT_BUCKET,
+                        RequestCode.EXPLAIN_TOPIC,
+                        RequestCode.LIST_EVENTS,
                         RequestCode.KV_NAMESPACES -> reads.whenFresh(
                         context, () -> handlers.nativeCodes().handle(context, request));
                     // The rest never waits. A node's status, for one, is requested to learn how up to date the node is.

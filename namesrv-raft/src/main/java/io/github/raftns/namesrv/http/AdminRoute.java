@@ -28,6 +28,7 @@ final class AdminRoute implements Route.Handler {
         }
         boolean fromLoopback =
                 request.peer().isLoopbackAddress() && RELAY_HEADERS.stream().noneMatch(request.headers()::contains);
-        return admin.handle(request.body(), fromLoopback).thenApply(reply -> Response.ok(TYPE, reply));
+        return admin.handle(request.body(), request.peer().getHostAddress(), fromLoopback)
+                .thenApply(reply -> Response.ok(TYPE, reply));
     }
 }

@@ -39,7 +39,7 @@ final class AdminCommands {
         if (call.request().hasListMembers()) {
             answer(call, AdminReplies.now(AdminResult.DONE, ""), survey);
         } else if (survey.self().leads()) {
-            answer(call, new MemberCommands(replica.orElseThrow(), survey).execute(call.request()), survey);
+            answer(call, new MemberCommands(replica.orElseThrow(), survey, call.request()).execute(), survey);
         } else {
             answer(call, AdminReplies.now(AdminResult.UNAVAILABLE, "the cluster has no leader now"), survey);
         }

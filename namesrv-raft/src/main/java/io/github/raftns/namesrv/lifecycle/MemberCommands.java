@@ -29,13 +29,15 @@ import java.util.stream.Collectors;
  */
 final class MemberCommands {
     private final Replica replica;
+    private final AdminRequest command;
     private final Survey survey;
     private final Membership membership;
     private final RaftConfiguration configuration;
     private final Set<Peer> running;
 
     /** @param survey of a leader, begun after the command arrived */
-    MemberCommands(Replica replica, Survey survey) {
+    MemberCommands(Replica replica, Survey survey, AdminRequest command) {
+        this.command = command;
         this.replica = replica;
         this.survey = survey;
         this.membership = survey.self().membership();
@@ -43,13 +45,13 @@ final class MemberCommands {
         this.running = MembershipController.runningPeers(survey);
     }
 
-    CompletionStage<AdminReply> execute(AdminRequest request) {
+    CompletionStage<AdminReply> execute() {
         try {
-            return switch (request.getCommandCase()) {
-                case ADD_MEMBER -> add(request.getAddMember());
-                case REMOVE_MEMBER -> onMember(request.getRemoveMember().getNodeId(), this::remove);
-                case PROMOTE_MEMBER -> onMember(request.getPromoteMember().getNodeId(), this::promote);
-                case TRANSFER_LEADER -> transfer(request.getTransferLeader().getNodeId());
+            return switch (command.getCommandCase()) {
+                case ADD_MEMBER -> add(command.getAddMember());
+                case REMOVE_MEMBER -> onMember(command.getRemoveMember().getNodeId(), this::remove);
+                case PROMOTE_MEMBER -> onMember(command.getPromoteMember().getNodeId(), this::promote);
+                case TRANSFER_LEADER -> transfer(command.getTransferLeader().getNodeId());
                 case FINALIZE_UPGRADE -> finalizeUpgrade();
                 default -> refused("release " + survey.self().version() + " does not know this command");
             };
@@ -217,7 +219,7 @@ final class MemberCommands {
     }
 
     private CompletionStage<AdminReply> change(Membership next, String pending) {
-        return replica.propose(new ChangeMembership(next))
+        return replica.propose(new ChangeMembership(next), Optional.of(command.getRequester()))
                 .thenApply(outcome -> outcome.isSuccess()
                         ? AdminReplies.of(AdminResult.PENDING, pending)
                         : AdminReplies.of(AdminResult.UNAVAILABLE, "the change was not confirmed: " + outcome));

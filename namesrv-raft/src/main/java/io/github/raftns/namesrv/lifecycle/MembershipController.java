@@ -181,7 +181,7 @@ final class MembershipController {
 
     private void propose(Membership next) {
         busy = true;
-        replica.propose(new ChangeMembership(next)).whenComplete((outcome, failure) -> {
+        replica.propose(new ChangeMembership(next), Optional.empty()).whenComplete((outcome, failure) -> {
             busy = false;
             if (failure == null && outcome.isSuccess()) {
                 progressed.run();

@@ -23,7 +23,8 @@ public interface Replica {
     /** Passes on the result of a round, which decides whether the node serves and is ready. */
     void update(LifecycleStatus status);
 
-    CompletionStage<Outcome> propose(ChangeMembership change);
+    /** @param requester the address of the operator who asked for it; empty if this node decided */
+    CompletionStage<Outcome> propose(ChangeMembership change, Optional<String> requester);
 
     /**
      * Changes Raft's configuration, on the leader. New voters catch up before they count. Completes exceptionally if

@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.cluster.MembershipText;
 import io.github.raftns.namesrv.cluster.Peer;
 import io.github.raftns.namesrv.cluster.RaftConfiguration;
 import io.github.raftns.namesrv.command.ChangeMembership;
+import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.StateDigest;
 import io.github.raftns.namesrv.config.NodeConfig;
@@ -196,16 +197,19 @@ final class NodeReplica implements Replica {
     }
 
     @Override
-    public CompletionStage<Outcome> propose(ChangeMembership change) {
+    public CompletionStage<Outcome> propose(ChangeMembership change, Optional<String> requester) {
         String text = MembershipText.of(parts.views.view().configuration().membership(), change.next());
-        return parts.replication.proposer().propose(change, parts.ownDecision(text));
+        Origin origin = requester
+                .map(address -> new Origin(parts.time.millis(), address, text))
+                .orElseGet(() -> parts.ownDecision(text));
+        return parts.replication.proposer().propose(change, origin);
     }
 
     @Override
     public CompletionStage<Void> reconfigure(RaftConfiguration target) {
         return parts.replication
                 .group()
-                .reconfigure(target, () -> propose(new ChangeMembership(parts.members.membership())));
+                .reconfigure(target, () -> propose(new ChangeMembership(parts.members.membership()), Optional.empty()));
     }
 
     @Override

@@ -8,8 +8,9 @@ import java.util.concurrent.CompletionStage;
 public interface ClusterAdministration {
     /**
      * @param request the bytes of an {@code AdminRequest}, which are read before this returns
+     * @param requester the address of the caller, for the history of events
      * @param fromLoopback whether the socket's own peer is a loopback address, with no sign of a proxy
      * @return the bytes of an {@code AdminReply}
      */
-    CompletionStage<byte[]> handle(ByteBuffer request, boolean fromLoopback);
+    CompletionStage<byte[]> handle(ByteBuffer request, String requester, boolean fromLoopback);
 }

@@ -81,7 +81,7 @@ class AdminGatewayTest {
             passedOn.add(command);
             return AdminReplies.now(AdminResult.DONE, "");
         });
-        return AdminReply.parseFrom(gateway.handle(ByteBuffer.wrap(request), fromLoopback)
+        return AdminReply.parseFrom(gateway.handle(ByteBuffer.wrap(request), "127.0.0.1:50000", fromLoopback)
                 .toCompletableFuture()
                 .join());
     }

@@ -39,7 +39,7 @@ class HttpEndpointIT {
                         () -> readiness,
                         () -> "raftns_ready 1\n",
                         () -> addresses,
-                        (request, fromLoopback) -> CompletableFuture.completedFuture(
+                        (request, requester, fromLoopback) -> CompletableFuture.completedFuture(
                                 (request.remaining() + " " + fromLoopback).getBytes(StandardCharsets.UTF_8))),
                 HttpLimits.DEFAULT);
     }

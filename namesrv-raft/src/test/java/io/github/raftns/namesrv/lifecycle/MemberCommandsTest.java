@@ -33,8 +33,8 @@ class MemberCommandsTest {
     private final RecordingReplica raft = new RecordingReplica();
 
     private AdminReply execute(Survey survey, AdminRequest.Builder request) {
-        return new MemberCommands(raft.replica(), survey)
-                .execute(request.build())
+        return new MemberCommands(raft.replica(), survey, request.build())
+                .execute()
                 .toCompletableFuture()
                 .join();
     }

@@ -334,7 +334,7 @@ final class SimulatedNode {
                         leadership,
                         this::leaderAge,
                         () -> new NodeCondition(true, List.of(), List.of()),
-                        (request, fromLoopback) -> {
+                        (request, requester, fromLoopback) -> {
                             throw new AssertionError("no cluster command is sent here");
                         },
                         submitter,

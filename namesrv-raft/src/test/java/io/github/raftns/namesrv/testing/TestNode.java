@@ -69,7 +69,7 @@ public final class TestNode {
     final Audit audit = new Audit();
     final ScriptedConfiguration configuration = new ScriptedConfiguration();
     public long leaderAgeMillis;
-    public ClusterAdministration admin = (request, fromLoopback) -> {
+    public ClusterAdministration admin = (request, requester, fromLoopback) -> {
         throw new AssertionError("no cluster command is expected");
     };
     public NodeCondition condition = new NodeCondition(true, List.of(), List.of());
@@ -83,6 +83,10 @@ public final class TestNode {
     }
 
     public TestNode(AdmissionLimits admissionLimits) {
+        this(admissionLimits, Long.MAX_VALUE);
+    }
+
+    public TestNode(AdmissionLimits admissionLimits, long tableBytesMax) {
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         NodeMetrics metrics = new NodeMetrics(registry);
         liveness = new LivenessService(
@@ -116,7 +120,8 @@ public final class TestNode {
         });
         controller = new Controller(
                 new Controller.Ports(log.window(), leadership, log, barrier, liveness, time, time, workers, metrics),
-                ControllerLimits.DEFAULT);
+                ControllerLimits.DEFAULT,
+                tableBytesMax);
         WriteSubmitter submitter = new WriteSubmitter(
                 new WriteSubmitter.Ports(
                         Nodes.N1.id(), leadership, controller, forwarder, barrier, time, time, workers, metrics),
@@ -128,7 +133,7 @@ public final class TestNode {
                 leadership,
                 this::leaderAge,
                 () -> condition,
-                (request, fromLoopback) -> admin.handle(request, fromLoopback),
+                (request, requester, fromLoopback) -> admin.handle(request, requester, fromLoopback),
                 submitter,
                 barrier,
                 activity,

@@ -300,7 +300,7 @@ final class SimulatedReplica implements Replica {
     }
 
     @Override
-    public CompletionStage<Outcome> propose(ChangeMembership change) {
+    public CompletionStage<Outcome> propose(ChangeMembership change, Optional<String> requester) {
         return leadership
                 .map(own -> own.propose(change.next()))
                 .orElseGet(() -> CompletableFuture.completedFuture(new Outcome.NotLeader("")));
