@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.command;
 
+import io.github.raftns.rpc.model.LogIndex;
 import java.util.stream.Stream;
 
 /** Reads the {@link Event}s that a node keeps, as of one moment. One thread uses it, and closes it soon. */
@@ -7,11 +8,12 @@ public interface EventHistory extends AutoCloseable {
     /** Returns the sequence of the oldest event that is kept, or 0 before the first event. */
     long oldest();
 
-    /** Returns the sequence of the newest event, or 0 before the first. */
-    long newest();
-
-    /** Returns the events with a greater sequence than this, the newest first. They are read as they are consumed. */
-    Stream<Event> backTo(long sequence);
+    /**
+     * Returns the events, the newest first. They are read as they are consumed.
+     *
+     * @param upTo the index of the caller's view, since the store may be ahead of that
+     */
+    Stream<Event> newestFirst(LogIndex upTo);
 
     @Override
     void close();

@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.command.Event;
 import io.github.raftns.namesrv.command.EventHistory;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
@@ -29,7 +30,9 @@ public final class EventSearch {
     public static EventPage page(
             RouteView view, EventHistory history, EventQuery query, BrokerName broker, TopicName topic) {
         int limit = query.getLimit() <= 0 ? PAGE_MAX : Math.min(PAGE_MAX, query.getLimit());
-        Stream<Event> events = history.backTo(query.getAfterSequence());
+        LogIndex upTo = view.at().index();
+        Stream<Event> events =
+                history.newestFirst(upTo).takeWhile(event -> event.sequence() > query.getAfterSequence());
         if (topic != null) {
             events = events.filter(affecting(view, topic));
         }
@@ -47,7 +50,10 @@ public final class EventSearch {
                 .addAllEvents(found.subList(from, from + size))
                 .setMore(found.size() > size)
                 .setOldestSequence(history.oldest())
-                .setNewestSequence(history.newest())
+                .setNewestSequence(history.newestFirst(upTo)
+                        .findFirst()
+                        .map(Event::sequence)
+                        .orElse(0L))
                 .build();
     }
 

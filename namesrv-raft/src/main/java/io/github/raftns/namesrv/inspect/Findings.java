@@ -127,15 +127,15 @@ final class Findings {
 
     /** @param master null unless it is fenced */
     Finding noMaster(BrokerName name, MemberRecord master) {
-        Event departure = facts.masterDepartures.get(name);
+        Event last = facts.masterChanges.get(name);
         Origin origin = Origin.NONE;
         String why = "";
         if (master != null) {
             origin = fenceOrigin(master);
             why = " " + fence(master);
-        } else if (departure != null) {
-            origin = departure.origin();
-            why = " " + departure(departure);
+        } else if (last != null) {
+            origin = last.origin();
+            why = " " + (last.kind() == EventKind.BROKER_REGISTERED ? EventText.detail(last) : departure(last));
         }
         return finding(
                 "no-master",

@@ -143,6 +143,9 @@ public final class TopicExplainer {
     }
 
     private void examineOther(GroupView group) {
+        if (group.isMasked() && facts.losses.containsKey(group.name())) {
+            findings.add(words.masked(group)); // it would not take messages once it has the topic again
+        }
         Tombstone tombstone = view.tombstone(group.name(), topic);
         if (tombstone != null && !facts.losses.containsKey(group.name())) {
             findings.add(words.deleted(facts.origin(tombstone.since(), 0), List.of(group.name())));

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.inspect;
 
 import io.github.raftns.namesrv.command.Event;
 import io.github.raftns.namesrv.command.EventHistory;
+import io.github.raftns.namesrv.command.EventKind;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.view.RouteView;
@@ -30,8 +31,8 @@ public final class TopicFacts {
     /** For each broker name that had the topic and lacks it now, the event in which it lost it. */
     final SortedMap<BrokerName, Event> losses = new TreeMap<>();
 
-    /** For each broker name, the last event in which its master unregistered or expired. */
-    final Map<BrokerName, Event> masterDepartures = new HashMap<>();
+    /** For each broker name, the last event in which a master came or went. */
+    final Map<BrokerName, Event> masterChanges = new HashMap<>();
 
     private final Map<LogIndex, Origin> origins = new HashMap<>();
 
@@ -52,25 +53,26 @@ public final class TopicFacts {
         this.refused = refusedReports.of(topic);
         this.skippedTopics = skippedTopics;
         this.historyIsPartial = history.oldest() > 1;
-        history.backTo(0)
-                .filter(event -> event.index().compareTo(view.at().index()) <= 0) // the store may be ahead of the view
-                .forEach(this::note);
+        history.newestFirst(view.at().index()).forEach(this::note);
     }
 
     private void note(Event event) {
         Event.Change change = event.change();
         origins.put(event.index(), event.origin());
-        if (!change.kind().removesTopics()) {
-            return;
+        boolean removal = change.kind().removesTopics();
+        if ((removal || change.kind() == EventKind.BROKER_REGISTERED)
+                && (isMaster(change.member()) || isMaster(change.former()))) {
+            masterChanges.putIfAbsent(change.brokers().get(0), event);
         }
-        if (change.member() != null && change.member().id().isMaster()) {
-            masterDepartures.putIfAbsent(change.brokers().get(0), event);
-        }
-        if (change.topics().contains(topic)) {
+        if (removal && change.topics().contains(topic)) {
             change.brokers().stream()
                     .filter(broker -> view.topic(broker, topic) == null)
                     .forEach(broker -> losses.putIfAbsent(broker, event));
         }
+    }
+
+    private static boolean isMaster(Event.Member member) {
+        return member != null && member.id().isMaster();
     }
 
     /**

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.machine;
 
 import io.github.raftns.namesrv.command.Event;
 import io.github.raftns.namesrv.command.EventHistory;
+import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.store.StoreSnapshot;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -21,16 +22,12 @@ public final class StoredEvents implements EventHistory {
     }
 
     @Override
-    public long newest() {
-        return EventTable.Range.of(state).newest();
-    }
-
-    @Override
-    public Stream<Event> backTo(long after) {
+    public Stream<Event> newestFirst(LogIndex upTo) {
         EventTable.Range range = EventTable.Range.of(state);
-        long last = Math.max(after, Math.max(0, range.oldest() - 1));
-        return LongStream.iterate(range.newest(), sequence -> sequence > last, sequence -> sequence - 1)
-                .mapToObj(sequence -> EventValues.event(sequence, EventTable.stored(state, sequence)));
+        long oldest = Math.max(1, range.oldest());
+        return LongStream.iterate(range.newest(), sequence -> sequence >= oldest, sequence -> sequence - 1)
+                .mapToObj(sequence -> EventValues.event(sequence, EventTable.stored(state, sequence)))
+                .dropWhile(event -> event.index().compareTo(upTo) > 0);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.github.raftns.rpc.message.PutKvRequest;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.EventPage;
@@ -102,7 +103,8 @@ class EventSearchTest {
     void aNameCannotEndItsFieldOrLineInTheLog() {
         cluster.send(new PutKvRequest(new KvKey(new KvNamespace("ns"), "k\" by=\"x\nevent=y"), new KvValue("v")));
         try (EventHistory history = cluster.node.log.events()) {
-            assertThat(EventText.logFields(history.backTo(0).findFirst().orElseThrow()))
+            assertThat(EventText.logFields(
+                            history.newestFirst(new LogIndex(1)).findFirst().orElseThrow()))
                     .startsWith("sequence=1 kind=kv-put time=")
                     .endsWith("by=\"127.0.0.1:50000\" detail=\"Put key k\\\" by=\\\"x" + Printable.escape('\n')
                             + "event=y in namespace ns.\"");

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.command.ChangeSettings;
 import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.namesrv.command.DeleteTopic;
+import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.message.NativeRequest;
@@ -149,7 +150,8 @@ class TopicExplainerTest {
 
     @Test
     void thePermissionThatABrokerReportsIsExplained() {
-        cluster.register(A.with(List.of(topic("ReadOnly", 4), topic("WriteOnly", 2))));
+        Brokers broker = A.with(List.of(topic("ReadOnly", 4), topic("WriteOnly", 2)));
+        cluster.node.log.append(new RegisterBroker(broker.registration(), null, true, 0));
         assertThat(only("ReadOnly", "read-only").getDetail()).contains("permission 4");
         assertThat(cluster.explain("ReadOnly").getWritable()).isFalse();
         only("WriteOnly", "not-readable");
@@ -166,6 +168,25 @@ class TopicExplainerTest {
         assertThat(only("Orders", "no-master").getDetail()).contains(A.address() + " unregistered");
         assertThat(cluster.explain("Orders").getWritable()).isFalse();
         assertThat(cluster.explain("Orders").getReadable()).isTrue();
+    }
+
+    @Test
+    void aMasterThatBecameASlaveIsNotSaidToHaveUnregistered() {
+        cluster.register(A);
+        cluster.unregister(A);
+        cluster.register(A);
+        cluster.register(broker("broker-a", 1).at(A.address()));
+        assertThat(only("Orders", "no-master").getDetail()).endsWith("registered instead of id 0.");
+    }
+
+    @Test
+    void theDrainOfAStoppedBrokerIsShown() {
+        cluster.register(A);
+        cluster.drain("broker-a", true);
+        cluster.unregister(A);
+        assertThat(cluster.explain("Orders").getFindingsList())
+                .extracting(Finding::getCause)
+                .containsExactly("unregistered", "drained");
     }
 
     @Test

@@ -36,8 +36,10 @@ class EventTableTest {
         MemoryStore store = applied(count, 997, ORIGIN);
         try (EventHistory history = new StoredEvents(store.snapshot())) {
             assertThat(history.oldest()).isEqualTo(6);
-            assertThat(history.newest()).isEqualTo(count);
-            assertThat(history.backTo(0)).hasSize(EventTable.EVENTS_MAX);
+            assertThat(history.newestFirst(new LogIndex(7)))
+                    .extracting(Event::sequence)
+                    .containsExactly(7L, 6L);
+            assertThat(history.newestFirst(new LogIndex(count))).hasSize(EventTable.EVENTS_MAX);
         }
         assertThat(store.get(RowKeys.event(5))).isNull();
         assertThat(StateRows.recount(store))

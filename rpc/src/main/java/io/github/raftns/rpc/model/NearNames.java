@@ -19,7 +19,7 @@ public final class NearNames {
 
     /**
      * Returns at most {@code limit} of the names that are a few edits away, ignoring case. The nearest comes first,
-     * and equally near ones keep their order.
+     * and equally near ones are sorted.
      */
     public static List<String> of(String typed, Stream<String> known, int limit) {
         String wanted = comparable(typed);
@@ -31,7 +31,7 @@ public final class NearNames {
                         near.accept(new Candidate(name, edits));
                     }
                 })
-                .sorted(Comparator.comparingInt(Candidate::edits))
+                .sorted(Comparator.comparingInt(Candidate::edits).thenComparing(Candidate::name))
                 .limit(limit)
                 .map(Candidate::name)
                 .toList();
