@@ -163,6 +163,22 @@ public final class NodeMetrics {
         spaceLevels.get(level).increment();
     }
 
+    /** Returns the lookups of all results since the start. */
+    public long lookupCount() {
+        return total(lookups);
+    }
+
+    /** Returns the registrations of all results since the start. */
+    public long registrationCount() {
+        return total(registrations);
+    }
+
+    private static long total(Map<?, Counter> counters) {
+        return counters.values().stream()
+                .mapToLong(counter -> (long) counter.count())
+                .sum();
+    }
+
     public void forwarded() {
         forwards.increment();
     }

@@ -205,6 +205,11 @@ public final class RouteView {
         return topics.names(rows -> rows.isRouted(this));
     }
 
+    /** Every topic that a broker name has, with or without a route, in no particular order. */
+    public void forEachTopic(Consumer<TopicName> action) {
+        topics.forEach((topic, rows) -> action.accept(topic));
+    }
+
     /** Null when nothing is known of the name. */
     public GroupView group(BrokerName name) {
         return groups.get(name);
