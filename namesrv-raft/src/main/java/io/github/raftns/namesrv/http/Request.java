@@ -11,18 +11,24 @@ import java.util.concurrent.Executor;
 
 /** Gives a handler one complete HTTP request. Immutable. */
 public final class Request {
+    private final String path;
     private final String query;
     private final HttpHeaders headers;
     private final byte[] body;
     private final InetAddress peer;
     private final Executor executor;
 
-    Request(String query, HttpHeaders headers, byte[] body, InetAddress peer, Executor executor) {
+    Request(String path, String query, HttpHeaders headers, byte[] body, InetAddress peer, Executor executor) {
+        this.path = path;
         this.query = query;
         this.headers = headers;
         this.body = body;
         this.peer = peer;
         this.executor = executor;
+    }
+
+    public String path() {
+        return path;
     }
 
     /** Returns the thread of the request's route, for the work that follows an asynchronous call. */
@@ -43,20 +49,21 @@ public final class Request {
     }
 
     /**
-     * Returns a parameter of the query that is a whole number.
+     * Returns a parameter of the query that is a positive number.
      *
-     * @throws RequestFailed if it is no number from {@code least} to {@code most}
+     * @throws RequestFailed if it is no number from 1 to {@code most}
      */
-    public long number(String name, long least, long most, long ifMissing) {
+    public int number(String name, int most, int ifMissing) {
         String text = text(name);
         if (text.isEmpty()) {
             return ifMissing;
         }
-        if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) < least || Long.parseLong(text) > most) {
-            throw RequestFailed.badRequest(name + " must be a whole number from " + least + " to " + most + ", not \""
-                    + Printable.excerpt(text) + "\"");
+        int number = text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : 0;
+        if (number < 1 || number > most) {
+            throw RequestFailed.badRequest(
+                    name + " must be a number from 1 to " + most + ", not \"" + Printable.excerpt(text) + "\"");
         }
-        return Long.parseLong(text);
+        return number;
     }
 
     HttpHeaders headers() {

@@ -15,6 +15,10 @@ public final class RequestFailed extends RuntimeException {
         return new RequestFailed(400, message);
     }
 
+    public static RequestFailed notFound(String message) {
+        return new RequestFailed(404, message);
+    }
+
     /** The same request may succeed later. */
     public static RequestFailed unavailable(String message) {
         return new RequestFailed(503, message);

@@ -60,7 +60,7 @@ final class Router implements AutoCloseable {
                     Response.error(405, route.path() + " takes only " + allowed).withHeader("Allow", allowed));
         }
         Function<Executor, CompletionStage<Response>> call = executor ->
-                route.handler().handle(new Request(target.rawQuery(), head.headers(), body, peer, executor));
+                route.handler().handle(new Request(path, target.rawQuery(), head.headers(), body, peer, executor));
         return route.worker().map(name -> workers.get(name).submit(call)).orElseGet(() -> call.apply(Runnable::run));
     }
 

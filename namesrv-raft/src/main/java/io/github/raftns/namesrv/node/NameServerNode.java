@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.node;
 import io.github.raftns.namesrv.admin.AdminGateway;
 import io.github.raftns.namesrv.admin.AdminToken;
 import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.console.Console;
 import io.github.raftns.namesrv.http.HttpEndpoint;
 import io.github.raftns.namesrv.http.HttpLimits;
 import io.github.raftns.namesrv.http.NodeRoutes;
@@ -31,6 +32,7 @@ import io.github.raftns.rpc.tls.TlsSettings;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.AdminResult;
+import io.github.raftns.rpc.wire.ListMembers;
 import io.github.raftns.store.StoreFault;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -46,6 +48,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs one node. It holds the data directory, the HTTP port and the Raft port from start to end. Its
@@ -188,7 +191,10 @@ public final class NameServerNode implements AutoCloseable {
         }
         try {
             HttpEndpoint http = HttpEndpoint.start(
-                    new InetSocketAddress(config.bindAddress(), config.httpPort()), nodeRoutes(), HttpLimits.DEFAULT);
+                    new InetSocketAddress(config.bindAddress(), config.httpPort()),
+                    Stream.concat(nodeRoutes().stream(), consoleRoutes().stream())
+                            .toList(),
+                    HttpLimits.DEFAULT);
             toClose.push(http::close);
         } catch (IOException taken) {
             throw new StartRefused(
@@ -210,6 +216,20 @@ public final class NameServerNode implements AutoCloseable {
                 () -> replica().map(running -> running.parts().registry.text()).orElseGet(NodeGauges::withoutReplica),
                 () -> replica().map(running -> running.parts().addresses.text()).orElse(listed),
                 context.admin());
+    }
+
+    private List<Route> consoleRoutes() {
+        AdminRequest listMembers = AdminRequest.newBuilder()
+                .setListMembers(ListMembers.getDefaultInstance())
+                .build();
+        return Console.routes(new Console.Node(
+                config.self(),
+                NodeAssembly.version(),
+                this::readiness,
+                () -> administer(listMembers),
+                () -> replica().filter(NodeReplica::isServing).map(NodeReplica::console),
+                healthTime,
+                healthTime));
     }
 
     private CompletionStage<AdminReply> administer(AdminRequest request) {

@@ -9,6 +9,8 @@ import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.StateDigest;
 import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.console.Console;
+import io.github.raftns.namesrv.console.MemberRequests;
 import io.github.raftns.namesrv.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.health.IsolationMonitor;
 import io.github.raftns.namesrv.http.Readiness;
@@ -52,6 +54,7 @@ final class NodeReplica implements Replica {
     private final NodeAssembly parts;
     private final RemotingPort port;
     private final StartupGate startup;
+    private final Console.Replica console;
     private final Deque<Runnable> toClose = new ArrayDeque<>(); // owned by the thread that starts or closes
     private volatile boolean watched;
     private volatile boolean stopped;
@@ -62,6 +65,15 @@ final class NodeReplica implements Replica {
         this.parts = parts;
         this.port = new RemotingPort(parts, parts.context.fatal());
         this.startup = new StartupGate(parts, port);
+        this.console = new Console.Replica(
+                parts.views::view,
+                new MemberRequests(
+                        parts.memberClient,
+                        config.self(),
+                        () -> parts.leadership.current().leader(),
+                        parts.members::joined),
+                parts.metrics::lookupCount,
+                parts.metrics::registrationCount);
         NodeGauges.register(parts, this::readiness);
     }
 
@@ -151,6 +163,10 @@ final class NodeReplica implements Replica {
             return Optional.of("stopping");
         }
         return port.hasOpened() ? parts.whyNotReady() : Optional.of(startup.waitingFor());
+    }
+
+    Console.Replica console() {
+        return console;
     }
 
     NodeAssembly parts() {

@@ -1,0 +1,198 @@
+// @ts-check
+// Starts the console: shows the view that the URL names, and refreshes it for as long as the page is visible.
+
+import { ATTENTION_STATES, attentionList, brokerList, brokerTile } from "./brokers.js";
+import { byId, html, update } from "./dom.js";
+import { eventList, latestEvents } from "./events.js";
+import { Feed, getJson, Refusal } from "./feed.js";
+import { current, linkWith, withQuery } from "./location.js";
+import { clusterTiles, memberTable } from "./members.js";
+import { explanation, topicList } from "./topics.js";
+import { recordTraffic, trafficCharts } from "./traffic.js";
+import { badge, dateTime, detail, empty, notice, number, ROWS_AT_FIRST, setNodeTime, tile } from "./widgets.js";
+
+/** @import { Choices } from "./location.js" */
+/** @import { BrokersReply, ClusterReply, NodeReply } from "./replies.js" */
+
+const REFRESH_MILLIS = 2000;
+const NODE_TIMEOUT_MILLIS = 5000;
+const TYPING_PAUSE_MILLIS = 150;
+
+/** @type {NodeReply | undefined} */
+let node;
+let answeredMillis = 0;
+
+const feeds = {
+  members: new Feed("members", (/** @type {ClusterReply} */ reply) => {
+    update(byId("cluster-tiles"), clusterTiles(reply));
+    return memberTable(reply, node?.nodeId ?? "");
+  }),
+  attention: new Feed("attention", (/** @type {BrokersReply} */ reply) => {
+    const topics = node?.topics;
+    update(
+      byId("table-tiles"),
+      topics !== undefined && [brokerTile(reply), tile("Topics", number(topics), "plain", "Reported by brokers")],
+    );
+    return attentionList(reply);
+  }),
+  latestEvents: new Feed("latest-events", latestEvents),
+  brokers: new Feed("broker-list", brokerList),
+  topics: new Feed("topic-list", topicList),
+  explanation: new Feed("explanation", explanation),
+  events: new Feed("event-list", eventList),
+};
+
+/**
+ * Loads what each view shows.
+ *
+ * @type {Record<string, (choices: Choices) => void>}
+ */
+const VIEWS = {
+  overview() {
+    feeds.members.load("api/cluster");
+    feeds.attention.load(withQuery("api/brokers", { state: ATTENTION_STATES.join(","), limit: "4" }));
+    feeds.latestEvents.load("api/events?limit=6");
+  },
+  brokers({ search, state, limit }) {
+    feeds.brokers.load(withQuery("api/brokers", { search, state, limit }));
+  },
+  topics({ search, limit, topic, zone }) {
+    // A search walks over all topics, so it is repeated only after a change.
+    feeds.topics.load(withQuery("api/topics", { search, limit }), (reply) => reply.index === node?.appliedIndex);
+    if (topic) {
+      feeds.explanation.load(withQuery("api/explain", { topic, zone }));
+    } else {
+      feeds.explanation.replace(empty("Choose a topic, or type any name and press Enter, to see its route and why."));
+    }
+  },
+  events({ broker, topic, limit }) {
+    feeds.events.load(withQuery("api/events", { broker, topic, limit }));
+  },
+};
+
+function currentView() {
+  const { view } = current();
+  return Object.hasOwn(VIEWS, view) ? view : "overview";
+}
+
+function loadView() {
+  VIEWS[currentView()]({ limit: String(ROWS_AT_FIRST), ...current().choices });
+}
+
+/** Follows the URL. The link to a view keeps what was last chosen there. */
+function showView() {
+  const shown = currentView();
+  for (const view of Object.keys(VIEWS)) {
+    byId(view).hidden = view !== shown;
+    byId(`to-${view}`).ariaCurrent = view === shown ? "page" : null;
+  }
+  byId(`to-${shown}`).setAttribute("href", withQuery(`#${shown}`, current().choices));
+  loadView();
+}
+
+function navigate() {
+  for (const input of byId(currentView()).querySelectorAll("input")) {
+    input.value = current().choices[input.name] ?? "";
+  }
+  if (byId(currentView()).hidden) {
+    scrollTo(0, 0);
+  }
+  showView();
+}
+
+/** @param {NodeReply} reply */
+function showNode(reply) {
+  document.title = `Node ${reply.nodeId} – raftns`;
+  update(byId("broker-count"), reply.brokers !== undefined && number(reply.brokers));
+  update(byId("topic-count"), reply.topics !== undefined && number(reply.topics));
+  update(byId("traffic"), trafficCharts());
+  showState(reply.ready ? badge("good", "ready") : badge("warn", "not ready"));
+  update(
+    byId("banner"),
+    !reply.ready && notice("warn", html("b", {}, `Node ${reply.nodeId} is not ready: `), reply.why),
+  );
+}
+
+/** @param {unknown} error */
+function showSilence(error) {
+  showState(badge("bad", "no answer"));
+  const what = `${node ? `Node ${node.nodeId}` : "The node"} does not answer. `;
+  const why = error instanceof Refusal && `The request failed: ${error.message}. `;
+  const age = node && `What you see is from ${dateTime(answeredMillis)}. `;
+  update(byId("banner"), notice("bad", html("b", {}, what), why, age, "Every other node has this console too."));
+}
+
+/** @param {Element} state */
+function showState(state) {
+  update(
+    byId("node"),
+    html("div", {}, node && html("b", {}, `Node ${node.nodeId}`), state),
+    node && detail(`Version ${node.version}`),
+  );
+}
+
+async function refresh() {
+  try {
+    node = /** @type {NodeReply} */ (await getJson("api/node", AbortSignal.timeout(NODE_TIMEOUT_MILLIS)));
+  } catch (error) {
+    document.body.classList.add("stale");
+    showSilence(error);
+    return;
+  }
+  answeredMillis = Date.now();
+  document.body.classList.remove("stale");
+  setNodeTime(node.timeMillis);
+  recordTraffic(node);
+  showNode(node);
+  loadView();
+}
+
+async function keepRefreshing() {
+  try {
+    if (!document.hidden) {
+      await refresh();
+    }
+  } finally {
+    setTimeout(keepRefreshing, REFRESH_MILLIS);
+  }
+}
+
+/** @param {HTMLFormElement} form */
+function followForm(form) {
+  let pause = 0;
+  for (const input of form.querySelectorAll("input")) {
+    input.spellcheck = false;
+    input.autocomplete = "off";
+    input.addEventListener("input", () => {
+      history.replaceState(null, "", linkWith({ [input.name]: input.value, limit: "" }));
+      clearTimeout(pause);
+      pause = setTimeout(showView, TYPING_PAUSE_MILLIS);
+    });
+  }
+  form.addEventListener("submit", (event) => {
+    event.preventDefault();
+    const { search, topic } = current().choices;
+    const inZoneField = document.activeElement?.getAttribute("name") === "zone";
+    if (currentView() === "topics" && search && !(inZoneField && topic)) {
+      location.hash = linkWith({ topic: search });
+    }
+  });
+}
+
+/** @param {KeyboardEvent} event */
+function focusSearchOnSlash(event) {
+  const input = byId(currentView()).querySelector("input");
+  if (event.key === "/" && input && !(event.target instanceof HTMLInputElement)) {
+    event.preventDefault();
+    input.select();
+    input.focus();
+  }
+}
+
+for (const form of document.forms) {
+  followForm(form);
+}
+addEventListener("hashchange", navigate);
+addEventListener("keydown", focusSearchOnSlash);
+navigate();
+keepRefreshing();

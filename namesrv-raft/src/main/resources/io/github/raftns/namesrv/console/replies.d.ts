@@ -1,0 +1,136 @@
+// Types the fields of the JSON endpoints that the page reads. docs/reference/http.md describes them all.
+
+export interface NodeReply {
+  nodeId: string;
+  version: string;
+  timeMillis: number;
+  ready: boolean;
+  why: string;
+  role: string;
+  leader: string;
+  appliedIndex: number;
+  serving: boolean;
+  brokers?: number;
+  topics?: number;
+  lookups?: number;
+  registrations?: number;
+}
+
+export interface Member {
+  nodeId: string;
+  remotingAddress: string;
+  wantedRole: string;
+  heldRole: string;
+  state: string;
+  version: string;
+  lag: number;
+  detail: string;
+}
+
+export interface NodeStatus {
+  nodeId: string;
+  role: string;
+  term: number;
+  appliedIndex: number;
+  ready: boolean;
+  troubles: string[];
+  warnings: string[];
+}
+
+export interface ClusterReply {
+  cluster: { leaderId: string; failuresTolerated: number; members: Member[] };
+  statuses: NodeStatus[];
+}
+
+export interface Source {
+  answeredBy: string;
+  fromLeader: boolean;
+}
+
+export type BrokerState = "live" | "suspect" | "fenced" | "drained" | "wiped" | "absent";
+
+export interface Broker {
+  cluster: string;
+  id: number;
+  address: string;
+  zone: string;
+  topics: number;
+  heartbeatTimeoutMillis: number;
+  leaseLeftMillis: number;
+  heardAgeMillis: number;
+  heardBy: string;
+  fenced: boolean;
+  fencedSinceMillis: number;
+  fenceCause: string;
+  noFenceReason: string;
+  notes: string;
+  skippedTopics: { name: string; reason: string }[];
+}
+
+export interface BrokerRow {
+  name: string;
+  states: BrokerState[];
+  broker?: Broker;
+  mask?: { sinceMillis: number; drained: boolean };
+}
+
+export interface BrokersReply extends Source {
+  total: number;
+  counts: Record<BrokerState, number>;
+  matches: number;
+  rows: BrokerRow[];
+}
+
+export interface TopicsReply {
+  index: number;
+  total: number;
+  matches: number;
+  rows: { name: string; brokerNames: number; hasRoute: boolean }[];
+}
+
+export interface RouteEntry {
+  cluster: string;
+  broker: string;
+  masterAddress: string;
+  readQueues: number;
+  writeQueues: number;
+  permission: number;
+}
+
+export interface Finding {
+  cause: string;
+  broker: string;
+  timeMillis: number;
+  requester: string;
+  detail: string;
+  advice: string;
+}
+
+export interface ExplainReply extends Source {
+  explanation: {
+    topic: string;
+    zone: string;
+    hasRoute: boolean;
+    writable: boolean;
+    readable: boolean;
+    summary: string;
+    route: RouteEntry[];
+    findings: Finding[];
+    nearNames: string[];
+  };
+}
+
+export interface ClusterEvent {
+  sequence: number;
+  timeMillis: number;
+  kind: string;
+  broker: string;
+  topics: string[];
+  topicCount: number;
+  detail: string;
+  requester: string;
+}
+
+export interface EventsReply extends Source {
+  page: { events: ClusterEvent[]; more: boolean };
+}
