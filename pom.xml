@@ -20,6 +20,7 @@
     <module>rpc</module>
     <module>store</module>
     <module>client</module>
+    <module>client-shaded</module>
     <module>namesrv-raft</module>
     <module>dist</module>
     <module>bench</module>
@@ -78,6 +79,7 @@
     <maven-compiler-plugin.version>3.14.0</maven-compiler-plugin.version>
     <maven-surefire-plugin.version>3.5.3</maven-surefire-plugin.version>
     <maven-jar-plugin.version>3.4.2</maven-jar-plugin.version>
+    <maven-shade-plugin.version>3.6.1</maven-shade-plugin.version>
     <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
     <maven-deploy-plugin.version>3.1.4</maven-deploy-plugin.version>
     <maven-site-plugin.version>3.21.0</maven-site-plugin.version>

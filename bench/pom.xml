@@ -83,6 +83,14 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- Has the shaded jar built before ShadedClientE2E runs, without putting its classes on this class path. -->
+    <dependency>
+      <groupId>io.github.raftns</groupId>
+      <artifactId>raftns-client-shaded</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -98,6 +106,15 @@
               <version>${jmh.version}</version>
             </path>
           </annotationProcessorPaths>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <raftns.shadedJar>${project.basedir}/../client-shaded/target/raftns-client-shaded-${project.version}.jar</raftns.shadedJar>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
