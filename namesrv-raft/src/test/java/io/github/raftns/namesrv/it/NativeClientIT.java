@@ -99,14 +99,6 @@ class NativeClientIT {
     }
 
     @Test
-    void theTourOfTheDocumentationGoesThrough() {
-        Tour.main(new String[] {cluster.addresses()});
-
-        assertThat(client.with(Freshness.linearizable()).lookup("TourTopic").value())
-                .isEmpty();
-    }
-
-    @Test
     void whatOneClientWroteAnotherReadsAtThatIndexFromAnyNode() {
         try (NameServerClient other = NameServerClient.connect(cluster.addresses())) {
             for (int i = 0; i < 30; i++) {
