@@ -55,9 +55,19 @@ final class AddressPoller {
                 failed("it names no address");
             } else {
                 problem = "";
-                reader.accept(addresses);
+                read(addresses);
             }
         });
+    }
+
+    /** The first connections are made here, so this is where an unsuitable version of Netty shows. */
+    @SuppressWarnings("IllegalCatch") // it would be lost in a future that nobody reads
+    private void read(List<HostPort> addresses) {
+        try {
+            reader.accept(addresses);
+        } catch (RuntimeException | LinkageError fault) {
+            LOG.error("cannot connect to {}; if a library clashes, use raftns-client-shaded", addresses, fault);
+        }
     }
 
     /** Why the last poll found nothing; empty when it did. */
