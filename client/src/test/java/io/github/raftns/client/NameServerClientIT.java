@@ -323,7 +323,7 @@ class NameServerClientIT {
 
     @Test
     void addressesInAnotherFormAreRefused() {
-        assertThatThrownBy(() -> NameServerClient.connect("ns-1")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> NameServerClient.connect("ns-1:port")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> NameServerClient.connect(" ")).isInstanceOf(IllegalArgumentException.class);
     }
 
