@@ -8,6 +8,7 @@ import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.wire.KvNamespaces;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,6 +119,9 @@ final class KvCommand {
             try (NameServerClient client = NameServerClient.start(kv.ns.clientOptions())) {
                 String value = item.read(reading.of(client));
                 item.print(kv.ns, value, value, Optional.empty());
+                if (!kv.ns.json() && !Printable.of(value).equals(value)) {
+                    kv.ns.note("the value has control characters, which are shown as escapes; --json has it exactly");
+                }
             }
             return 0;
         }

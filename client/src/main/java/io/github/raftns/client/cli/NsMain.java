@@ -114,7 +114,10 @@ public final class NsMain {
 
     /** What {@link #main} does but for the end of the process. */
     static int run(PrintWriter out, PrintWriter err, String... args) {
-        return commandLine(out, err).execute(args);
+        // An argument such as @options stands for the words in that file, but a key or value may start with @ too.
+        return commandLine(out, err)
+                .setExpandAtFiles(!List.of(args).contains("kv"))
+                .execute(args);
     }
 
     static CommandLine commandLine(PrintWriter out, PrintWriter err) {
@@ -127,7 +130,6 @@ public final class NsMain {
                 .registerConverter(BrokerName.class, text -> converted(text, BrokerName::new))
                 .registerConverter(Duration.class, text -> converted(text, Timeouts::parse))
                 .registerConverter(NewMember.class, text -> converted(text, NewMember::parse))
-                .setExpandAtFiles(false) // a name or value may start with @
                 .setOut(out)
                 .setErr(err)
                 .setParameterExceptionHandler((wrong, given) -> {

@@ -62,8 +62,7 @@ public final class TopicExplainer {
         TopicExplanation.Builder explanation = TopicExplanation.newBuilder();
         if (route.isEmpty() && findings.isEmpty()) {
             findings.add(words.neverReported());
-            Stream<String> known =
-                    view.routedTopics().stream().map(TopicName::value).sorted();
+            Stream<String> known = view.routedTopics().stream().map(TopicName::value);
             explanation.addAllNearNames(NearNames.of(topic.value(), known, NEAR_NAMES_MAX));
         }
         long writable = route.stream().filter(TopicExplainer::isWritable).count();
