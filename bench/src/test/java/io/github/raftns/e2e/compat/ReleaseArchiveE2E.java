@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.bench.Scripts;
+import io.github.raftns.bench.lab.process.Command;
 import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.lab.rocketmq.BrokerSpec;
 import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
@@ -147,6 +148,20 @@ final class ReleaseArchiveE2E {
         assertThat(release.run(Map.of("RAFTNS_RAFT_HTTP_PORT", "7001"), "mqnamesrv", "-DlistenPort=7002", "-p")
                         .out())
                 .contains("raft.httpPort=7001", "listenPort=7002");
+    }
+
+    @Test
+    void aClusterDirectoryThatCannotBeWrittenIsNotReplacedByAnEmptyOne() throws IOException, InterruptedException {
+        release = UnpackedRelease.unpack(scratch, THIS_JDK);
+        Command.run("chmod", "u+w", release.directory().toString());
+        Path existing = Files.createDirectories(release.directory().resolve("data/cluster"));
+        Command.run("chmod", "-R", "a=rx", existing.getParent().toString());
+
+        Scripts.Result started = release.run("cluster", "start", "--port", "" + FreePorts.clusterBase(3));
+
+        assertThat(started.err()).contains("data/cluster cannot be written");
+        assertThat(started.code()).isEqualTo(1);
+        assertThat(cluster()).doesNotExist();
     }
 
     /** The variables are those of a user who also runs a real node. They must reach no node that the scripts start. */
