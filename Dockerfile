@@ -16,11 +16,11 @@ RUN ln -s raftns-${VERSION} /opt/raftns \
  && install -d -o 10001 -g 10001 -m 750 /var/lib/raftns
 
 # The data lies below the root of the volume, so that it can be moved away. NAMESRV_ADDR points ns at this node.
-# RAFTNS_BUILD keeps a start from recording the classes again.
+# RAFTNS_BUILD keeps a start from recording the classes again. No variable here sets a key: it would win over a file.
 ENV PATH=/opt/raftns/bin:${PATH} \
     RAFTNS_BUILD=never \
     HOME=/var/lib/raftns \
-    RAFTNS_RAFT_DATA_DIR=/var/lib/raftns/data \
+    RAFTNS_DEFAULT_DATA_DIR=/var/lib/raftns/data \
     NAMESRV_ADDR=127.0.0.1:9876
 
 # A number, because Kubernetes cannot tell from a name that the user is not root.

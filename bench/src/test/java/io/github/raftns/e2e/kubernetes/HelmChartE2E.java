@@ -169,7 +169,11 @@ final class HelmChartE2E {
         assertThat(dockerfile.text(Keyword.USER))
                 .startsWith(manifests.pod().text("spec", "securityContext", "runAsUser") + ":");
         assertThat(manifests.environment().get("RAFTNS_RAFT_DATA_DIR"))
-                .isEqualTo(dockerfile.environment().get("RAFTNS_RAFT_DATA_DIR"));
+                .isEqualTo(dockerfile.environment().get("RAFTNS_DEFAULT_DATA_DIR"));
+        assertThat(dockerfile.environment().keySet())
+                .as("the variable of a key would win over the user's file")
+                .filteredOn(name -> name.startsWith("RAFTNS_"))
+                .containsExactlyInAnyOrder("RAFTNS_BUILD", "RAFTNS_DEFAULT_DATA_DIR");
     }
 
     @ParameterizedTest

@@ -1,7 +1,17 @@
 package io.github.raftns.namesrv.config;
 
-/** Holds a key with the text that one source gives it. */
-record Assignment(String key, String text, Origin origin) {
+import java.util.Optional;
+
+/**
+ * Holds a key with the text that one source gives it.
+ *
+ * @param unreadable the fault to report if the text is needed, when its encoding cannot be told
+ */
+record Assignment(String key, String text, Origin origin, Optional<ConfigFault> unreadable) {
+    Assignment(String key, String text, Origin origin) {
+        this(key, text, origin, Optional.empty());
+    }
+
     /** Returns the line that {@code mqnamesrv -p} prints for it, with a secret masked. */
     @Override
     public String toString() {

@@ -91,10 +91,7 @@ public final class ConfigReader {
         List<Member> members = peers.isPresent() ? peers.get() : alone(nodeId, bindAddress, listenPort);
         Member self = self(members, nodeId, listenPort);
         Optional<UUID> clusterId = clusterId(members);
-        Path dataDirectory = values.optional(Settings.DATA_DIR)
-                .orElseGet(() -> values.derived(Settings.DATA_DIR, defaultDataDirectory(nodeId.value()), "raft.nodeId"))
-                .toAbsolutePath()
-                .normalize();
+        Path dataDirectory = dataDirectory(nodeId).toAbsolutePath().normalize();
         deriveStockPaths(file);
         int httpPort = httpPort(self);
         Duration electionTimeout = electionTimeout();
@@ -110,7 +107,8 @@ public final class ConfigReader {
                 members,
                 bindAddress,
                 dataDirectory,
-                formerDataDirectory(formerReading, nodeId).orElse(dataDirectory),
+                new FormerReading(
+                        formerDataDirectory(formerReading, nodeId).orElse(dataDirectory), dataDirectorySource()),
                 httpPort,
                 values.value(Settings.IDLE_CLOSE),
                 electionTimeout,
@@ -214,6 +212,38 @@ public final class ConfigReader {
                     Settings.PEERS));
         }
         return clusterId;
+    }
+
+    private Path dataDirectory(NodeId nodeId) throws ConfigFault {
+        Optional<Path> explicit = values.optional(Settings.DATA_DIR);
+        if (explicit.isPresent()) {
+            return explicit.get();
+        }
+        Optional<Assignment> given = givenDefaultDataDirectory();
+        return given.isPresent()
+                ? values.use(Settings.DATA_DIR, given.get())
+                : values.derived(Settings.DATA_DIR, defaultDataDirectory(nodeId.value()), "raft.nodeId");
+    }
+
+    private Optional<Assignment> givenDefaultDataDirectory() {
+        Origin origin = Origin.derivedFrom("variable " + Overrides.DEFAULT_DATA_DIR);
+        return Optional.ofNullable(inputs.environment().get(Overrides.DEFAULT_DATA_DIR))
+                .filter(text -> !text.isBlank())
+                .map(text -> new Assignment(Settings.DATA_DIR.key(), text.strip(), origin));
+    }
+
+    /** Returns the source that chose the data directory, by its path or by the node id in the default path. */
+    private Origin dataDirectorySource() throws ConfigFault {
+        if (values.explicit(Settings.DATA_DIR).isPresent()) {
+            return values.origin(Settings.DATA_DIR);
+        }
+        if (givenDefaultDataDirectory().isPresent()) {
+            return Origin.variable(Overrides.DEFAULT_DATA_DIR);
+        }
+        Origin ofId = values.origin(Settings.NODE_ID);
+        return ofId.kind() == Origin.Kind.DEFAULT && values.value(Settings.NODE_ID_FROM_HOST_NAME)
+                ? values.origin(Settings.NODE_ID_FROM_HOST_NAME)
+                : ofId;
     }
 
     private Path defaultDataDirectory(String nodeId) {

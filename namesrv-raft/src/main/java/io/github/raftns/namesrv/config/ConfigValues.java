@@ -57,6 +57,9 @@ final class ConfigValues {
     Optional<Assignment> explicit(Setting<?> setting) throws ConfigFault {
         for (Assignment given : assignments) {
             if (given.key().equals(setting.key())) {
+                if (given.unreadable().isPresent() && setting.scope() != Scope.NONE) {
+                    throw given.unreadable().get();
+                }
                 try {
                     String text = valueText.meant(setting, given.text());
                     if (!text.isEmpty()) {

@@ -19,7 +19,7 @@ import java.util.UUID;
  * @param self one of {@code members}
  * @param members the nodes of {@code raft.peers}: the founders of a new cluster, and later only where to look for it
  * @param bindAddress where the remoting and HTTP ports listen
- * @param formerDataDirectory the data directory that raftns 0.1 would have taken from the same configuration
+ * @param formerReading what raftns 0.1 would have taken from the same configuration
  * @param httpPort 0 means none
  * @param maxStaleness after this long without a leader, the node stops answering "no such topic"
  * @param serveStaleFor how old the last leader contact may be for a node to start serving without a leader
@@ -38,7 +38,7 @@ public record NodeConfig(
         List<Member> members,
         String bindAddress,
         Path dataDirectory,
-        Path formerDataDirectory,
+        FormerReading formerReading,
         int httpPort,
         Duration idleClose,
         Duration electionTimeout,

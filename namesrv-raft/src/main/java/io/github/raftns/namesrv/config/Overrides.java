@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 final class Overrides {
     private static final String PREFIX = "RAFTNS_";
 
+    /** Replaces the default of {@code raft.dataDir}. An image sets it, because it must not win over the user's file. */
+    static final String DEFAULT_DATA_DIR = PREFIX + "DEFAULT_DATA_DIR";
+
     /** The variables of the scripts in {@code bin/}, without the prefix. A test compares them with the scripts. */
     private static final Set<String> OF_SCRIPTS =
             Set.of("BUILD", "HEAP", "HOME", "JAVA_OPTS", "NODE_CLASSPATH", "NODE_MAIN", "NS_CLASSPATH");
@@ -67,6 +70,7 @@ final class Overrides {
         keys.forEach(key -> keyByVariable.put(variable(key), key));
         new TreeMap<>(environment).forEach((name, text) -> {
             if (!name.startsWith(PREFIX)
+                    || name.equals(DEFAULT_DATA_DIR)
                     || OF_SCRIPTS.contains(withoutPrefix(name))
                     || OF_KUBERNETES.matcher(name + "=" + text).matches()) {
                 return;

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,6 +33,8 @@ final class PropertiesFile {
     private static final Pattern BEFORE_COMMENT = Pattern.compile(
             "(?:\"[^\"]*\"|'[^']*'|)(?=#)|(?:\"[^\"]*\"|'[^']*'|(?![\"'])).*?[" + ValueText.SPACES + "](?=#)",
             Pattern.DOTALL);
+
+    private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}+");
 
     private final Path path;
     private final Map<String, Setting<?>> known;
@@ -127,21 +130,33 @@ final class PropertiesFile {
     private Assignment assignment(String line, int number) throws ConfigFault {
         Matcher key = key(line);
         Setting<?> setting = known.get(key.group(1));
-        boolean withoutEffect = setting != null && setting.scope() == Scope.NONE;
         String value = line.substring(key.end());
         String shown = setting == null ? "" : " (" + setting.key() + ")";
-        if (!content.unicode() && !withoutEffect && !isAscii(key.group(1) + ValueText.strip(value))) {
-            throw fault("is not UTF-8 text, and line " + number + shown + " has characters that differ between"
-                    + " encodings such as GBK and Latin-1; save the file as UTF-8");
+        Optional<ConfigFault> unreadable = Optional.empty();
+        if (!content.unicode() && !isAscii(key.group(1) + ValueText.strip(value))) {
+            unreadable = Optional.of(fault("is not UTF-8 text, and line " + number + shown + " has characters that"
+                    + " differ between encodings such as GBK and Latin-1; save the file as UTF-8"));
+        }
+        if (unreadable.isPresent() && hidesKey(key.group(1))) {
+            throw unreadable.get();
         }
         try {
-            return new Assignment(unescaped(key.group(1)), unescaped(value), Origin.line(path, number));
+            return new Assignment(unescaped(key.group(1)), unescaped(value), Origin.line(path, number), unreadable);
         } catch (IllegalArgumentException badEscape) {
             throw new ConfigFault(
                     "configuration file " + path + " is not a properties file: line " + number + shown
                             + " has \\u without four hexadecimal digits; write a backslash as \\\\",
                     badEscape);
         }
+    }
+
+    /** A full-width space or equals sign in an unknown encoding would turn a key with an effect into an unknown one. */
+    private boolean hidesKey(String key) {
+        return !isAscii(key)
+                && NOT_ASCII
+                        .splitAsStream(key)
+                        .map(known::get)
+                        .anyMatch(setting -> setting != null && setting.scope() != Scope.NONE);
     }
 
     /** Returns a match whose first group is the key, and which ends where the value begins. */

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.config.FormerReading;
 import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.replication.disk.DataDirectory;
 import java.io.IOException;
@@ -15,17 +16,29 @@ import java.util.Optional;
 final class FormerDataDirectory {
     private FormerDataDirectory() {}
 
-    /** Returns why the node must not start, if the former reading names another directory that holds data. */
+    /**
+     * Returns why the node must not start, if the former reading names another directory that holds data. If a variable
+     * or system property chooses the directory, only data of format 1 counts: newer data there is another node's.
+     */
     static Optional<String> refusal(NodeConfig config) {
-        Path former = config.formerDataDirectory();
+        FormerReading reading = config.formerReading();
+        Path former = reading.dataDirectory();
         Path current = config.dataDirectory();
-        if (!DataDirectory.holdsData(former) || isSame(former, current)) {
+        if (!DataDirectory.holdsData(former)
+                || isSame(former, current)
+                || (reading.override().isPresent() && !DataDirectory.isFormatOne(former))) {
             return Optional.empty();
         }
+        String removal = reading.override()
+                .map(source -> "remove the " + source + " and ")
+                .orElse("");
+        String alternative = reading.line()
+                .map(line -> ", or " + removal + "write " + line + " in the node's file")
+                .orElse("");
         return Optional.of("the data directory is " + current + " ("
                 + config.values().dataDirectoryOrigin() + "), but raftns 0.1 read this configuration as " + former
-                + ", which holds a node's data. To keep that data, move it to the first path or set raft.dataDir='"
-                + former + "'. To start without it, rename it or pass the option -Draft.dataDir=DIR");
+                + ", which holds a node's data. To keep that data, move it to the first path" + alternative
+                + ". To start without it, rename it or pass the option -Draft.dataDir=DIR");
     }
 
     private static boolean isSame(Path former, Path current) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import io.github.raftns.namesrv.command.ClusterSetting;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -379,7 +380,7 @@ class ConfigFileTest {
     @Test
     void aFileThatIsNoTextIsRefused() throws IOException {
         Path file = directory.resolve("binary.properties");
-        Files.write(file, new byte[] {'a', '=', (byte) 0xC3, (byte) 0x28});
+        Files.write(file, "raft.dataDir=\u00c3(".getBytes(StandardCharsets.ISO_8859_1));
         assertThatThrownBy(() -> ConfigFile.read(file, directory, new Properties()))
                 .hasMessageContaining("is not UTF-8 text");
     }

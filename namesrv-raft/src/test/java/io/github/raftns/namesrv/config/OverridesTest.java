@@ -65,6 +65,16 @@ class OverridesTest {
     }
 
     @Test
+    void theDataDirectoryOfAnImageAppliesOnlyIfTheFileNamesNone() throws Exception {
+        start.variable("RAFTNS_DEFAULT_DATA_DIR", "/var/lib/raftns/data");
+        assertShown("raft.dataDir=/var/lib/raftns/data  # derived from variable RAFTNS_DEFAULT_DATA_DIR");
+        assertThat(start.read().dataDirectory()).isEqualTo(Path.of("/var/lib/raftns/data"));
+        assertThat(start.read().warnings()).isEmpty();
+
+        assertThat(start.file("raft.dataDir=/data").read().dataDirectory()).isEqualTo(Path.of("/data"));
+    }
+
+    @Test
     void theStrongerOfAnIdAndTheHostNameDecides() throws Exception {
         start.file("raft.nodeId=7\nraft.nodeIdFromHostName=true\n");
         assertThatThrownBy(start::read).hasMessageContaining("raft.nodeId is 7, but raft.nodeIdFromHostName=true");

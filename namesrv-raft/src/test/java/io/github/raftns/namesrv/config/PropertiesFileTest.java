@@ -52,6 +52,29 @@ class PropertiesFileTest {
         assertThatThrownBy(start::read).hasMessageContainingAll("line 2 (raft.dataDir)", "save the file as UTF-8");
     }
 
+    @Test
+    void aValueThatIsNotUsedMayHaveAnyEncoding() throws Exception {
+        String text = "brokerName=X\nX=1\nproductEnvName=X\ntls.server.certPath=/X\nraft.dataDir=/X\n"
+                + "raft.nodeId=X\nraft.nodeId=a\n";
+
+        NodeConfig config = new Invocation(home)
+                .variable("RAFTNS_RAFT_DATA_DIR", "/data")
+                .file(text.replace("X", "\u4e2d\u6587").getBytes(Charset.forName("GBK")))
+                .read();
+
+        assertThat(config.dataDirectory()).isEqualTo(Path.of("/data"));
+        assertThat(config.self().id()).hasToString("a");
+        assertThat(config.warnings()).anyMatch(warning -> warning.contains("unknown key brokerName"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft.dataDir\uff1d/data", "\u3000raft.dataDir=/data"})
+    void aKeyThatTheEncodingWouldHideIsRefused(String line) throws Exception {
+        Invocation start = new Invocation(home).file(line.getBytes(Charset.forName("GBK")));
+
+        assertThatThrownBy(start::read).hasMessageContainingAll("line 1", "save the file as UTF-8");
+    }
+
     static Stream<Arguments> paths() {
         return Stream.of(
                 Arguments.of("=/srv/ns \t# the fast one", "/srv/ns"),

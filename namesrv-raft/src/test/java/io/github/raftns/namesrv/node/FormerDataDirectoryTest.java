@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.config.FormerReading;
 import io.github.raftns.namesrv.config.Invocation;
 import io.github.raftns.namesrv.config.NodeConfig;
 import java.io.IOException;
@@ -25,7 +26,8 @@ class FormerDataDirectoryTest {
         NodeConfig config =
                 start().variable("VOLUME", "/srv").file("raft.dataDir=" + value).read();
 
-        assertThat(config.formerDataDirectory()).isEqualTo(Path.of(value).toAbsolutePath());
+        assertThat(config.formerReading().dataDirectory())
+                .isEqualTo(Path.of(value).toAbsolutePath());
     }
 
     @Test
@@ -50,7 +52,7 @@ class FormerDataDirectoryTest {
 
     @Test
     void variablesAndSystemPropertiesWereIgnoredButOptionsWereNotAccepted() throws Exception {
-        fill(DEFAULT);
+        fillInFormatOne(DEFAULT);
 
         assertRefused(start().variable("RAFTNS_RAFT_DATA_DIR", "~/ns"), DEFAULT, "ns");
         assertRefused(start().property("raft.nodeId", "2"), DEFAULT, "namesrv/raftns-2");
@@ -60,8 +62,45 @@ class FormerDataDirectoryTest {
     }
 
     @Test
+    void newerDataInTheDefaultDirectoryDoesNotStopANodeThatAVariableSendsElsewhere() throws Exception {
+        Files.writeString(fill(DEFAULT).resolve("identity.properties"), "format=2\n");
+
+        assertStarts(start().variable("RAFTNS_RAFT_NODE_ID", "2"));
+        assertStarts(start().property("raft.nodeId", "3"));
+        assertStarts(start().variable("RAFTNS_RAFT_NODE_ID_FROM_HOST_NAME", "true"));
+        assertStarts(start().variable("RAFTNS_RAFT_DATA_DIR", "~/ns"));
+        assertStarts(start().variable("RAFTNS_DEFAULT_DATA_DIR", home + "/ns"));
+        assertRefused(start().file("\ufeffraft.nodeId=2"), DEFAULT, "namesrv/raftns-2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'/data'", "\"/data\"", "'/a' # \"b\"", "/data # it's fast", "${UNSET:-/a}", "'/a\\\\b'"})
+    void theSuggestedLineNamesTheFormerDirectory(String value) throws Exception {
+        FormerReading former = start().file("raft.dataDir=" + value).read().formerReading();
+
+        assertThat(start().file(former.line().orElseThrow()).read().dataDirectory())
+                .isEqualTo(former.dataDirectory());
+    }
+
+    @Test
+    void noLineIsSuggestedForAPathThatCannotBeWritten() throws Exception {
+        assertThat(start().file("raft.dataDir='/${A}'").read().formerReading().line())
+                .isEmpty();
+    }
+
+    @Test
+    void theAdviceNamesTheVariableThatWinsOverTheFile() throws Exception {
+        Path former = fillInFormatOne(DEFAULT);
+
+        assertThat(FormerDataDirectory.refusal(
+                                start().variable("RAFTNS_RAFT_DATA_DIR", "~/ns").read())
+                        .orElseThrow())
+                .contains("remove the variable RAFTNS_RAFT_DATA_DIR and write raft.dataDir='" + former + "' in");
+    }
+
+    @Test
     void aLinkToTheFormerDirectoryIsThatDirectory() throws Exception {
-        Files.createSymbolicLink(home.resolve("ns"), fill(DEFAULT));
+        Files.createSymbolicLink(home.resolve("ns"), fillInFormatOne(DEFAULT));
 
         assertStarts(start().variable("RAFTNS_RAFT_DATA_DIR", "~/ns"));
     }
@@ -72,6 +111,15 @@ class FormerDataDirectoryTest {
 
     private Path fill(String directory) throws IOException {
         return Files.createDirectories(home.resolve(directory).resolve("raft")).getParent();
+    }
+
+    private Path fillInFormatOne(String directory) throws IOException {
+        Path path = fill(directory);
+        String id = "5a0e6f0e-6c5f-4e9c-9a57-0d6f6d3c1b2a";
+        Files.writeString(
+                path.resolve("identity.properties"),
+                "format=1\nclusterId=" + id + "\nnodeId=1\ndirectoryId=" + id + "\n");
+        return path;
     }
 
     private void assertRefused(Invocation start, String former, String current) throws Exception {
