@@ -2,9 +2,9 @@ package io.github.raftns.client.call;
 
 import io.github.raftns.client.api.Freshness.Level;
 import io.github.raftns.client.cluster.History;
-import io.github.raftns.rpc.message.Freshness;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.LogIndex;
 import java.time.Duration;
@@ -62,9 +62,9 @@ final class ReadRequirement {
      */
     void addTo(SortedMap<String, String> fields, LogIndex reached, Duration timeout) {
         if (level == Level.LINEARIZABLE) {
-            Freshness.linearizable(timeout).addTo(fields);
+            ReadFreshness.linearizable(timeout).addTo(fields);
         } else if (index().compareTo(reached) > 0) {
-            Freshness.atLeast(index().value(), timeout).addTo(fields);
+            ReadFreshness.atLeast(index().value(), timeout).addTo(fields);
         }
     }
 }

@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.rpc.message.Freshness;
+import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.Epoch;
@@ -50,7 +50,8 @@ final class FreshReads {
      * @param read replies to the request; runs now, later or never
      */
     void whenFresh(RequestContext context, Runnable read) {
-        whenFresh(context, context.header().marked() ? context.header().marks().freshness() : Freshness.LOCAL, read);
+        whenFresh(
+                context, context.header().marked() ? context.header().marks().freshness() : ReadFreshness.LOCAL, read);
     }
 
     /**
@@ -61,11 +62,13 @@ final class FreshReads {
         Epoch named = context.namedEpoch();
         whenFresh(
                 context,
-                named == null ? Freshness.LOCAL : Freshness.atLeast(named.index(), Freshness.DEFAULT_TIMEOUT),
+                named == null
+                        ? ReadFreshness.LOCAL
+                        : ReadFreshness.atLeast(named.index(), ReadFreshness.DEFAULT_TIMEOUT),
                 answer);
     }
 
-    private void whenFresh(RequestContext context, Freshness asked, Runnable read) {
+    private void whenFresh(RequestContext context, ReadFreshness asked, Runnable read) {
         if (isFreshEnough(context.view(), asked)) {
             read.run();
             return;
@@ -97,15 +100,15 @@ final class FreshReads {
                 });
     }
 
-    private static boolean isFreshEnough(RouteView view, Freshness asked) {
+    private static boolean isFreshEnough(RouteView view, ReadFreshness asked) {
         return !asked.linearizable() && view.at().index().value() >= asked.index();
     }
 
-    private static ReadPolicy policy(Freshness asked) {
+    private static ReadPolicy policy(ReadFreshness asked) {
         return asked.linearizable() ? ReadPolicy.LINEARIZABLE : new ReadPolicy.AtLeast(asked.index());
     }
 
-    private static Duration timeout(Freshness asked) {
+    private static Duration timeout(ReadFreshness asked) {
         return asked.timeout().compareTo(MAX_WAIT) < 0 ? asked.timeout() : MAX_WAIT;
     }
 

@@ -8,13 +8,13 @@ import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.message.ClusterInfoRequest;
 import io.github.raftns.rpc.message.ClusterTopicsRequest;
-import io.github.raftns.rpc.message.Freshness;
 import io.github.raftns.rpc.message.GetKvRequest;
 import io.github.raftns.rpc.message.ListKvRequest;
 import io.github.raftns.rpc.message.LookupRouteRequest;
 import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.message.MemberGroupRequest;
 import io.github.raftns.rpc.message.NativeRequest;
+import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -61,8 +61,8 @@ class FreshReadsTest {
     @MethodSource("reads")
     void everyReadIsAsFreshAsItsSenderAsksOrIsToldThatItCannotBe(Request read) {
         node.barrier.hold();
-        RecordedCall linearizable = node.ask(read, asking(Freshness.linearizable(PATIENCE)));
-        RecordedCall later = node.ask(read, asking(Freshness.atLeast(9, PATIENCE)));
+        RecordedCall linearizable = node.ask(read, asking(ReadFreshness.linearizable(PATIENCE)));
+        RecordedCall later = node.ask(read, asking(ReadFreshness.atLeast(9, PATIENCE)));
         assertThat(List.of(linearizable.isAnswered(), later.isAnswered())).containsOnly(false);
         assertThat(node.barrier.patience()).isEqualTo(PATIENCE);
 
@@ -87,20 +87,21 @@ class FreshReadsTest {
         node.register(broker("b").with("t1"));
         node.barrier.hold();
 
-        assertThat(node.ask(LOOKUP, asking(Freshness.atLeast(1, PATIENCE)))
+        assertThat(node.ask(LOOKUP, asking(ReadFreshness.atLeast(1, PATIENCE)))
                         .answer()
                         .code())
                 .isZero();
-        assertThat(node.ask(LOOKUP, asking(Freshness.atLeast(2, PATIENCE))).isAnswered())
+        assertThat(node.ask(LOOKUP, asking(ReadFreshness.atLeast(2, PATIENCE))).isAnswered())
                 .isFalse();
-        assertThat(node.ask(LOOKUP, asking(Freshness.linearizable(PATIENCE))).isAnswered())
+        assertThat(node.ask(LOOKUP, asking(ReadFreshness.linearizable(PATIENCE)))
+                        .isAnswered())
                 .isFalse();
     }
 
     @Test
     void whatWaitedIsAnsweredFromTheViewThatItWaitedFor() {
         node.barrier.hold();
-        RecordedCall call = node.ask(LOOKUP, asking(Freshness.atLeast(1, PATIENCE)));
+        RecordedCall call = node.ask(LOOKUP, asking(ReadFreshness.atLeast(1, PATIENCE)));
         node.register(broker("b").with("t1"));
         node.barrier.release();
 
@@ -111,7 +112,7 @@ class FreshReadsTest {
     @Test
     void nobodyWaitsForLongerThanTheNodeSeesFit() {
         node.barrier.hold();
-        node.ask(LOOKUP, asking(Freshness.linearizable(Duration.ofMillis(Long.MAX_VALUE))));
+        node.ask(LOOKUP, asking(ReadFreshness.linearizable(Duration.ofMillis(Long.MAX_VALUE))));
 
         assertThat(node.barrier.patience()).isEqualTo(FreshReads.MAX_WAIT);
     }
@@ -119,7 +120,7 @@ class FreshReadsTest {
     @Test
     void whoWaitsTakesAPermitAndGivesItBackHoweverItEnds() {
         TestNode small = new TestNode(new AdmissionLimits(1, 1, 1, 1, 1, 1, 1));
-        Marks linearizable = asking(Freshness.linearizable(PATIENCE));
+        Marks linearizable = asking(ReadFreshness.linearizable(PATIENCE));
         small.barrier.hold();
         RecordedCall first = small.ask(LOOKUP, linearizable);
 
@@ -141,7 +142,7 @@ class FreshReadsTest {
     @Test
     void aFaultAfterTheWaitIsAnsweredAsWell() {
         node.barrier.hold();
-        RecordedCall call = node.ask(LOOKUP, asking(Freshness.atLeast(1, PATIENCE)));
+        RecordedCall call = node.ask(LOOKUP, asking(ReadFreshness.atLeast(1, PATIENCE)));
         node.leaderAgeFault = new IllegalStateException("a fault of ours");
         node.barrier.release();
 
@@ -149,7 +150,7 @@ class FreshReadsTest {
         assertThat(call.answer().remark()).contains("a fault of ours");
     }
 
-    private static Marks asking(Freshness freshness) {
+    private static Marks asking(ReadFreshness freshness) {
         return new Marks(freshness, null, null, null);
     }
 }

@@ -10,11 +10,11 @@ import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
-import io.github.raftns.rpc.message.Freshness;
 import io.github.raftns.rpc.message.LookupRouteRequest;
 import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.message.NativeRequest;
+import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -65,14 +65,14 @@ class NativeLookupsTest {
         node.register(broker("b").with("t1"));
         LookupRouteRequest question = new LookupRouteRequest(new TopicName("t1"), true, null);
 
-        assertThat(node.ask(question, new Marks(Freshness.LOCAL, null, null, "another"))
+        assertThat(node.ask(question, new Marks(ReadFreshness.LOCAL, null, null, "another"))
                         .answer()
                         .code())
                 .isEqualTo(ResponseCode.OTHER_CLUSTER);
         assertThat(node.ask(
                                 question,
                                 new Marks(
-                                        Freshness.LOCAL,
+                                        ReadFreshness.LOCAL,
                                         null,
                                         null,
                                         TestNode.HISTORY.id().toString()))
@@ -105,7 +105,7 @@ class NativeLookupsTest {
         assertThat(lookUp("t9", null).code()).isEqualTo(ResponseCode.BEHIND);
         assertThat(node.count("raftns.lookups", "result", "unsure")).isEqualTo(1);
 
-        Marks linearizable = new Marks(Freshness.linearizable(Duration.ofSeconds(1)), null, null, null);
+        Marks linearizable = new Marks(ReadFreshness.linearizable(Duration.ofSeconds(1)), null, null, null);
         assertThat(node.ask(new LookupRouteRequest(new TopicName("t9"), true, null), linearizable)
                         .answer()
                         .code())
@@ -253,7 +253,7 @@ class NativeLookupsTest {
     }
 
     private static Marks tagged(String tag) {
-        return new Marks(Freshness.LOCAL, tag, null, null);
+        return new Marks(ReadFreshness.LOCAL, tag, null, null);
     }
 
     private RecordedCall ask(TopicQuestion... questions) {

@@ -3,9 +3,9 @@ package io.github.raftns.namesrv.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.github.raftns.rpc.message.Freshness;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.wire.LookupTopics;
@@ -65,7 +65,7 @@ class FreshReadIT {
             String value = "v" + write;
             put(writer, "linear", value);
 
-            IncomingResponse answer = caughtUp(reader, "linear", Freshness.linearizable(LONG));
+            IncomingResponse answer = caughtUp(reader, "linear", ReadFreshness.linearizable(LONG));
 
             assertThat(answer.extFields())
                     .as("written through node %d, read from node %d", writer, reader)
@@ -78,15 +78,15 @@ class FreshReadIT {
         int lagging = cluster.followers().get(0);
         cluster.isolate(lagging);
         put(cluster.leader(), "late", "new");
-        long index = index(get(cluster.leader(), "late", Freshness.LOCAL));
+        long index = index(get(cluster.leader(), "late", ReadFreshness.LOCAL));
 
-        IncomingResponse behind = get(lagging, "late", Freshness.atLeast(index, SHORT));
+        IncomingResponse behind = get(lagging, "late", ReadFreshness.atLeast(index, SHORT));
         assertThat(behind.code()).isEqualTo(ResponseCode.BEHIND);
         assertThat(index(behind)).isLessThan(index);
-        assertThat(get(lagging, "late", Freshness.LOCAL).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
+        assertThat(get(lagging, "late", ReadFreshness.LOCAL).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
 
         Future<IncomingResponse> waiting =
-                cluster.later(() -> caughtUp(lagging, "late", Freshness.atLeast(index, LONG)));
+                cluster.later(() -> caughtUp(lagging, "late", ReadFreshness.atLeast(index, LONG)));
         cluster.heal();
 
         assertThat(waiting.get().extFields()).containsEntry("value", "new");
@@ -101,17 +101,18 @@ class FreshReadIT {
         // from then on no connection is closed to move its client
         Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(node, "raftns_isolated") == 1);
         try (StockConnection client = new StockConnection(cluster.member(node).remoting())) {
-            assertThat(lookup(client, "Known", Freshness.LOCAL).code()).isZero();
-            assertThat(lookup(client, "Known", Freshness.linearizable(SHORT)).code())
+            assertThat(lookup(client, "Known", ReadFreshness.LOCAL).code()).isZero();
+            assertThat(lookup(client, "Known", ReadFreshness.linearizable(SHORT))
+                            .code())
                     .isEqualTo(ResponseCode.BEHIND);
-            assertThat(lookup(client, "Unknown", Freshness.LOCAL).code()).isEqualTo(ResponseCode.BEHIND);
+            assertThat(lookup(client, "Unknown", ReadFreshness.LOCAL).code()).isEqualTo(ResponseCode.BEHIND);
             assertThat(many(client, "Known", "Unknown"))
                     .extracting(TopicAnswer::getCode)
                     .containsExactly(0, ResponseCode.BEHIND);
 
             cluster.heal();
             Cluster.await(Cluster.PATIENCE)
-                    .until(() -> lookup(client, "Unknown", Freshness.LOCAL).code() == ResponseCode.TOPIC_NOT_EXIST);
+                    .until(() -> lookup(client, "Unknown", ReadFreshness.LOCAL).code() == ResponseCode.TOPIC_NOT_EXIST);
         }
     }
 
@@ -124,12 +125,13 @@ class FreshReadIT {
         for (int node : cluster.numbers()) {
             try (StockConnection client =
                     new StockConnection(cluster.member(node).remoting())) {
-                String here =
-                        lookup(client, "Tagged", Freshness.LOCAL).extFields().get(Marker.TAG);
+                String here = lookup(client, "Tagged", ReadFreshness.LOCAL)
+                        .extFields()
+                        .get(Marker.TAG);
                 assertThat(here).isNotEmpty().isEqualTo(tag == null ? here : tag);
                 tag = here;
                 TreeMap<String, String> fields = new TreeMap<>(Map.of("topic", "Tagged", Marker.TAG, tag));
-                assertThat(ask(client, RequestCode.LOOKUP_ROUTE, fields, Freshness.LOCAL, new byte[0])
+                assertThat(ask(client, RequestCode.LOOKUP_ROUTE, fields, ReadFreshness.LOCAL, new byte[0])
                                 .code())
                         .isEqualTo(ResponseCode.NOT_CHANGED);
             }
@@ -147,7 +149,7 @@ class FreshReadIT {
         }
     }
 
-    private IncomingResponse get(int node, String key, Freshness freshness) throws IOException {
+    private IncomingResponse get(int node, String key, ReadFreshness freshness) throws IOException {
         try (StockConnection client = new StockConnection(cluster.member(node).remoting())) {
             TreeMap<String, String> fields = new TreeMap<>(Map.of("namespace", "fresh", "key", key));
             return ask(client, RequestCode.GET_KV, fields, freshness, new byte[0]);
@@ -155,12 +157,12 @@ class FreshReadIT {
     }
 
     /** Asked again while nobody leads, or the node is behind. */
-    private IncomingResponse caughtUp(int node, String key, Freshness freshness) {
+    private IncomingResponse caughtUp(int node, String key, ReadFreshness freshness) {
         return Cluster.await(Cluster.PATIENCE)
                 .until(() -> get(node, key, freshness), answer -> answer.code() != ResponseCode.BEHIND);
     }
 
-    private static IncomingResponse lookup(StockConnection client, String topic, Freshness freshness)
+    private static IncomingResponse lookup(StockConnection client, String topic, ReadFreshness freshness)
             throws IOException {
         return ask(client, RequestCode.LOOKUP_ROUTE, new TreeMap<>(Map.of("topic", topic)), freshness, new byte[0]);
     }
@@ -173,7 +175,7 @@ class FreshReadIT {
                 client,
                 RequestCode.LOOKUP_TOPICS,
                 new TreeMap<>(),
-                Freshness.LOCAL,
+                ReadFreshness.LOCAL,
                 question.build().toByteArray());
         assertThat(answer.code()).isZero();
         try {
@@ -184,7 +186,7 @@ class FreshReadIT {
     }
 
     private static IncomingResponse ask(
-            StockConnection client, int code, SortedMap<String, String> fields, Freshness freshness, byte[] body)
+            StockConnection client, int code, SortedMap<String, String> fields, ReadFreshness freshness, byte[] body)
             throws IOException {
         fields.put(Marker.REQUEST, "1");
         freshness.addTo(fields);

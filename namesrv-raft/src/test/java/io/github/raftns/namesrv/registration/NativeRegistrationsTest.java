@@ -16,11 +16,11 @@ import io.github.raftns.namesrv.testing.RecordedActivity;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
-import io.github.raftns.rpc.message.Freshness;
 import io.github.raftns.rpc.message.HeartbeatRequest;
 import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.message.QueryDataVersionRequest;
+import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -252,7 +252,7 @@ class NativeRegistrationsTest {
     }
 
     private static Marks named(long epoch) {
-        return new Marks(Freshness.LOCAL, null, new Epoch(epoch), null);
+        return new Marks(ReadFreshness.LOCAL, null, new Epoch(epoch), null);
     }
 
     private static void isHeard(Response response) {

@@ -7,10 +7,10 @@ import io.github.raftns.namesrv.command.DeleteTopic;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
-import io.github.raftns.rpc.message.Freshness;
 import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.message.QueryDataVersionRequest;
+import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
@@ -145,7 +145,7 @@ class NativeTableTest {
     }
 
     private Marks marks(Long held) {
-        return new Marks(Freshness.LOCAL, null, epoch, null, held, null);
+        return new Marks(ReadFreshness.LOCAL, null, epoch, null, held, null);
     }
 
     private List<String> topics() {

@@ -14,8 +14,8 @@ import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
-import io.github.raftns.rpc.message.Freshness;
 import io.github.raftns.rpc.message.Marks;
+import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -39,7 +39,7 @@ class OvertakenRegistrationsTest {
     @Test
     void aFirstAttemptThatIsReadAfterTheCloseOfAnOlderClientIsRefused() {
         registerNative(BROKER, node.peer);
-        node.ask(UNREGISTER, new Marks(Freshness.LOCAL, null, new Epoch(1), null));
+        node.ask(UNREGISTER, new Marks(ReadFreshness.LOCAL, null, new Epoch(1), null));
         node.log.nextTerm();
 
         assertThat(registerNative(BROKER, slow).answer().remark()).contains("older than an unregistration");
@@ -167,7 +167,7 @@ class OvertakenRegistrationsTest {
     }
 
     private Response close() {
-        return node.ask(UNREGISTER, new Marks(Freshness.LOCAL, null, null, null, null, TIMESTAMP))
+        return node.ask(UNREGISTER, new Marks(ReadFreshness.LOCAL, null, null, null, null, TIMESTAMP))
                 .answer();
     }
 

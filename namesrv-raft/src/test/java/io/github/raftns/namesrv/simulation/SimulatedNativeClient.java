@@ -2,10 +2,10 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.RegistrationRequests;
-import io.github.raftns.rpc.message.Freshness;
 import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.message.QueryDataVersionRequest;
+import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.Response;
@@ -115,7 +115,7 @@ final class SimulatedNativeClient {
 
     private Marks marks() {
         return new Marks(
-                Freshness.LOCAL,
+                ReadFreshness.LOCAL,
                 null,
                 epoch,
                 null,

@@ -1,8 +1,8 @@
 package io.github.raftns.rpc.codec;
 
-import io.github.raftns.rpc.message.Freshness;
 import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.Marks;
+import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.model.Epoch;
 import java.time.Duration;
 
@@ -14,7 +14,7 @@ final class MarkFields {
     private MarkFields() {}
 
     static Marks read(FieldReader fields) throws InvalidField {
-        Freshness freshness = freshness(fields);
+        ReadFreshness freshness = freshness(fields);
         String tag = fields.text(Marker.TAG);
         Epoch epoch = fields.has(Marker.EPOCH) ? epoch(fields) : null;
         String cluster = fields.text(Marker.CLUSTER);
@@ -24,15 +24,15 @@ final class MarkFields {
         return marks.equals(Marks.PLAIN) ? Marks.PLAIN : marks;
     }
 
-    private static Freshness freshness(FieldReader fields) throws InvalidField {
+    private static ReadFreshness freshness(FieldReader fields) throws InvalidField {
         String asked = fields.text(Marker.READ);
-        if (asked == null || asked.equals(Freshness.LOCAL_VALUE)) {
-            return Freshness.LOCAL;
+        if (asked == null || asked.equals(ReadFreshness.LOCAL_VALUE)) {
+            return ReadFreshness.LOCAL;
         }
-        Duration timeout = Duration.ofMillis(number(fields, Marker.PATIENCE, Freshness.DEFAULT_TIMEOUT.toMillis()));
-        return asked.equals(Freshness.LINEARIZABLE_VALUE)
-                ? Freshness.linearizable(timeout)
-                : Freshness.atLeast(number(fields, Marker.READ, 0), timeout);
+        Duration timeout = Duration.ofMillis(number(fields, Marker.PATIENCE, ReadFreshness.DEFAULT_TIMEOUT.toMillis()));
+        return asked.equals(ReadFreshness.LINEARIZABLE_VALUE)
+                ? ReadFreshness.linearizable(timeout)
+                : ReadFreshness.atLeast(number(fields, Marker.READ, 0), timeout);
     }
 
     private static Epoch epoch(FieldReader fields) throws InvalidField {

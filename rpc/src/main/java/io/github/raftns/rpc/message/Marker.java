@@ -29,7 +29,7 @@ public final class Marker {
     public static final String AGE = "raftnsAge";
 
     /**
-     * In a read: how fresh the answer must be ({@link Freshness}): {@code local} (as when absent), {@code linearizable},
+     * In a read: how fresh the answer must be ({@link ReadFreshness}): {@code local} (as when absent), {@code linearizable},
      * or a decimal index that the answering node must have applied.
      */
     public static final String READ = "raftnsRead";

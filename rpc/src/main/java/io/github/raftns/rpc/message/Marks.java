@@ -14,16 +14,16 @@ import java.util.Objects;
  * @param topics how many topics the broker holds; null when it does not say
  * @param timestamp of the data version of the registration that the broker closes; null when it does not say
  */
-public record Marks(Freshness freshness, String tag, Epoch epoch, String cluster, Long topics, Long timestamp) {
+public record Marks(ReadFreshness freshness, String tag, Epoch epoch, String cluster, Long topics, Long timestamp) {
     /** The mark alone. */
-    public static final Marks PLAIN = new Marks(Freshness.LOCAL, null, null, null);
+    public static final Marks PLAIN = new Marks(ReadFreshness.LOCAL, null, null, null);
 
     public Marks {
         Objects.requireNonNull(freshness, "freshness");
     }
 
     /** Marks that say nothing about a broker's table. */
-    public Marks(Freshness freshness, String tag, Epoch epoch, String cluster) {
+    public Marks(ReadFreshness freshness, String tag, Epoch epoch, String cluster) {
         this(freshness, tag, epoch, cluster, null, null);
     }
 }

@@ -7,7 +7,6 @@ import io.github.raftns.rpc.message.ClusterInfoRequest;
 import io.github.raftns.rpc.message.ClusterTopicsRequest;
 import io.github.raftns.rpc.message.DeleteKvRequest;
 import io.github.raftns.rpc.message.DeleteTopicRequest;
-import io.github.raftns.rpc.message.Freshness;
 import io.github.raftns.rpc.message.GetKvRequest;
 import io.github.raftns.rpc.message.HeartbeatRequest;
 import io.github.raftns.rpc.message.InvalidRequest;
@@ -19,6 +18,7 @@ import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.PutKvRequest;
 import io.github.raftns.rpc.message.QueryDataVersionRequest;
 import io.github.raftns.rpc.message.ReadConfigRequest;
+import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.RegisterTopicRequest;
 import io.github.raftns.rpc.message.Request;
@@ -495,7 +495,7 @@ class RequestDecoderTest {
 
         assertThat(RequestDecoder.header(frame.header()).marks())
                 .isEqualTo(new Marks(
-                        new Freshness(linearizable, index, Duration.ofMillis(patienceMillis)),
+                        new ReadFreshness(linearizable, index, Duration.ofMillis(patienceMillis)),
                         tag,
                         epoch == null ? null : new Epoch(epoch),
                         null));
@@ -507,7 +507,7 @@ class RequestDecoderTest {
         Frame frame = marked("\"raftnsTopics\":\"0\",\"raftnsTimestamp\":\"1700000000000\"");
 
         assertThat(RequestDecoder.header(frame.header()).marks())
-                .isEqualTo(new Marks(Freshness.LOCAL, null, null, null, 0L, 1_700_000_000_000L));
+                .isEqualTo(new Marks(ReadFreshness.LOCAL, null, null, null, 0L, 1_700_000_000_000L));
     }
 
     @Test
@@ -540,10 +540,10 @@ class RequestDecoderTest {
 
     @Test
     void whatAFreshReadPutsIntoItsFieldsComesBack() throws FrameException {
-        for (Freshness asked : List.of(
-                Freshness.LOCAL,
-                Freshness.linearizable(Duration.ofMillis(30)),
-                Freshness.atLeast(7, Duration.ofSeconds(2)))) {
+        for (ReadFreshness asked : List.of(
+                ReadFreshness.LOCAL,
+                ReadFreshness.linearizable(Duration.ofMillis(30)),
+                ReadFreshness.atLeast(7, Duration.ofSeconds(2)))) {
             SortedMap<String, String> fields = new TreeMap<>();
             asked.addTo(fields);
             String text = fields.entrySet().stream()

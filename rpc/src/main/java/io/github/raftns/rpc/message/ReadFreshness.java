@@ -12,12 +12,12 @@ import java.util.SortedMap;
  * @param timeout the node answers {@link ResponseCode#BEHIND} when it cannot do it within this time; nodes wait no
  *     longer than they see fit, whatever is said here
  */
-public record Freshness(boolean linearizable, long index, Duration timeout) {
+public record ReadFreshness(boolean linearizable, long index, Duration timeout) {
     /** The timeout of a request that names none. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(1);
 
     /** Whatever the node has applied, at once. */
-    public static final Freshness LOCAL = new Freshness(false, 0, DEFAULT_TIMEOUT);
+    public static final ReadFreshness LOCAL = new ReadFreshness(false, 0, DEFAULT_TIMEOUT);
 
     /** The value of {@link Marker#READ} for a local read. */
     public static final String LOCAL_VALUE = "local";
@@ -25,7 +25,7 @@ public record Freshness(boolean linearizable, long index, Duration timeout) {
     public static final String LINEARIZABLE_VALUE = "linearizable";
 
     /** @throws IllegalArgumentException when a number is negative, or both are asked for */
-    public Freshness {
+    public ReadFreshness {
         Objects.requireNonNull(timeout, "timeout");
         if (index < 0 || timeout.isNegative()) {
             throw new IllegalArgumentException("index " + index + " and timeout " + timeout + " must not be negative");
@@ -35,12 +35,12 @@ public record Freshness(boolean linearizable, long index, Duration timeout) {
         }
     }
 
-    public static Freshness linearizable(Duration timeout) {
-        return new Freshness(true, 0, timeout);
+    public static ReadFreshness linearizable(Duration timeout) {
+        return new ReadFreshness(true, 0, timeout);
     }
 
-    public static Freshness atLeast(long index, Duration timeout) {
-        return new Freshness(false, index, timeout);
+    public static ReadFreshness atLeast(long index, Duration timeout) {
+        return new ReadFreshness(false, index, timeout);
     }
 
     public boolean isLocal() {
