@@ -28,21 +28,17 @@ raftns_jar() {
   [[ -f $jar ]] && printf '%s' "$jar"
 }
 
-# raftns_stale MODULE...: whether the jar of the first module is missing or older than a source of any of them.
-# The stamp is younger than the jars when a change (of a pom, say) left them as they were.
+# raftns_stale MODULE...: whether the first module is not built, or was built before a source of any of them changed.
+# Every build fills target/lib anew, whereas it keeps a jar that a change (of a pom, say) does not affect.
 raftns_stale() {
-  local newest module source
-  newest=$(raftns_jar "$1") || return 0
-  [[ -d $RAFTNS_HOME/$1/target/lib ]] || return 0
-  if [[ $RAFTNS_HOME/target/bin-build.stamp -nt $newest ]]; then
-    newest=$RAFTNS_HOME/target/bin-build.stamp
-  fi
-  if [[ $RAFTNS_HOME/pom.xml -nt $newest ]]; then
+  local built=$RAFTNS_HOME/$1/target/lib module source
+  raftns_jar "$1" > /dev/null && [[ -d $built ]] || return 0
+  if [[ $RAFTNS_HOME/pom.xml -nt $built ]]; then
     return 0
   fi
   for module in "$@"; do
     for source in "$RAFTNS_HOME/$module/pom.xml" "$RAFTNS_HOME/$module"/src/main/**; do
-      if [[ $source -nt $newest ]]; then
+      if [[ $source -nt $built ]]; then
         return 0
       fi
     done
@@ -95,7 +91,6 @@ raftns_build() {
   if raftns_stale "$@"; then
     printf 'building raftns (the first time takes a few minutes, mostly downloads; log: %s) ...\n' \
       "$RAFTNS_HOME/target/bin-build.log" >&2
-    : > "$RAFTNS_HOME/target/bin-build.stamp.new"
     for module in client namesrv-raft; do
       set_aside "$module"
     done
@@ -109,7 +104,6 @@ raftns_build() {
       die "the build failed; its full output is in $RAFTNS_HOME/target/bin-build.log"
     fi
     rm -rf "$RAFTNS_HOME"/{client,namesrv-raft}/target/former
-    mv "$RAFTNS_HOME/target/bin-build.stamp.new" "$RAFTNS_HOME/target/bin-build.stamp"
   fi
   exec {lock}>&-
 }

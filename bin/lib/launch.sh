@@ -24,6 +24,11 @@ die() {
 
 [[ $RAFTNS_HOME != *:* ]] || die "Java cannot load classes from a path with a colon; move or rename $RAFTNS_HOME"
 
+# In the C locale, which services and containers often have, Java cannot open a path with characters outside ASCII.
+if [[ $RAFTNS_HOME${HOME:-} == *[![:ascii:]]* && ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} =~ ^(C|POSIX)$ ]]; then
+  export LC_ALL=C.UTF-8
+fi
+
 # shellcheck source=bin/lib/java.sh
 source "$RAFTNS_HOME/bin/lib/java.sh"
 # shellcheck source=bin/lib/directories.sh

@@ -6,9 +6,11 @@ import io.github.raftns.bench.lab.process.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +92,18 @@ class LaunchScriptsIT {
                 .contains(home + "/client/target/raftns-client-1.2.jar:" + home + "/client/target/lib/*");
     }
 
+    @Test
+    void aCheckoutNeedsNoMavenAfterABuildThatKeptTheJar() throws IOException, InterruptedException {
+        Files.writeString(home.resolve("pom.xml"), "<version>1.2</version>");
+        create("client/target/raftns-client-1.2.jar", "client/target/lib/raftns-rpc-1.2.jar");
+        Files.setLastModifiedTime(home.resolve("client/target/raftns-client-1.2.jar"), FileTime.fromMillis(0));
+
+        Scripts.Result result = run(Map.of("RAFTNS_BUILD", ""), "ns");
+
+        assertThat(result.err()).isEmpty();
+        assertThat(result.code()).isZero();
+    }
+
     private void installJava(String version) throws IOException {
         Path java = Files.createDirectories(javaHome.resolve("bin")).resolve("java");
         Files.writeString(
@@ -110,11 +124,16 @@ class LaunchScriptsIT {
     }
 
     private Scripts.Result run(String script, String... arguments) throws IOException, InterruptedException {
+        return run(Map.of("RAFTNS_BUILD", "never"), script, arguments);
+    }
+
+    private Scripts.Result run(Map<String, String> variables, String script, String... arguments)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(home + "/bin/" + script));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("JAVA_HOME", javaHome.toString());
-        builder.environment().put("RAFTNS_BUILD", "never");
+        builder.environment().putAll(variables);
         return new Scripts(scratch).run(builder);
     }
 }
