@@ -54,8 +54,16 @@ class PropertiesFileTest {
 
     @Test
     void aValueThatIsNotUsedMayHaveAnyEncoding() throws Exception {
-        String text = "brokerName=X\nX=1\nproductEnvName=X\ntls.server.certPath=/X\nraft.dataDir=/X\n"
-                + "raft.nodeId=X\nraft.nodeId=a\n";
+        String text =
+                """
+                brokerName=X
+                X=1
+                productEnvName=X
+                tls.server.certPath=/X
+                raft.dataDir=/X
+                raft.nodeId=X
+                raft.nodeId=a
+                """;
 
         NodeConfig config = new Invocation(home)
                 .variable("RAFTNS_RAFT_DATA_DIR", "/data")
