@@ -39,7 +39,7 @@ class NsBrokersIT {
                 .addBrokers(row.toBuilder()
                         .setLeaseLeftMillis(118_460)
                         .setPathProven(true)
-                        .setNotes("silent, 2 questions"))
+                        .setNotes("silent, 2 probes"))
                 .build();
     }
 
@@ -52,9 +52,9 @@ class NsBrokersIT {
         assertThat(ns.lines())
                 .containsExactly(
                         "CLUSTER  BROKER  ID  ADDRESS         EPOCH  TOPICS  LEASE LEFT  HEARD  BY  PATH    FENCE  WRITE MASK  WHY",
-                        "CL       b1      0   10.0.0.1:10911  7      12      118.4 s     1.5 s  2   proven  -      -           silent, 2 questions");
+                        "CL       b1      0   10.0.0.1:10911  7      12      118.4 s     1.5 s  2   proven  -      -           silent, 2 probes");
         assertThat(Ns.ask(cluster.all(), "brokers", "--json").out())
-                .contains("\"pathProven\":true,\"answersOnChannel\":false,\"notes\":\"silent, 2 questions\"");
+                .contains("\"pathProven\":true,\"answersOnChannel\":false,\"notes\":\"silent, 2 probes\"");
     }
 
     @Test

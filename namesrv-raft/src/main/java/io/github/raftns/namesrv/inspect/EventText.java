@@ -66,7 +66,8 @@ public final class EventText {
             case TOPICS_DROPPED -> "Dropped " + topics(change) + ", which " + brokers + " no longer reports.";
             case TOPIC_DELETED -> "Deleted " + topics(change) + " from " + brokers + ".";
             case WRITE_WIPED -> "Wiped the write permission of " + brokers + ".";
-            case BROKER_DRAINED -> "Drained " + brokers + ", which takes no messages until it is undrained.";
+            case BROKER_DRAINED -> "Drained " + brokers
+                    + ", so routes give it no write permission until it is undrained.";
             case WRITE_RESTORED -> "Gave the write permission of " + brokers + " back.";
             case WIPE_ENDED -> "The wipe of " + brokers + " ended with the process that was wiped.";
             case KV_PUT -> "Put " + item(change) + ".";

@@ -9,6 +9,7 @@ import io.github.raftns.namesrv.view.GroupView;
 import io.github.raftns.rpc.codec.SkippedTopic;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.ShellText;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
@@ -226,8 +227,14 @@ final class Findings {
                 "Correct the topic on the broker, or delete it there.");
     }
 
+    /** The command names the cluster if there is only one. */
     private String createTopic() {
-        return "mqadmin updateTopic -c CLUSTER -t " + ShellText.quoted(topic.value());
+        List<ClusterName> clusters = facts.view.groups().stream()
+                .map(group -> group.row().cluster())
+                .distinct()
+                .toList();
+        String cluster = clusters.size() == 1 ? ShellText.quoted(clusters.get(0).value()) : "CLUSTER";
+        return "mqadmin updateTopic -c " + cluster + " -t " + ShellText.quoted(topic.value());
     }
 
     private String changeTopic() {

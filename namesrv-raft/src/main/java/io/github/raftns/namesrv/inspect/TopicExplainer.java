@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.inspect;
 
+import io.github.raftns.namesrv.command.Event;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Tombstone;
 import io.github.raftns.namesrv.view.GroupView;
@@ -142,11 +143,12 @@ public final class TopicExplainer {
     }
 
     private void examineOther(GroupView group) {
-        if (group.isMasked() && facts.losses.containsKey(group.name())) {
-            findings.add(words.masked(group)); // it would not take messages once it has the topic again
+        Event loss = facts.losses.get(group.name());
+        if (group.isMasked() && loss != null && !loss.kind().isAboutTopicsOnly()) {
+            findings.add(words.masked(group)); // starting the broker would not make the topic writable
         }
         Tombstone tombstone = view.tombstone(group.name(), topic);
-        if (tombstone != null && !facts.losses.containsKey(group.name())) {
+        if (tombstone != null && loss == null) {
             findings.add(words.deleted(facts.origin(tombstone.since(), 0), List.of(group.name())));
         }
         group.members().values().stream()

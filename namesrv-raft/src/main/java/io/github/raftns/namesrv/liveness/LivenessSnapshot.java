@@ -36,7 +36,7 @@ record LivenessSnapshot(
             notes.add("address taken by another broker");
         }
         if (unanswered > 0) {
-            notes.add((refusing ? "refuses, " : "silent, ") + unanswered + " questions");
+            notes.add((refusing ? "refuses, " : "silent, ") + unanswered + " probes");
         }
         if (!contacted) {
             notes.add("unconfirmed");

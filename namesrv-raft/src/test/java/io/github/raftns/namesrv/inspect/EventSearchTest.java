@@ -54,7 +54,7 @@ class EventSearchTest {
                         "broker-fenced: The master of a at a-0:10911 was fenced because it stopped answering probes.",
                         "broker-unfenced: The master of a at a-0:10911 is in the routes again because it registered.",
                         "broker-registered: The master of a at other:1 registered in place of a-0:10911.",
-                        "broker-drained: Drained a, which takes no messages until it is undrained.",
+                        "broker-drained: Drained a, so routes give it no write permission until it is undrained.",
                         "write-restored: Gave the write permission of a back.",
                         "write-wiped: Wiped the write permission of a.",
                         "topic-deleted: Deleted topic Payments from a.",

@@ -48,7 +48,7 @@ class TopicExplainerTest {
     void aMistypedTopicGetsTheNearNames() {
         assertThat(only("Oders", "never-reported").getAdvice()).contains("Start a broker");
         cluster.register(A);
-        assertThat(only("Oders", "never-reported").getAdvice()).endsWith("updateTopic -c CLUSTER -t Oders");
+        assertThat(only("Oders", "never-reported").getAdvice()).endsWith("updateTopic -c c1 -t Oders");
         assertThat(cluster.explain("Oders").getNearNamesList()).containsExactly("Orders");
         assertThat(only("a'; b", "never-reported").getAdvice()).endsWith("-t 'a'\\''; b'");
     }
@@ -183,7 +183,9 @@ class TopicExplainerTest {
     void theDrainOfAStoppedBrokerIsShown() {
         cluster.register(A);
         cluster.drain("broker-a", true);
+        cluster.delete("Payments");
         cluster.unregister(A);
+        only("Payments", "deleted");
         assertThat(cluster.explain("Orders").getFindingsList())
                 .extracting(Finding::getCause)
                 .containsExactly("unregistered", "drained");
