@@ -5,6 +5,9 @@ import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import io.github.raftns.namesrv.lifecycle.PeerCallHandler;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +24,7 @@ final class PeerServer implements AutoCloseable {
     private static final int LIVENESS_QUEUED = 256;
 
     private final AcceptedConnections accepted;
+    private final com.alipay.remoting.rpc.RpcServer bolt;
     private final RpcServer server;
     private final List<ExecutorService> pools;
 
@@ -36,8 +40,7 @@ final class PeerServer implements AutoCloseable {
         pools = List.of(raft, cli, forwards, liveness);
         accepted = new AcceptedConnections(frameBytesMax);
         // managed connections: only those are closed when the server stops
-        com.alipay.remoting.rpc.RpcServer bolt =
-                new com.alipay.remoting.rpc.RpcServer(address.getAddress().getHostAddress(), address.getPort(), true);
+        bolt = new com.alipay.remoting.rpc.RpcServer(address.getAddress().getHostAddress(), address.getPort(), true);
         bolt.option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, accepted);
         server = new BoltRpcServer(bolt);
         RaftRpcServerFactory.addRaftRequestProcessors(server, raft, cli);
@@ -58,8 +61,23 @@ final class PeerServer implements AutoCloseable {
     public void close() {
         if (server.isStarted()) {
             server.shutdown();
+            listeningChannel().closeFuture().awaitUninterruptibly();
         }
         accepted.close();
         pools.forEach(ExecutorService::shutdown);
+    }
+
+    /**
+     * Bolt only begins to close the port, so a node that starts next could find it taken. It hides the channel, and its
+     * own option to wait adds two seconds to every stop.
+     */
+    private Channel listeningChannel() {
+        try {
+            Field bound = com.alipay.remoting.rpc.RpcServer.class.getDeclaredField("channelFuture");
+            bound.setAccessible(true);
+            return ((ChannelFuture) bound.get(bolt)).channel();
+        } catch (ReflectiveOperationException changed) {
+            throw new IllegalStateException("this release of Bolt keeps its listening channel elsewhere", changed);
+        }
     }
 }
