@@ -34,8 +34,6 @@ final class PropertiesFile {
             "(?:\"[^\"]*\"|'[^']*'|)(?=#)|(?:\"[^\"]*\"|'[^']*'|(?![\"'])).*?[" + ValueText.SPACES + "](?=#)",
             Pattern.DOTALL);
 
-    private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}+");
-
     private final Path path;
     private final Map<String, Setting<?>> known;
     private final byte[] bytes;
@@ -137,7 +135,8 @@ final class PropertiesFile {
             unreadable = Optional.of(fault("is not UTF-8 text, and line " + number + shown + " has characters that"
                     + " differ between encodings such as GBK and Latin-1; save the file as UTF-8"));
         }
-        if (unreadable.isPresent() && hidesKey(key.group(1))) {
+        // Such a key may be a known one with a full-width space or equals sign, or the file may be no text at all.
+        if (unreadable.isPresent() && !isAscii(key.group(1))) {
             throw unreadable.get();
         }
         try {
@@ -148,15 +147,6 @@ final class PropertiesFile {
                             + " has \\u without four hexadecimal digits; write a backslash as \\\\",
                     badEscape);
         }
-    }
-
-    /** A full-width space or equals sign in an unknown encoding would turn a key with an effect into an unknown one. */
-    private boolean hidesKey(String key) {
-        return !isAscii(key)
-                && NOT_ASCII
-                        .splitAsStream(key)
-                        .map(known::get)
-                        .anyMatch(setting -> setting != null && setting.scope() != Scope.NONE);
     }
 
     /** Returns a match whose first group is the key, and which ends where the value begins. */

@@ -57,7 +57,6 @@ class PropertiesFileTest {
         String text =
                 """
                 brokerName=X
-                X=1
                 productEnvName=X
                 tls.server.certPath=/X
                 raft.dataDir=/X
