@@ -388,6 +388,7 @@ class ArchitectureTest {
                 "rpc.codec",
                 "rpc.message",
                 "rpc.model",
+                "rpc.time",
                 "rpc.wire",
                 "testkit");
         allow("bench.lab.node", "bench.lab.network", "bench.lab.process", "bench.lab.traffic", "rpc.model");

@@ -9,6 +9,7 @@ import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.Freshness;
 import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.linearizability.History;
+import io.github.raftns.rpc.time.Futures;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -72,7 +73,7 @@ final class KvRegisters {
     }
 
     private static boolean mayHaveBeenApplied(Throwable fault) {
-        Throwable cause = fault instanceof CompletionException ? fault.getCause() : fault;
+        Throwable cause = Futures.cause(fault);
         return !(cause instanceof NameServerException failure) || failure.mayHaveBeenApplied();
     }
 }

@@ -3,8 +3,8 @@ package io.github.raftns.client.call;
 import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.time.Futures;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /**
  * Sends one request to whichever node of the cluster can answer it. Calls return at once, on any thread.
@@ -54,7 +54,7 @@ public interface Caller {
                     if (fault == null) {
                         value.complete(read);
                     } else {
-                        value.completeExceptionally(fault instanceof CompletionException ? fault.getCause() : fault);
+                        value.completeExceptionally(Futures.cause(fault));
                     }
                 });
         CallbackDispatcher.cancelWith(value, answer);

@@ -4,6 +4,7 @@ import io.github.raftns.client.node.CallFailed;
 import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.client.node.NodeConnector;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.Futures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -110,8 +111,7 @@ final class Nodes implements AutoCloseable {
             if (fault == null) {
                 return new Answer<>(address, value, null);
             }
-            Throwable cause =
-                    fault instanceof CompletionException && fault.getCause() != null ? fault.getCause() : fault;
+            Throwable cause = Futures.cause(fault);
             if (cause instanceof CallFailed reason) {
                 return new Answer<>(address, null, reason.getMessage());
             }

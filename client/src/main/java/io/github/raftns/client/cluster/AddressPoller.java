@@ -2,6 +2,7 @@ package io.github.raftns.client.cluster;
 
 import io.github.raftns.client.leader.AddressSource;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +51,7 @@ final class AddressPoller {
             deadline.cancel();
             polling.set(false);
             if (fault != null) {
-                failed(String.valueOf(fault.getCause() == null ? fault : fault.getCause()));
+                failed(String.valueOf(Futures.cause(fault)));
             } else if (addresses == null || addresses.isEmpty()) {
                 failed("it names no address");
             } else {

@@ -9,6 +9,7 @@ import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.time.Duration;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
@@ -192,7 +192,7 @@ final class Prober {
                     if (fault == null) {
                         read(node, answer, Duration.ofNanos(clock.nanoTime() - since));
                     } else {
-                        failed(node, since, timeout, fault instanceof CompletionException ? fault.getCause() : fault);
+                        failed(node, since, timeout, Futures.cause(fault));
                     }
                     return null;
                 })

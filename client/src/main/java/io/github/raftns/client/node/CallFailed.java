@@ -1,10 +1,10 @@
 package io.github.raftns.client.node;
 
 import io.github.raftns.rpc.client.RpcException;
+import io.github.raftns.rpc.time.Futures;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.concurrent.CompletionException;
 
 /** Reports a request that got no usable response. The message is one line that says why, without the node's address. */
 public final class CallFailed extends Exception {
@@ -41,7 +41,7 @@ public final class CallFailed extends Exception {
 
     /** Why a future failed. */
     static CallFailed of(Throwable fault, Duration timeout) {
-        Throwable cause = fault instanceof CompletionException && fault.getCause() != null ? fault.getCause() : fault;
+        Throwable cause = Futures.cause(fault);
         if (cause instanceof CallFailed already) {
             return already;
         }

@@ -8,6 +8,7 @@ import io.github.raftns.client.registration.RegistrationStatus.Phase;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.rpc.time.WallClock;
@@ -16,7 +17,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -331,7 +331,7 @@ public final class BrokerRegistration implements AutoCloseable {
     }
 
     private void failed(PendingRequest request, Throwable fault, long now) {
-        Throwable reason = fault instanceof CompletionException && fault.getCause() != null ? fault.getCause() : fault;
+        Throwable reason = Futures.cause(fault);
         boolean maybeDone = !(reason instanceof NameServerException known) || known.mayHaveBeenApplied();
         scheduler.failed(request.step, reason, maybeDone, now);
         nextUnregisterNanos = now + POLL_INTERVAL.toNanos();

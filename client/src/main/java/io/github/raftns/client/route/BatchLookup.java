@@ -17,6 +17,7 @@ import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.wire.LookupTopics;
 import io.github.raftns.rpc.wire.TopicAnswer;
@@ -34,7 +35,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /**
  * Looks up the routes of many topics, in one round trip unless they do not fit into one response. One thread at a time.
@@ -165,7 +165,7 @@ final class BatchLookup {
 
     private void goOn(Stamp stamp, Throwable fault) {
         if (fault != null) {
-            result.completeExceptionally(fault instanceof CompletionException ? fault.getCause() : fault);
+            result.completeExceptionally(Futures.cause(fault));
             return;
         }
         if (oldest == null || stamp.index().compareTo(oldest.index()) < 0) {

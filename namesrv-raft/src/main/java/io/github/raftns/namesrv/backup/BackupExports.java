@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.read.ReadNotPossible;
 import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.time.DaemonThreads;
+import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.rpc.time.WallClock;
 import io.github.raftns.rpc.wire.AdminReply;
@@ -30,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -258,7 +258,7 @@ public final class BackupExports implements AutoCloseable {
     }
 
     private static AdminReply notConfirmed(Throwable fault) {
-        if (unwrapped(fault) instanceof ReadNotPossible reason) {
+        if (Futures.cause(fault) instanceof ReadNotPossible reason) {
             return reply(
                     AdminResult.UNAVAILABLE,
                     "no leader confirmed that this node is up to date (" + reason.getMessage()
@@ -271,11 +271,7 @@ public final class BackupExports implements AutoCloseable {
         LOG.error("event=backup-failed", fault);
         return reply(
                 AdminResult.REFUSED,
-                "the backup failed (" + unwrapped(fault) + "); see this node's log, and back up another node");
-    }
-
-    private static Throwable unwrapped(Throwable fault) {
-        return fault instanceof CompletionException ? fault.getCause() : fault;
+                "the backup failed (" + Futures.cause(fault) + "); see this node's log, and back up another node");
     }
 
     private static AdminReply refusedAndLogged(String message) {

@@ -8,6 +8,7 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.time.Duration;
 import java.util.Collections;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -83,7 +83,7 @@ public final class MemberRequests {
                     }
                     String why = failure == null
                             ? "answers with code " + reply.code() + ": " + reply.remark()
-                            : "does not answer: " + cause(failure).getMessage();
+                            : "does not answer: " + Futures.cause(failure).getMessage();
                     throw RequestFailed.unavailable("node " + member.id() + " at " + member.remoting() + " " + why);
                 });
     }
@@ -94,9 +94,5 @@ public final class MemberRequests {
                 .removeIf(made -> made.isDone()
                         && (made.isCompletedExceptionally() || !made.join().isOpen()));
         return connections.computeIfAbsent(address, absent -> client.connect(address, TIMEOUT));
-    }
-
-    private static Throwable cause(Throwable failure) {
-        return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 }

@@ -11,9 +11,9 @@ import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.time.Futures;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -113,7 +113,7 @@ final class FreshReads {
     }
 
     private static Response behind(Throwable late) {
-        Throwable why = late instanceof CompletionException && late.getCause() != null ? late.getCause() : late;
+        Throwable why = Futures.cause(late);
         return Response.error(ResponseCode.BEHIND, String.valueOf(why.getMessage()));
     }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.http;
 
+import io.github.raftns.rpc.time.Futures;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.net.InetAddress;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -73,7 +73,7 @@ final class Router implements AutoCloseable {
     }
 
     private static Response failed(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Futures.cause(failure);
         if (cause instanceof RequestFailed expected) {
             return expected.response();
         }

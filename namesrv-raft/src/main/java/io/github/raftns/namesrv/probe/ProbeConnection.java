@@ -7,11 +7,11 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -240,19 +240,15 @@ final class ProbeConnection {
 
     /** A full send queue counts as silence, like a timeout. Any other failure means that the connection ended. */
     private static ProbeResult noAnswer(Throwable fault) {
-        return reason(fault) instanceof RpcException rpc
+        return Futures.cause(fault) instanceof RpcException rpc
                         && (rpc.kind() == RpcException.Kind.TIMED_OUT || rpc.kind() == RpcException.Kind.BACKLOGGED)
                 ? ProbeResult.SILENT
                 : ProbeResult.UNREACHABLE;
     }
 
     private static ProbeResult noConnection(Throwable fault) {
-        return reason(fault) instanceof RpcException rpc && rpc.isRefusal()
+        return Futures.cause(fault) instanceof RpcException rpc && rpc.isRefusal()
                 ? ProbeResult.REFUSED
                 : ProbeResult.UNREACHABLE;
-    }
-
-    private static Throwable reason(Throwable fault) {
-        return fault instanceof CompletionException wrapped && wrapped.getCause() != null ? wrapped.getCause() : fault;
     }
 }

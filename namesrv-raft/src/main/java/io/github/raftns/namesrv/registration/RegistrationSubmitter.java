@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -175,7 +176,7 @@ public final class RegistrationSubmitter {
     }
 
     private static Outcome overloaded(Throwable fault) {
-        Throwable cause = fault instanceof CompletionException ? fault.getCause() : fault;
+        Throwable cause = Futures.cause(fault);
         if (cause instanceof RejectedExecutionException) {
             return new Outcome.Overloaded("workers");
         }

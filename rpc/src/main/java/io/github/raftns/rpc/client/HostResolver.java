@@ -1,5 +1,6 @@
 package io.github.raftns.rpc.client;
 
+import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.Timers;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -117,7 +118,7 @@ public final class HostResolver implements AutoCloseable {
                 if (fault == null) {
                     mine.complete(addresses);
                 } else {
-                    mine.completeExceptionally(fault.getCause() == null ? fault : fault.getCause());
+                    mine.completeExceptionally(Futures.cause(fault));
                 }
             });
         } catch (RejectedExecutionException tooMany) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.bench.lab.process.DueTime;
 import io.github.raftns.bench.lab.traffic.RequestResults.Answer;
 import io.github.raftns.client.api.NameServerException;
+import io.github.raftns.rpc.time.Futures;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -62,7 +63,7 @@ public final class OpenLoopRequests implements AutoCloseable {
 
     /** In words that are equal for equal failures. */
     public static String reason(Throwable fault) {
-        Throwable cause = fault instanceof CompletionException && fault.getCause() != null ? fault.getCause() : fault;
+        Throwable cause = Futures.cause(fault);
         return cause instanceof NameServerException failure
                 ? failure.reason() + (failure.mayHaveBeenApplied() ? ", perhaps applied" : "")
                 : cause.toString();
