@@ -7,8 +7,8 @@ import java.util.Optional;
  *
  * @param unreadable the fault to report if the text is needed, when its encoding cannot be told
  */
-record Assignment(String key, String text, Origin origin, Optional<ConfigFault> unreadable) {
-    Assignment(String key, String text, Origin origin) {
+record Assignment(String key, String text, ValueSource origin, Optional<ConfigFault> unreadable) {
+    Assignment(String key, String text, ValueSource origin) {
         this(key, text, origin, Optional.empty());
     }
 

@@ -15,7 +15,7 @@ public final class ConfigFault extends Exception {
     }
 
     /** Returns this fault with the place of the value before its message. */
-    ConfigFault at(Origin origin) {
+    ConfigFault at(ValueSource origin) {
         return new ConfigFault(origin + ": " + getMessage(), this);
     }
 }

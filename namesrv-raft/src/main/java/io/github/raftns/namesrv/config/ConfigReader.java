@@ -172,8 +172,8 @@ public final class ConfigReader {
     /** If both an id and {@code raft.nodeIdFromHostName} are set, the stronger source decides. */
     private NodeId nodeId() throws ConfigFault {
         NodeId given = values.value(Settings.NODE_ID);
-        Origin ofId = values.origin(Settings.NODE_ID);
-        Origin ofFlag = values.origin(Settings.NODE_ID_FROM_HOST_NAME);
+        ValueSource ofId = values.origin(Settings.NODE_ID);
+        ValueSource ofFlag = values.origin(Settings.NODE_ID_FROM_HOST_NAME);
         if (!values.value(Settings.NODE_ID_FROM_HOST_NAME) || ofId.overrides(ofFlag)) {
             return given;
         }
@@ -193,7 +193,7 @@ public final class ConfigReader {
                     Settings.NODE_ID,
                     Settings.NODE_ID_FROM_HOST_NAME);
         }
-        Origin origin = Origin.derivedFrom("the host name " + Printable.excerpt(host));
+        ValueSource origin = ValueSource.derivedFrom("the host name " + Printable.excerpt(host));
         return values.use(Settings.NODE_ID, new Assignment(Settings.NODE_ID.key(), label, origin));
     }
 
@@ -226,22 +226,22 @@ public final class ConfigReader {
     }
 
     private Optional<Assignment> givenDefaultDataDirectory() {
-        Origin origin = Origin.derivedFrom("variable " + Overrides.DEFAULT_DATA_DIR);
+        ValueSource origin = ValueSource.derivedFrom("variable " + Overrides.DEFAULT_DATA_DIR);
         return Optional.ofNullable(inputs.environment().get(Overrides.DEFAULT_DATA_DIR))
                 .filter(text -> !text.isBlank())
                 .map(text -> new Assignment(Settings.DATA_DIR.key(), text.strip(), origin));
     }
 
     /** Returns the source that chose the data directory, by its path or by the node id in the default path. */
-    private Origin dataDirectorySource() throws ConfigFault {
+    private ValueSource dataDirectorySource() throws ConfigFault {
         if (values.explicit(Settings.DATA_DIR).isPresent()) {
             return values.origin(Settings.DATA_DIR);
         }
         if (givenDefaultDataDirectory().isPresent()) {
-            return Origin.variable(Overrides.DEFAULT_DATA_DIR);
+            return ValueSource.variable(Overrides.DEFAULT_DATA_DIR);
         }
-        Origin ofId = values.origin(Settings.NODE_ID);
-        return ofId.kind() == Origin.Kind.DEFAULT && values.value(Settings.NODE_ID_FROM_HOST_NAME)
+        ValueSource ofId = values.origin(Settings.NODE_ID);
+        return ofId.kind() == ValueSource.Kind.DEFAULT && values.value(Settings.NODE_ID_FROM_HOST_NAME)
                 ? values.origin(Settings.NODE_ID_FROM_HOST_NAME)
                 : ofId;
     }
@@ -271,7 +271,7 @@ public final class ConfigReader {
     }
 
     private boolean isOption(Setting<?> setting) {
-        return values.origin(setting).kind() == Origin.Kind.OPTION;
+        return values.origin(setting).kind() == ValueSource.Kind.OPTION;
     }
 
     /** These keys have no effect, but scripts look for them in the output. */
@@ -360,7 +360,7 @@ public final class ConfigReader {
         if (stock.isEmpty() || values.explicit(setting).isPresent()) {
             return values.value(setting);
         }
-        Origin origin = stock.get().origin();
+        ValueSource origin = stock.get().origin();
         int bytes;
         try {
             bytes = STOCK_FRAME_LIMIT.parse(stock.get().text());
@@ -460,7 +460,7 @@ public final class ConfigReader {
         throw values.fault(
                 "raft.nodeId " + nodeId + " is not among raft.peers, which has "
                         + members.stream().map(Member::id).toList(),
-                values.origin(Settings.NODE_ID).kind() == Origin.Kind.DEFAULT
+                values.origin(Settings.NODE_ID).kind() == ValueSource.Kind.DEFAULT
                         ? Settings.NODE_ID_FROM_HOST_NAME
                         : Settings.NODE_ID,
                 Settings.PEERS);

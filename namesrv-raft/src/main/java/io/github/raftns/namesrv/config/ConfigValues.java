@@ -47,7 +47,7 @@ final class ConfigValues {
     /** Removes the system property of a key from the sources, and returns it. */
     Optional<Assignment> removeSystemProperty(String key) {
         Optional<Assignment> property = assignments.stream()
-                .filter(given -> given.key().equals(key) && given.origin().kind() == Origin.Kind.SYSTEM_PROPERTY)
+                .filter(given -> given.key().equals(key) && given.origin().kind() == ValueSource.Kind.SYSTEM_PROPERTY)
                 .findFirst();
         property.ifPresent(assignments::remove);
         return property;
@@ -76,7 +76,7 @@ final class ConfigValues {
     /** Returns the explicit value or else the default, if the key has one. */
     <T> Optional<T> optional(Setting<T> setting) throws ConfigFault {
         Assignment assignment =
-                explicit(setting).orElse(new Assignment(setting.key(), setting.defaultText(), Origin.DEFAULT));
+                explicit(setting).orElse(new Assignment(setting.key(), setting.defaultText(), ValueSource.DEFAULT));
         return assignment.text().isEmpty() ? Optional.empty() : Optional.of(use(setting, assignment));
     }
 
@@ -98,12 +98,12 @@ final class ConfigValues {
 
     /** Records and returns the value of a key that no source sets and that follows from something else. */
     <T> T derived(Setting<?> setting, T value, String source) {
-        effective.put(setting.key(), new Assignment(setting.key(), value.toString(), Origin.derivedFrom(source)));
+        effective.put(setting.key(), new Assignment(setting.key(), value.toString(), ValueSource.derivedFrom(source)));
         return value;
     }
 
     /** Returns the origin of a value that has been read or derived. */
-    Origin origin(Setting<?> setting) {
+    ValueSource origin(Setting<?> setting) {
         return effective.get(setting.key()).origin();
     }
 
@@ -112,8 +112,8 @@ final class ConfigValues {
         String places = Arrays.stream(settings)
                 .filter(setting -> effective.containsKey(setting.key()))
                 .map(this::origin)
-                .filter(origin -> origin.kind() != Origin.Kind.DEFAULT)
-                .map(Origin::text)
+                .filter(origin -> origin.kind() != ValueSource.Kind.DEFAULT)
+                .map(ValueSource::text)
                 .collect(Collectors.joining(" and "));
         return places.isEmpty() ? message : places + ": " + message;
     }

@@ -38,9 +38,9 @@ public final class EffectiveValues {
     }
 
     /** Returns the option, system property or variable that sets a key, so that a change of the file would not. */
-    Optional<Origin> override(String key) {
+    Optional<ValueSource> override(String key) {
         return Optional.ofNullable(byKey.get(key))
                 .map(Assignment::origin)
-                .filter(origin -> origin.kind().compareTo(Origin.Kind.FILE) < 0);
+                .filter(origin -> origin.kind().compareTo(ValueSource.Kind.FILE) < 0);
     }
 }

@@ -6,10 +6,10 @@ import java.util.Optional;
 /** Says which data directory raftns 0.1 would have taken from a configuration, and how to choose it today. */
 public final class FormerReading {
     private final Path dataDirectory;
-    private final Origin currentSource;
+    private final ValueSource currentSource;
 
     /** @param currentSource the source that chooses the data directory today */
-    FormerReading(Path dataDirectory, Origin currentSource) {
+    FormerReading(Path dataDirectory, ValueSource currentSource) {
         this.dataDirectory = dataDirectory;
         this.currentSource = currentSource;
     }
@@ -21,7 +21,7 @@ public final class FormerReading {
 
     /** Returns the variable, system property or option that chooses the data directory today, if the file does not. */
     public Optional<String> override() {
-        return currentSource.kind().compareTo(Origin.Kind.FILE) < 0
+        return currentSource.kind().compareTo(ValueSource.Kind.FILE) < 0
                 ? Optional.of(currentSource.text())
                 : Optional.empty();
     }

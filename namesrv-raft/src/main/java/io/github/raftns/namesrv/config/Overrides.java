@@ -32,10 +32,10 @@ final class Overrides {
 
     Overrides(ProcessInputs inputs, Set<String> keys) {
         this.keys = keys;
-        new TreeMap<>(inputs.options()).forEach((key, text) -> add(new Assignment(key, text, Origin.option(key))));
+        new TreeMap<>(inputs.options()).forEach((key, text) -> add(new Assignment(key, text, ValueSource.option(key))));
         for (String key : new TreeSet<>(inputs.system().stringPropertyNames())) {
             if (keys.contains(key) || key.startsWith("raft.") || key.startsWith(TlsProperties.PREFIX)) {
-                add(new Assignment(key, inputs.system().getProperty(key), Origin.systemProperty(key)));
+                add(new Assignment(key, inputs.system().getProperty(key), ValueSource.systemProperty(key)));
             }
         }
         addVariables(inputs.environment());
@@ -80,7 +80,7 @@ final class Overrides {
                 unknown.add("unknown variable " + Printable.excerpt(name) + " is ignored"
                         + hint(name, keyByVariable.keySet()));
             } else {
-                assignments.add(new Assignment(key, text, Origin.variable(name)));
+                assignments.add(new Assignment(key, text, ValueSource.variable(name)));
             }
         });
     }

@@ -140,7 +140,8 @@ final class PropertiesFile {
             throw unreadable.get();
         }
         try {
-            return new Assignment(unescaped(key.group(1)), unescaped(value), Origin.line(path, number), unreadable);
+            return new Assignment(
+                    unescaped(key.group(1)), unescaped(value), ValueSource.line(path, number), unreadable);
         } catch (IllegalArgumentException badEscape) {
             throw new ConfigFault(
                     "configuration file " + path + " is not a properties file: line " + number + shown

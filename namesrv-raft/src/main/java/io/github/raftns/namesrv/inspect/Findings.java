@@ -37,11 +37,11 @@ final class Findings {
         if (writable == brokers && readable == brokers) {
             return route + ", which producers and consumers can use.";
         }
-        return route + ". Producers can send to " + share(writable, brokers) + ", and consumers can read from "
-                + share(readable, brokers) + ".";
+        return route + ". Producers can send to " + allNoneOrCount(writable, brokers) + ", and consumers can read from "
+                + allNoneOrCount(readable, brokers) + ".";
     }
 
-    private static String share(long some, int all) {
+    private static String allNoneOrCount(long some, int all) {
         if (some == all) {
             return all == 1 ? "it" : "all";
         }
@@ -67,7 +67,7 @@ final class Findings {
     }
 
     /** @param names those that lost the topic in this event and lack it now */
-    Finding lost(Event event, List<BrokerName> names) {
+    Finding topicRemoved(Event event, List<BrokerName> names) {
         BrokerName name = names.get(0);
         return switch (event.kind()) {
             case TOPIC_DELETED -> deleted(event.origin(), names);

@@ -139,7 +139,7 @@ public final class TopicExplainer {
         Map<Long, List<BrokerName>> byEvent = new TreeMap<>(Comparator.reverseOrder());
         facts.losses.forEach((name, event) -> byEvent.computeIfAbsent(event.sequence(), sequence -> new ArrayList<>())
                 .add(name));
-        byEvent.values().forEach(names -> findings.add(words.lost(facts.losses.get(names.get(0)), names)));
+        byEvent.values().forEach(names -> findings.add(words.topicRemoved(facts.losses.get(names.get(0)), names)));
     }
 
     private void examineOther(GroupView group) {

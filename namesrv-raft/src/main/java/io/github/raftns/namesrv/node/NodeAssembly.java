@@ -286,13 +286,13 @@ final class NodeAssembly {
                         leadership,
                         caughtUp,
                         replication.proposer(),
-                        () -> ownDecision("its configuration has settings that the cluster lacked"),
+                        () -> originAtThisNode("its configuration has settings that the cluster lacked"),
                         time,
                         LoggerFactory.getLogger(NameServerNode.class)::warn));
     }
 
     /** Returns the origin of a command that this node proposes now by itself. */
-    Origin ownDecision(String reason) {
+    Origin originAtThisNode(String reason) {
         return Origin.decidedBy(config.self().id(), time.millis(), reason);
     }
 

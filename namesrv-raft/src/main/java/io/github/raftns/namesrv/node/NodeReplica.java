@@ -217,7 +217,7 @@ final class NodeReplica implements Replica {
         String text = MembershipText.of(parts.views.view().configuration().membership(), change.next());
         Origin origin = requester
                 .map(address -> new Origin(parts.time.millis(), address, text))
-                .orElseGet(() -> parts.ownDecision(text));
+                .orElseGet(() -> parts.originAtThisNode(text));
         return parts.replication.proposer().propose(change, origin);
     }
 
