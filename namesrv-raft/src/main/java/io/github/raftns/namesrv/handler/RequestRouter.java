@@ -110,14 +110,6 @@ public final class RequestRouter implements RequestHandler {
         connections.requestReceived(call.peer());
     }
 
-    @Override
-    public boolean handleBeginning(Call call, int missingBytes) {
-        // Native brokers do not repeat their topic tables.
-        return !call.header().marked()
-                && call.request() instanceof RegisterBrokerRequest request
-                && handlers.registerBroker().renewByBeginning(call, request, missingBytes);
-    }
-
     private boolean isForAnotherCluster(Call call) {
         String named = call.header().marked() ? call.header().marks().cluster() : null;
         return named != null && !named.equals(clusterId);

@@ -43,9 +43,4 @@ record PendingRegistration(
     boolean isWanted() {
         return !context.connection().isClosed() && !entry.hasUnregisterBehind();
     }
-
-    /** Returns whether the body is large enough to be {@linkplain RegistrationOffers offered}. */
-    boolean isLarge() {
-        return hash != null;
-    }
 }

@@ -9,7 +9,6 @@ import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.command.SentAfter;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.liveness.BrokerActivity;
-import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
@@ -21,7 +20,6 @@ import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.LogIndex;
-import io.github.raftns.rpc.server.Call;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -227,35 +225,6 @@ public final class RegisterBrokerHandler {
             LOG.error("event=registration-failed broker={}", broker, fault);
             replies.fail(context, broker, context.failure(new Outcome.Unknown("fault: " + fault)));
         }
-    }
-
-    /**
-     * Answers a stock broker's large renewal from the first bytes of its frame, if {@link #handle} would find it in the
-     * cache. The rest of the frame is then never read. Otherwise does nothing: recording a heartbeat here would let the
-     * complete request skip the leader's confirmation. Call it on the connection's event loop.
-     *
-     * @return whether the request was answered
-     */
-    public boolean renewByBeginning(Call call, RegisterBrokerRequest request, int missingBytes) {
-        RouteView view = contexts.currentView();
-        BrokerIdentity broker = request.broker();
-        BrokerConnection connection = BrokerConnection.find(call.peer());
-        if (connection == null
-                || !isRegistered(view, broker)
-                || !queues.isEmpty(BrokerSender.of(broker))
-                || renewals.needsConfirmation(connection, view.member(broker.key()))) {
-            return false;
-        }
-        Optional<RegistrationFingerprint> repeat = RegistrationFingerprint.ofBeginning(
-                        request, call.header().version(), missingBytes)
-                .filter(fingerprint -> isUnchanged(
-                        view, broker.key(), fingerprint, deletions.ended(view, broker, request.actingMaster())))
-                .filter(fingerprint -> !omittedTopics.needsParsing(view, broker, fingerprint));
-        if (repeat.isEmpty()) {
-            return false;
-        }
-        replies.recognised(contexts.create(call, view), request);
-        return true;
     }
 
     /**

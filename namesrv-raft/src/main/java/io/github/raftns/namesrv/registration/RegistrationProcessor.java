@@ -18,7 +18,6 @@ import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.TopicTable;
-import io.github.raftns.rpc.time.BulkWork;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -76,11 +75,7 @@ public final class RegistrationProcessor {
             return overloaded(pending);
         }
         try {
-            return CompletableFuture.supplyAsync(
-                            () -> pending.isLarge()
-                                    ? BulkWork.call(() -> parseAndDiff(pending))
-                                    : parseAndDiff(pending),
-                            workers)
+            return CompletableFuture.supplyAsync(() -> parseAndDiff(pending), workers)
                     .thenCompose(answered -> answered);
         } catch (RejectedExecutionException full) {
             return overloaded(pending);
@@ -253,10 +248,6 @@ public final class RegistrationProcessor {
 
         @Override
         public RegistrationDifference diff(RouteView view) {
-            return pending.isLarge() ? BulkWork.call(() -> parseAndDiffAgain(view)) : parseAndDiffAgain(view);
-        }
-
-        private RegistrationDifference parseAndDiffAgain(RouteView view) {
             try {
                 if (!report.isWhole()) {
                     Optional<TopicTableReader.Report> changes = tables.readChanges(pending, view);

@@ -38,12 +38,7 @@ public final class RequestContextFactory {
 
     /** Returns a context that reads the current view. Call it on the connection's event loop. */
     public RequestContext create(Call call) {
-        return create(call, currentView());
-    }
-
-    /** Returns a context that reads the given view, against which the caller has already checked the request. */
-    public RequestContext create(Call call, RouteView view) {
-        return new RequestContext(call, this, view);
+        return new RequestContext(call, this, currentView());
     }
 
     public RouteView currentView() {

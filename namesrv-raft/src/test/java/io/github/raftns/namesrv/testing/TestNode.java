@@ -1,7 +1,5 @@
 package io.github.raftns.namesrv.testing;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.admission.AdmissionLimits;
 import io.github.raftns.namesrv.cluster.History;
@@ -180,15 +178,6 @@ public final class TestNode {
                 new RecordedCall(new RequestHeader(0, version, 1, false, HeaderForm.JSON, marks), request, from);
         router.handle(call);
         time.advance(Duration.ZERO); // liveness has a thread of its own
-        return call;
-    }
-
-    public RecordedCall askBeginning(Request request, int missingBytes, TestPeer from) {
-        RecordedCall call =
-                new RecordedCall(new RequestHeader(0, VERSION, 1, false, HeaderForm.JSON, null), request, from);
-        boolean taken = router.handleBeginning(call, missingBytes);
-        time.advance(Duration.ZERO);
-        assertThat(call.isAnswered()).as("answered if taken, and only then").isEqualTo(taken);
         return call;
     }
 

@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
@@ -47,23 +46,6 @@ public record RegistrationFingerprint(long high, long low) {
 
     /** @param version ordinal of the sender's RocketMQ version: it decides how the body is read */
     public static RegistrationFingerprint of(RegisterBrokerRequest request, int version) {
-        return compute(request, version, 0);
-    }
-
-    /**
-     * The same as {@link #of} will give, before all of the body has come.
-     *
-     * @param missingBytes that follow those of the request's body
-     * @return empty when that cannot be told yet: too little is there, or the sender names no checksum
-     */
-    public static Optional<RegistrationFingerprint> ofBeginning(
-            RegisterBrokerRequest request, int version, int missingBytes) {
-        return request.bodyCrc32() == 0 || request.body().remaining() < BEGINNING_BYTES
-                ? Optional.empty()
-                : Optional.of(compute(request, version, missingBytes));
-    }
-
-    private static RegistrationFingerprint compute(RegisterBrokerRequest request, int version, int missingBytes) {
         ByteBuffer body = request.body();
         ByteBuffer beginning = body.duplicate().limit(Math.min(body.limit(), body.position() + BEGINNING_BYTES));
         Checksums sums = new Checksums();
@@ -72,7 +54,7 @@ public record RegistrationFingerprint(long high, long low) {
             from = addWithoutStamps(sums, beginning);
         }
         sums.add(beginning, from, beginning.limit());
-        sums.addRest(body, beginning, missingBytes, request.bodyCrc32());
+        sums.addRest(body, beginning, request.bodyCrc32());
         MessageDigest digest = sha256();
         digest.update(header(request, version));
         ByteBuffer sum = ByteBuffer.wrap(digest.digest(sums.bytes()));
@@ -102,8 +84,8 @@ public record RegistrationFingerprint(long high, long low) {
         }
 
         /** @param bodyCrc32 of the whole body as its sender says, or 0 */
-        void addRest(ByteBuffer body, ByteBuffer beginning, int missingBytes, int bodyCrc32) {
-            int bytes = body.limit() - beginning.limit() + missingBytes;
+        void addRest(ByteBuffer body, ByteBuffer beginning, int bodyCrc32) {
+            int bytes = body.limit() - beginning.limit();
             int rest = bodyCrc32 == 0
                     ? crc32(part(body, beginning.limit(), body.limit()))
                     : TailChecksum.of(bodyCrc32, crc32(beginning.duplicate()), bytes);
