@@ -8,5 +8,19 @@
   </parent>
   <artifactId>raftns-testkit</artifactId>
   <name>raftns testkit</name>
-  <description>Free ports and hand-written frames, shared by the tests of every module and by the lab in bench</description>
+  <description>Free ports, hand-written frames and captured logs, shared by the tests of every module and by the lab in bench</description>
+
+  <!-- Only CapturedLog needs these, and the modules whose tests use it have them. -->
+  <dependencies>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
 </project>

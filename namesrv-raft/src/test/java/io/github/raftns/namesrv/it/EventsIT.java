@@ -6,6 +6,7 @@ import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.ExplainRequest;
 import io.github.raftns.rpc.wire.Finding;
+import io.github.raftns.testkit.CapturedLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,11 +14,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.event.Level;
 
 class EventsIT {
     @Test
     void theHistoryIsTheSameOnEveryNodeAfterASnapshotAndARestart(@TempDir Path directory) throws IOException {
-        try (Cluster cluster = Cluster.start(directory, Map.of())) {
+        try (CapturedLog log = new CapturedLog("io.github.raftns.namesrv.node");
+                Cluster cluster = Cluster.start(directory, Map.of())) {
             int follower = cluster.followers().get(0);
             Broker silent =
                     cluster.broker("silent").silentAtMost(Duration.ofSeconds(1)).holds("Orders");
@@ -44,6 +47,11 @@ class EventsIT {
                     .filteredOn(event -> event.getDetail().contains("as a replica"))
                     .singleElement()
                     .satisfies(event -> assertThat(event.getRequester()).contains("127.0.0.1"));
+            Cluster.await(Cluster.PATIENCE).untilAsserted(() -> assertThat(log.messages(Level.INFO))
+                    .as("a line from each of the three nodes that applied the registration")
+                    .filteredOn(line ->
+                            line.matches("event=change sequence=\\d+ kind=broker-registered .* broker=\"silent\" .*"))
+                    .hasSizeGreaterThanOrEqualTo(3));
 
             cluster.numbers().forEach(cluster::stop);
             cluster.numbers().forEach(cluster::start);

@@ -2,9 +2,6 @@ package io.github.raftns.namesrv.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.github.raftns.namesrv.command.Vocabulary;
 import io.github.raftns.namesrv.liveness.ReachableAddress;
 import io.github.raftns.namesrv.probe.ProbeResult;
@@ -14,6 +11,7 @@ import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.testkit.CapturedLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,10 +21,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 class ReachableAddressFileTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -35,18 +31,11 @@ class ReachableAddressFileTest {
     Path directory;
 
     private final ManualTime disk = new ManualTime();
-    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    private final Logger logger = (Logger) LoggerFactory.getLogger(ReachableAddressFile.class);
-
-    @BeforeEach
-    void listen() {
-        lines.start();
-        logger.addAppender(lines);
-    }
+    private final CapturedLog captured = new CapturedLog(ReachableAddressFile.class);
 
     @AfterEach
     void stopListening() {
-        logger.detachAppender(lines);
+        captured.close();
     }
 
     private ReachableAddressFile paths() {
@@ -84,7 +73,7 @@ class ReachableAddressFileTest {
 
         kept(List.of());
         assertThat(paths().read()).isEmpty();
-        assertThat(lines.list).isEmpty();
+        assertThat(captured.messages()).isEmpty();
         assertThat(directory.toFile().list()).containsExactly("proven-paths");
     }
 
@@ -106,7 +95,7 @@ class ReachableAddressFileTest {
     @Test
     void withoutAFileNothingIsKnownAndNothingIsSaid() {
         assertThat(paths().read()).isEmpty();
-        assertThat(lines.list).isEmpty();
+        assertThat(captured.messages()).isEmpty();
     }
 
     @Test
@@ -116,7 +105,7 @@ class ReachableAddressFileTest {
         for (int length = 0; length < whole.length; length++) {
             Files.write(file(), Arrays.copyOf(whole, length));
             assertThat(paths().read()).as("of %d bytes", length).isEmpty();
-            assertThat(lines.list).as("lines for %d bytes", length).hasSize(length + 1);
+            assertThat(captured.messages()).as("lines for %d bytes", length).hasSize(length + 1);
         }
         Files.write(file(), whole);
         assertThat(paths().read()).hasSize(2);
@@ -147,12 +136,8 @@ class ReachableAddressFileTest {
         Files.createDirectories(file().resolve("in the way"));
         assertThat(paths().read()).isEmpty();
 
-        assertThat(lines.list)
-                .hasSize(foreign.size() + 2)
-                .allMatch(line -> line.getFormattedMessage().length() < 1_000);
-        assertThat(lines.list.get(0).getFormattedMessage())
-                .contains("proven-paths")
-                .contains("dialled once more");
+        assertThat(captured.messages()).hasSize(foreign.size() + 2).allMatch(line -> line.length() < 1_000);
+        assertThat(captured.messages().get(0)).contains("proven-paths").contains("dialled once more");
     }
 
     @Test
@@ -165,7 +150,7 @@ class ReachableAddressFileTest {
                 paths.keep(List.of(path("broker-a", 0, 7, "10.0.0.1:10911")));
                 disk.advance(SECOND);
             }
-            assertThat(lines.list).hasSize(i);
+            assertThat(captured.messages()).hasSize(i);
 
             Files.delete(obstacle);
             Files.delete(file());
@@ -181,7 +166,7 @@ class ReachableAddressFileTest {
         Files.delete(directory);
         kept(List.of(path("broker-a", 0, 7, "10.0.0.1:10911")));
         assertThat(paths().read()).isEmpty();
-        assertThat(lines.list).hasSize(1);
+        assertThat(captured.messages()).hasSize(1);
         Files.createDirectory(directory);
     }
 

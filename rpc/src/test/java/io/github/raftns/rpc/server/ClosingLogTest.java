@@ -2,33 +2,28 @@ package io.github.raftns.rpc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.github.raftns.testkit.CapturedLog;
 import io.netty.channel.EventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class ClosingLogTest {
-    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    private final CapturedLog captured = new CapturedLog(ClosingLog.class);
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final EventLoop loop = channel.eventLoop();
     private final ClosingLog log = new ClosingLog();
 
     @BeforeEach
-    void listen() {
-        lines.start();
-        ((Logger) LoggerFactory.getLogger(ClosingLog.class)).addAppender(lines);
+    void freezeTime() {
         channel.freezeTime();
     }
 
     @AfterEach
     void end() {
-        ((Logger) LoggerFactory.getLogger(ClosingLog.class)).detachAppender(lines);
+        captured.close();
         channel.finishAndReleaseAll();
     }
 
@@ -38,13 +33,12 @@ class ClosingLogTest {
         for (int i = 0; i < 1_000; i++) {
             assertThat(log.shouldLog(ClosingLog.Kind.FRAME, loop)).isFalse();
         }
-        assertThat(lines.list).isEmpty();
+        assertThat(captured.messages()).isEmpty();
 
         windowPasses();
 
-        assertThat(lines.list).hasSize(1);
-        assertThat(lines.list.get(0).getFormattedMessage())
-                .isEqualTo("closed 1000 more connections in 10 s: frame refused");
+        assertThat(captured.messages()).hasSize(1);
+        assertThat(captured.messages().get(0)).isEqualTo("closed 1000 more connections in 10 s: frame refused");
     }
 
     @Test
@@ -56,8 +50,8 @@ class ClosingLogTest {
             windowPasses();
         }
 
-        assertThat(lines.list).hasSize(6);
-        assertThat(lines.list.get(5).getFormattedMessage()).startsWith("closed 100 more connections");
+        assertThat(captured.messages()).hasSize(6);
+        assertThat(captured.messages().get(5)).startsWith("closed 100 more connections");
     }
 
     @Test
@@ -66,7 +60,7 @@ class ClosingLogTest {
         windowPasses();
 
         assertThat(log.shouldLog(ClosingLog.Kind.TLS, loop)).isTrue();
-        assertThat(lines.list).isEmpty();
+        assertThat(captured.messages()).isEmpty();
     }
 
     @Test

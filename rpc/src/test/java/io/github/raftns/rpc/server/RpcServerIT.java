@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.BodyLimits;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
@@ -21,6 +18,7 @@ import io.github.raftns.rpc.model.TopicTable;
 import io.github.raftns.rpc.testing.RawFrame;
 import io.github.raftns.rpc.testing.RawPeer;
 import io.github.raftns.rpc.transport.EventLoops;
+import io.github.raftns.testkit.CapturedLog;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.io.IOException;
@@ -45,14 +43,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Over real loopback sockets; the other side is a plain socket. */
 class RpcServerIT {
     private static EventLoops loops;
 
     private final RecordingHandler handler = new RecordingHandler();
-    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+    private final CapturedLog log = new CapturedLog(ServerConnection.class);
     private RpcServer server;
 
     @BeforeAll
@@ -70,7 +67,7 @@ class RpcServerIT {
         if (server != null) {
             server.close();
         }
-        ((Logger) LoggerFactory.getLogger(ServerConnection.class)).detachAppender(log);
+        log.close();
     }
 
     @Test
@@ -210,7 +207,7 @@ class RpcServerIT {
 
             assertThat(peer.read().headerText()).contains("\"opaque\":7");
             assertThat(handler.calls).hasSize(1);
-            assertThat(log.list).isEmpty();
+            assertThat(log.messages()).isEmpty();
         }
     }
 
@@ -239,7 +236,7 @@ class RpcServerIT {
             handler.inlineReply = Response.ok();
             peer.send(lookup(2));
             assertThat(peer.read().headerText()).contains("\"opaque\":2", "\"code\":0");
-            assertThat(log.list).hasSize(1);
+            assertThat(log.messages()).hasSize(1);
         }
     }
 
@@ -256,8 +253,8 @@ class RpcServerIT {
         }
         await().until(() -> handler.closed.size() == 1);
         assertThat(handler.closed).containsExactly(false);
-        assertThat(log.list).hasSize(1);
-        assertThat(log.list.get(0).getFormattedMessage()).contains("cannot be encoded");
+        assertThat(log.messages()).hasSize(1);
+        assertThat(log.messages().get(0)).contains("cannot be encoded");
         server.close(); // would wait for a request that still counts
     }
 
@@ -272,8 +269,8 @@ class RpcServerIT {
         }
         await().until(() -> handler.closed.size() == 1);
         assertThat(handler.closed).containsExactly(false);
-        assertThat(log.list).hasSize(1);
-        assertThat(log.list.get(0).getFormattedMessage()).contains("frame refused");
+        assertThat(log.messages()).hasSize(1);
+        assertThat(log.messages().get(0)).contains("frame refused");
     }
 
     @Test
@@ -292,7 +289,7 @@ class RpcServerIT {
         await().until(() -> handler.closed.size() == 15);
 
         // this server does no TLS, so the last of them is one that begins wrongly as well
-        assertThat(log.list).hasSize(2);
+        assertThat(log.messages()).hasSize(2);
     }
 
     @Test
@@ -527,8 +524,7 @@ class RpcServerIT {
             }
 
             assertThat(handler.closed).containsOnly(false);
-            assertThat(log.list)
-                    .extracting(ILoggingEvent::getFormattedMessage)
+            assertThat(log.messages())
                     .anyMatch(line -> line.contains("its replies are not read, and all such hold over 3670016 bytes"));
         } finally {
             for (RawPeer peer : silent) {
@@ -599,8 +595,6 @@ class RpcServerIT {
     }
 
     private void start(ServerLimits limits) throws IOException {
-        log.start();
-        ((Logger) LoggerFactory.getLogger(ServerConnection.class)).addAppender(log);
         server = RpcServer.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), handler, limits, loops);
     }
 

@@ -3,13 +3,11 @@ package io.github.raftns.rpc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.testing.RawFrame;
 import io.github.raftns.rpc.testing.RawPeer;
 import io.github.raftns.rpc.transport.EventLoops;
+import io.github.raftns.testkit.CapturedLog;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -29,7 +27,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 class RpcServerProxyIT {
     /** The twelve bytes that begin a header of version 2. */
@@ -38,7 +35,7 @@ class RpcServerProxyIT {
     private static EventLoops loops;
 
     private final RecordingHandler handler = new RecordingHandler();
-    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+    private final CapturedLog log = new CapturedLog(ServerConnection.class);
     private RpcServer server;
 
     @BeforeAll
@@ -53,8 +50,6 @@ class RpcServerProxyIT {
 
     @BeforeEach
     void start() throws IOException {
-        log.start();
-        ((Logger) LoggerFactory.getLogger(ServerConnection.class)).addAppender(log);
         handler.inlineReply = Response.ok();
         server = RpcServer.bind(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), handler, ServerLimits.defaults(), loops);
@@ -63,7 +58,7 @@ class RpcServerProxyIT {
     @AfterEach
     void closeServer() {
         server.close();
-        ((Logger) LoggerFactory.getLogger(ServerConnection.class)).detachAppender(log);
+        log.close();
     }
 
     @Test
@@ -166,7 +161,7 @@ class RpcServerProxyIT {
     @Test
     void theMessageSaysWhatIsWrongWithTheHeader() throws IOException {
         assertRefused(text("PROXY TCP4 203.0.113.7 198.51.100.2 5555 99999\r\n"));
-        assertThat(log.list.get(0).getFormattedMessage())
+        assertThat(log.messages().get(0))
                 .contains(
                         "version 1 that cannot be read: invalid port: 99999 (expected: 1 ~ 65535); expected PROXY and TCP4");
     }
@@ -202,9 +197,9 @@ class RpcServerProxyIT {
             peer.send(join(header, header));
             assertThat(peer.readsEnd()).isTrue();
         }
-        await().until(() -> !log.list.isEmpty());
-        assertThat(log.list).hasSize(1);
-        assertThat(log.list.get(0).getFormattedMessage())
+        await().until(() -> !log.messages().isEmpty());
+        assertThat(log.messages()).hasSize(1);
+        assertThat(log.messages().get(0))
                 .startsWith("closing connection from 203.0.113.7:5555 via 127.0.0.1:")
                 .contains("frame refused");
     }
@@ -226,8 +221,8 @@ class RpcServerProxyIT {
         await().until(() -> handler.closed.size() == 1);
         assertThat(handler.closed).containsExactly(false);
         assertThat(handler.calls).isEmpty();
-        assertThat(log.list).hasSize(1);
-        assertThat(log.list.get(0).getFormattedMessage())
+        assertThat(log.messages()).hasSize(1);
+        assertThat(log.messages().get(0))
                 .contains("begins with a PROXY header of version ", " that cannot be read", "; expected ")
                 .doesNotContain("\n", "\r", "Exception", "io.netty", "java.", "null");
     }

@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.testing.PemFiles;
@@ -20,6 +17,7 @@ import io.github.raftns.rpc.tls.TlsFiles;
 import io.github.raftns.rpc.tls.TlsMode;
 import io.github.raftns.rpc.tls.TlsSettings;
 import io.github.raftns.rpc.transport.EventLoops;
+import io.github.raftns.testkit.CapturedLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -41,7 +39,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 class RpcServerTlsIT {
     private static EventLoops loops;
@@ -50,7 +47,7 @@ class RpcServerTlsIT {
     private Path directory;
 
     private final RecordingHandler handler = new RecordingHandler();
-    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+    private final CapturedLog log = new CapturedLog(ServerConnection.class);
     private RpcServer server;
 
     @BeforeAll
@@ -68,7 +65,7 @@ class RpcServerTlsIT {
         if (server != null) {
             server.close();
         }
-        ((Logger) LoggerFactory.getLogger(ServerConnection.class)).detachAppender(log);
+        log.close();
     }
 
     @ParameterizedTest
@@ -84,7 +81,7 @@ class RpcServerTlsIT {
         }
         await().until(() -> handler.closed.size() == 1);
         assertThat(handler.closed).containsExactly(true);
-        assertThat(log.list).isEmpty();
+        assertThat(log.messages()).isEmpty();
     }
 
     @Test
@@ -246,9 +243,9 @@ class RpcServerTlsIT {
     }
 
     private void assertOneLine(String part) {
-        await().until(() -> !log.list.isEmpty());
-        assertThat(log.list).hasSize(1);
-        assertThat(log.list.get(0).getFormattedMessage()).contains(part);
+        await().until(() -> !log.messages().isEmpty());
+        assertThat(log.messages()).hasSize(1);
+        assertThat(log.messages().get(0)).contains(part);
     }
 
     private static void readToEnd(RawPeer peer) throws IOException {
@@ -258,8 +255,6 @@ class RpcServerTlsIT {
     }
 
     private void start(ServerTls tls) throws IOException {
-        log.start();
-        ((Logger) LoggerFactory.getLogger(ServerConnection.class)).addAppender(log);
         server = RpcServer.bind(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 handler,

@@ -3,12 +3,9 @@ package io.github.raftns.rpc.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.github.raftns.rpc.testing.PemFiles;
 import io.github.raftns.rpc.tls.ServerTls.Look;
+import io.github.raftns.testkit.CapturedLog;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 class ServerTlsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -30,14 +27,12 @@ class ServerTlsTest {
     @TempDir
     private Path directory;
 
-    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+    private final CapturedLog log = new CapturedLog(ServerTls.class);
     private Path chain;
     private Path key;
 
     @BeforeEach
     void makeFiles() throws Exception {
-        log.start();
-        ((Logger) LoggerFactory.getLogger(ServerTls.class)).addAppender(log);
         PemFiles first = PemFiles.make(directory, "first");
         chain = Files.copy(first.certificate(), directory.resolve("chain.pem"));
         key = Files.copy(first.key(), directory.resolve("key.pem"));
@@ -45,7 +40,7 @@ class ServerTlsTest {
 
     @AfterEach
     void stopListening() {
-        ((Logger) LoggerFactory.getLogger(ServerTls.class)).detachAppender(log);
+        log.close();
     }
 
     @Test
@@ -54,8 +49,8 @@ class ServerTlsTest {
 
         assertThat(tls.newHandler(UnpooledByteBufAllocator.DEFAULT)).isPresent();
         assertThat(tls.notAfter().orElseThrow()).isAfter(Instant.parse("2026-01-01T00:00:00Z"));
-        assertThat(log.list).hasSize(1);
-        assertThat(log.list.get(0).getFormattedMessage()).contains("CN=first", chain.toString());
+        assertThat(log.messages()).hasSize(1);
+        assertThat(log.messages().get(0)).contains("CN=first", chain.toString());
     }
 
     @Test
@@ -77,7 +72,7 @@ class ServerTlsTest {
         assertThat(tls.newHandler(UnpooledByteBufAllocator.DEFAULT)).isPresent();
         assertThat(tls.hasFiles()).isFalse();
         assertThat(tls.lookAgain()).isEqualTo(Look.UNCHANGED);
-        assertThat(log.list).hasSize(1);
+        assertThat(log.messages()).hasSize(1);
     }
 
     @Test
@@ -187,7 +182,7 @@ class ServerTlsTest {
 
         assertThat(tls.lookAgain()).isEqualTo(Look.RENEWED);
         assertThat(tls.lookAgain()).isEqualTo(Look.UNCHANGED);
-        assertThat(log.list.get(1).getFormattedMessage()).contains("CN=second");
+        assertThat(log.messages().get(1)).contains("CN=second");
     }
 
     @Test
@@ -244,10 +239,7 @@ class ServerTlsTest {
     }
 
     private List<String> warnings() {
-        return log.list.stream()
-                .filter(event -> event.getLevel() == Level.WARN)
-                .map(ILoggingEvent::getFormattedMessage)
-                .toList();
+        return log.messages(Level.WARN);
     }
 
     private static String half(Path file) throws IOException {
