@@ -42,6 +42,7 @@ class ArchitectureTest {
         allow("rpc.model");
         allow("rpc.time");
         allow("rpc.wire");
+        allow("rpc.inspect", "rpc.wire");
         allow("rpc.message", "rpc.model");
         allow("rpc.codec", "rpc.message", "rpc.model");
         allow("rpc.transport", "rpc.codec", "rpc.message");
@@ -287,6 +288,7 @@ class ArchitectureTest {
                 "namesrv.view",
                 "rpc.client",
                 "rpc.codec",
+                "rpc.inspect",
                 "rpc.message",
                 "rpc.model",
                 "rpc.time",
@@ -366,6 +368,7 @@ class ArchitectureTest {
                 "client.node",
                 "client.proxy",
                 "rpc.codec",
+                "rpc.inspect",
                 "rpc.message",
                 "rpc.model",
                 "rpc.time",

@@ -2,14 +2,18 @@ package io.github.raftns.client.cli;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.inspect.BrokerState;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Holds and prints what {@code ns brokers NAME} shows of one broker name.
@@ -35,7 +39,7 @@ record BrokerDetails(String name, BrokerTable table, List<Event> events) {
 
     void print(NsMain ns, long now) {
         ns.print("broker name: " + name);
-        ns.print("state: " + state());
+        ns.print("state: " + String.join(", ", states()));
         ns.print("topics: " + topics());
         ns.print("write mask: "
                 + mask().map(mask -> Masks.text(mask, now) + "; to end it, run: " + Masks.undrainCommand(name))
@@ -53,7 +57,7 @@ record BrokerDetails(String name, BrokerTable table, List<Event> events) {
     void write(JsonGenerator json, long now) throws IOException {
         json.writeStartObject();
         json.writeStringField("name", name);
-        json.writeStringField("state", state());
+        Json.texts(json, "states", states());
         json.writeNumberField("topics", topics());
         BrokerRows.writeMask(json, mask().orElse(WriteMask.getDefaultInstance()), now);
         json.writeArrayFieldStart("members");
@@ -80,15 +84,19 @@ record BrokerDetails(String name, BrokerTable table, List<Event> events) {
                 .orElse(0);
     }
 
-    private String state() {
-        if (table.getBrokersCount() == 0) {
-            return "not-registered";
+    /** A name has the states of its master, or of a slave if the master is fenced or gone. */
+    private List<String> states() {
+        Optional<BrokerRow> member = table.getBrokersList().stream()
+                .min(Comparator.comparing(BrokerRow::getFenced).thenComparingLong(BrokerRow::getId));
+        Set<BrokerState> states = BrokerState.of(member, mask());
+        List<String> words = new ArrayList<>();
+        if (member.isPresent()
+                && !member.get().getFenced()
+                && !new BrokerId(member.get().getId()).isMaster()) {
+            words.add("no-master");
+            states.remove(BrokerState.LIVE);
         }
-        List<BrokerRow> routed =
-                table.getBrokersList().stream().filter(row -> !row.getFenced()).toList();
-        if (routed.isEmpty()) {
-            return "fenced";
-        }
-        return routed.stream().anyMatch(row -> new BrokerId(row.getId()).isMaster()) ? "active" : "no-master";
+        states.forEach(state -> words.add(state.toString()));
+        return words;
     }
 }

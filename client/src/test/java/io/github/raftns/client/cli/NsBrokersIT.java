@@ -138,13 +138,22 @@ class NsBrokersIT {
         Ns ns = Ns.ask(cluster.all(), "brokers", "b1");
 
         assertThat(ns.code()).isZero();
-        assertThat(ns.lines()).startsWith("broker name: b1", "state: active", "topics: 12");
+        assertThat(ns.lines()).startsWith("broker name: b1", "state: suspect, drained", "topics: 12");
         assertThat(ns.out())
                 .contains("run: ns undrain b1", "LEASE LEFT", "SKIPPED TOPIC", "About b1.")
                 .doesNotContain("other");
         assertThat(Ns.ask(cluster.all(), "brokers", "b1", "--json").out())
-                .startsWith("{\"name\":\"b1\",\"state\":\"active\",\"topics\":12,")
+                .startsWith("{\"name\":\"b1\",\"states\":[\"suspect\",\"drained\"],\"topics\":12,")
                 .contains("\"drained\":true,\"members\":[{\"cluster\":\"CL\"", "\"events\":[{\"sequence\":1,");
+    }
+
+    @Test
+    void aNameWithOnlyASlaveHasNoMaster() {
+        BrokerTable.Builder table = cluster.node(1).brokers.toBuilder();
+        table.getBrokersBuilder(0).setId(1).clearNotes();
+        cluster.node(1).brokers = table.build();
+
+        assertThat(Ns.ask(cluster.all(), "brokers", "b1").lines()).contains("state: no-master");
     }
 
     @Test
@@ -163,7 +172,7 @@ class NsBrokersIT {
         Ns ns = Ns.ask(cluster.all(), "brokers", "gone");
 
         assertThat(ns.code()).isEqualTo(1);
-        assertThat(ns.out()).contains("state: not-registered", "About gone.");
+        assertThat(ns.out()).contains("state: absent", "About gone.");
     }
 
     private void drain(String name) {

@@ -1,14 +1,19 @@
 package io.github.raftns.namesrv.console;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.namesrv.http.RequestFailed;
 import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.inspect.BrokerState;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -94,5 +99,21 @@ final class BrokerList {
             MessageJson.write(json, row.mask().get());
         }
         json.writeEndObject();
+    }
+
+    /** Reads the names of states that are separated by commas. No name means all states. */
+    static Set<BrokerState> parseStates(String names) {
+        if (names.isEmpty()) {
+            return EnumSet.allOf(BrokerState.class);
+        }
+        Set<BrokerState> states = EnumSet.noneOf(BrokerState.class);
+        for (String name : names.split(",", -1)) {
+            states.add(Arrays.stream(BrokerState.values())
+                    .filter(state -> state.toString().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> RequestFailed.badRequest("state must be among "
+                            + Arrays.toString(BrokerState.values()) + ", not \"" + Printable.excerpt(name) + "\"")));
+        }
+        return states;
     }
 }

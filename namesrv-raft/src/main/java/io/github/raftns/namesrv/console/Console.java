@@ -104,7 +104,7 @@ public final class Console {
 
     private CompletionStage<Response> brokers(Request request) {
         BrokerList list =
-                new BrokerList(name(request, "search"), BrokerState.parse(request.text("state")), limit(request));
+                new BrokerList(name(request, "search"), BrokerList.parseStates(request.text("state")), limit(request));
         return replica()
                 .members()
                 .askLeader(RequestCode.BROKER_TABLE, new byte[0])
