@@ -14,12 +14,13 @@ import java.util.Set;
 final class Masks {
     private Masks() {}
 
-    /** {@code wiped 3 h ago (2026-01-01T00:00:00Z)}; empty when there is none. */
+    /** {@code wiped 3 h ago (2026-01-01 08:00:00+08:00)}; empty when there is none. */
     static String text(WriteMask mask, long now) {
         long since = mask.getSinceMillis();
         return since == 0
                 ? ""
-                : (mask.getDrained() ? "drained " : "wiped ") + Ages.ago(since, now) + " (" + since(since) + ")";
+                : (mask.getDrained() ? "drained " : "wiped ") + Ages.ago(since, now) + " (" + Ages.localTime(since)
+                        + ")";
     }
 
     /** Returns the mask of a broker, whose time is 0 if it has none. Only the table says whether it is a drain. */

@@ -81,7 +81,8 @@ class NsBrokersIT {
 
         String date =
                 Instant.ofEpochMilli(since).truncatedTo(ChronoUnit.SECONDS).toString();
-        assertThat(table.lines().get(1)).contains("wiped 3 h ago (" + date + ")");
+        assertThat(table.lines().get(1))
+                .contains("wiped 3 h ago (" + Ages.localTime(Instant.parse(date).toEpochMilli()) + ")");
         assertThat(json.out()).contains("\"maskSinceMillis\":" + since, "\"maskSince\":\"" + date + "\"");
         Matcher age = Pattern.compile("\"maskAgeMillis\":(\\d+)[,}]").matcher(json.out());
         assertThat(age.find()).isTrue();
