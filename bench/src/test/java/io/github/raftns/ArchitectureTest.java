@@ -105,6 +105,7 @@ class ArchitectureTest {
                 "namesrv.command",
                 "namesrv.view",
                 "rpc.codec",
+                "rpc.inspect",
                 "rpc.message",
                 "rpc.model",
                 "rpc.wire");

@@ -1,6 +1,7 @@
 package io.github.raftns.client.cli;
 
 import io.github.raftns.client.node.NodeConnection;
+import io.github.raftns.rpc.inspect.EventPages;
 import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.NodeStatus;
@@ -12,9 +13,6 @@ import java.util.function.Supplier;
  * the history to which the page's sequences belong.
  */
 record EventBatch(NodeStatus node, EventPage page) {
-    /** A node returns no more events at once. */
-    private static final int PAGE_MAX = 1_000;
-
     /** Reads the oldest events that match and come after the given sequence. */
     static CompletableFuture<EventBatch> after(NodeConnection node, EventQuery filter, long sequence) {
         return withStatus(
@@ -26,7 +24,7 @@ record EventBatch(NodeStatus node, EventPage page) {
     static CompletableFuture<EventBatch> newest(NodeConnection node, EventQuery filter, int limit) {
         return withStatus(
                 node,
-                () -> limit <= PAGE_MAX
+                () -> limit <= EventPages.SIZE_MAX
                         ? node.events(filter.toBuilder()
                                 .setNewest(true)
                                 .setLimit(limit)

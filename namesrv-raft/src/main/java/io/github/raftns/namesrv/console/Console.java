@@ -10,6 +10,7 @@ import io.github.raftns.namesrv.http.Response;
 import io.github.raftns.namesrv.http.Route;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.inspect.EventPages;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.Names;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -32,7 +33,9 @@ import java.util.function.Supplier;
 public final class Console {
     private static final String WORKER = "console";
     private static final int ROWS_DEFAULT = 100;
-    private static final int ROWS_MAX = 1_000;
+
+    /** All lists have the limit that the node sets for events. */
+    private static final int ROWS_MAX = EventPages.SIZE_MAX;
 
     private final Node node;
     private final ClusterReport cluster;

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.inspect;
 import io.github.raftns.namesrv.command.Event;
 import io.github.raftns.namesrv.command.EventHistory;
 import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.rpc.inspect.EventPages;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.TopicName;
@@ -19,8 +20,6 @@ import java.util.stream.Stream;
 
 /** Selects a page of the history of events. Stateless. */
 public final class EventSearch {
-    static final int PAGE_MAX = 1_000;
-
     private EventSearch() {}
 
     /**
@@ -29,7 +28,7 @@ public final class EventSearch {
      */
     public static EventPage page(
             RouteView view, EventHistory history, EventQuery query, BrokerName broker, TopicName topic) {
-        int limit = query.getLimit() <= 0 ? PAGE_MAX : Math.min(PAGE_MAX, query.getLimit());
+        int limit = query.getLimit() <= 0 ? EventPages.SIZE_MAX : Math.min(EventPages.SIZE_MAX, query.getLimit());
         LogIndex upTo = view.at().index();
         Stream<Event> events =
                 history.newestFirst(upTo).takeWhile(event -> event.sequence() > query.getAfterSequence());
