@@ -62,7 +62,7 @@ public final class ChangeRules {
         if (setting.scope() == Scope.NONE) {
             return setting.key() + " has no effect here (" + setting.why() + "), so it cannot be changed";
         }
-        String place = values.override(setting.key()).map(ValueSource::text).orElse("file");
+        String place = values.override(setting.key()).orElse("file");
         return setting.key() + " cannot be changed while a node runs; change it in the node's " + place
                 + " and start the node again";
     }

@@ -38,9 +38,7 @@ public final class EffectiveValues {
     }
 
     /** Returns the option, system property or variable that sets a key, so that a change of the file would not. */
-    Optional<ValueSource> override(String key) {
-        return Optional.ofNullable(byKey.get(key))
-                .map(Assignment::origin)
-                .filter(origin -> origin.kind().compareTo(ValueSource.Kind.FILE) < 0);
+    Optional<String> override(String key) {
+        return Optional.ofNullable(byKey.get(key)).map(Assignment::origin).flatMap(ValueSource::overrideOfFile);
     }
 }

@@ -21,9 +21,7 @@ public final class FormerReading {
 
     /** Returns the variable, system property or option that chooses the data directory today, if the file does not. */
     public Optional<String> override() {
-        return currentSource.kind().compareTo(ValueSource.Kind.FILE) < 0
-                ? Optional.of(currentSource.text())
-                : Optional.empty();
+        return currentSource.overrideOfFile();
     }
 
     /**

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.config;
 
 import io.github.raftns.rpc.model.Printable;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Says where a value came from, in the words that messages and {@code mqnamesrv --show-origin} use. */
 record ValueSource(Kind kind, String text) {
@@ -39,6 +40,11 @@ record ValueSource(Kind kind, String text) {
 
     boolean overrides(ValueSource other) {
         return kind.compareTo(other.kind) < 0;
+    }
+
+    /** Returns the text of an option, system property or variable, since these override the file. */
+    Optional<String> overrideOfFile() {
+        return kind.compareTo(Kind.FILE) < 0 ? Optional.of(text) : Optional.empty();
     }
 
     @Override
