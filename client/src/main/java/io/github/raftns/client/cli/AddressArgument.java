@@ -2,8 +2,6 @@ package io.github.raftns.client.cli;
 
 import io.github.raftns.client.ClientOptions;
 import io.github.raftns.rpc.model.HostPort;
-import io.github.raftns.rpc.model.ListText;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -14,19 +12,6 @@ import java.util.Optional;
  * @param node empty when the nodes must be looked up
  */
 record AddressArgument(String text, Optional<HostPort> node) {
-    /** Holds the entries of one {@code --address} option, or of {@code NAMESRV_ADDR}. */
-    record Entries(List<AddressArgument> all) {
-        /** @throws IllegalArgumentException when an entry is wrong, or there is none */
-        static Entries parse(String text) {
-            List<AddressArgument> all =
-                    ListText.items(text).stream().map(AddressArgument::parse).toList();
-            if (all.isEmpty()) {
-                throw new IllegalArgumentException("no address in '" + text + "'");
-            }
-            return new Entries(all);
-        }
-    }
-
     AddressArgument {
         Objects.requireNonNull(text, "text");
         Objects.requireNonNull(node, "node");

@@ -31,6 +31,12 @@ abstract class ListConverter<T> implements ITypeConverter<List<T>> {
         }
     }
 
+    static final class AddressArguments extends ListConverter<AddressArgument> {
+        AddressArguments() {
+            super(AddressArgument::parse);
+        }
+    }
+
     static final class NameServers extends ListConverter<HostPort> {
         NameServers() {
             super(HostPort::parseNameServer);

@@ -75,12 +75,13 @@ public final class NsMain {
             names = {"-n", "--address", "--namesrvAddr"},
             scope = ScopeType.INHERIT,
             paramLabel = "host:port",
+            converter = ListConverter.AddressArguments.class,
             defaultValue = "${env:NAMESRV_ADDR:-127.0.0.1:9876;127.0.0.1:9877;127.0.0.1:9878}",
             description = "Some nodes, separated by commas or semicolons; the default port is 9876, and the other nodes"
                     + " are discovered. Or one source of"
                     + " addresses: dns:///name:port, or http://host:port/path of a page with such a list."
                     + " Default: NAMESRV_ADDR, or else the local cluster: 127.0.0.1:9876, 9877 and 9878")
-    private List<AddressArgument.Entries> addressLists;
+    private List<AddressArgument> places;
 
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON instead of a table.")
     private boolean json;
@@ -122,8 +123,6 @@ public final class NsMain {
 
     static CommandLine commandLine(PrintWriter out, PrintWriter err) {
         return new CommandLine(new NsMain())
-                .registerConverter(
-                        AddressArgument.Entries.class, text -> converted(text, AddressArgument.Entries::parse))
                 .registerConverter(KvNamespace.class, text -> converted(text, KvNamespace::new))
                 .registerConverter(KvValue.class, text -> converted(text, KvValue::new))
                 .registerConverter(TopicName.class, text -> converted(text, TopicName::new))
@@ -164,7 +163,7 @@ public final class NsMain {
             Optional<String> discoveryAddress = discoveryAddress();
             addresses = discoveryAddress.isPresent()
                     ? lookUp(discoveryAddress.get())
-                    : places().stream()
+                    : places.stream()
                             .flatMap(place -> place.node().stream())
                             .distinct()
                             .toList();
@@ -179,16 +178,12 @@ public final class NsMain {
      */
     Optional<String> discoveryAddress() throws CliFailure {
         Optional<AddressArgument> named =
-                places().stream().filter(place -> place.node().isEmpty()).findFirst();
-        if (named.isPresent() && places().size() > 1) {
+                places.stream().filter(place -> place.node().isEmpty()).findFirst();
+        if (named.isPresent() && places.size() > 1) {
             throw new CliFailure(
                     "'" + named.get().text() + "' names all nodes; no other address can be given beside it");
         }
         return named.map(AddressArgument::text);
-    }
-
-    private List<AddressArgument> places() {
-        return addressLists.stream().flatMap(list -> list.all().stream()).toList();
     }
 
     private List<HostPort> lookUp(String place) throws CliFailure {
