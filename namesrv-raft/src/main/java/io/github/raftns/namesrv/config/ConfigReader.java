@@ -91,7 +91,8 @@ public final class ConfigReader {
         List<Member> members = peers.isPresent() ? peers.get() : alone(nodeId, bindAddress, listenPort);
         Member self = self(members, nodeId, listenPort);
         Optional<UUID> clusterId = clusterId(members);
-        Path dataDirectory = dataDirectory(nodeId).toAbsolutePath().normalize();
+        ChosenDirectory chosen = dataDirectory(nodeId);
+        Path dataDirectory = chosen.path().toAbsolutePath().normalize();
         deriveStockPaths(file);
         int httpPort = httpPort(self);
         Duration electionTimeout = electionTimeout();
@@ -107,8 +108,7 @@ public final class ConfigReader {
                 members,
                 bindAddress,
                 dataDirectory,
-                new FormerReading(
-                        formerDataDirectory(formerReading, nodeId).orElse(dataDirectory), dataDirectorySource()),
+                new FormerReading(formerDataDirectory(formerReading, nodeId).orElse(dataDirectory), chosen.source()),
                 httpPort,
                 values.value(Settings.IDLE_CLOSE),
                 electionTimeout,
@@ -214,32 +214,26 @@ public final class ConfigReader {
         return clusterId;
     }
 
-    private Path dataDirectory(NodeId nodeId) throws ConfigFault {
+    /** @param source what chose the directory, by its path or by the node id in the default path */
+    private record ChosenDirectory(Path path, ValueSource source) {}
+
+    private ChosenDirectory dataDirectory(NodeId nodeId) throws ConfigFault {
         Optional<Path> explicit = values.optional(Settings.DATA_DIR);
         if (explicit.isPresent()) {
-            return explicit.get();
+            return new ChosenDirectory(explicit.get(), values.origin(Settings.DATA_DIR));
         }
-        Optional<Assignment> given = givenDefaultDataDirectory();
-        return given.isPresent()
-                ? values.use(Settings.DATA_DIR, given.get())
-                : values.derived(Settings.DATA_DIR, defaultDataDirectory(nodeId.value()), "raft.nodeId");
+        String given = inputs.environment().getOrDefault(Overrides.DEFAULT_DATA_DIR, "");
+        if (!given.isBlank()) {
+            ValueSource variable = ValueSource.variable(Overrides.DEFAULT_DATA_DIR);
+            Assignment assignment =
+                    new Assignment(Settings.DATA_DIR.key(), given.strip(), ValueSource.derivedFrom(variable.text()));
+            return new ChosenDirectory(values.use(Settings.DATA_DIR, assignment), variable);
+        }
+        return new ChosenDirectory(
+                values.derived(Settings.DATA_DIR, defaultDataDirectory(nodeId.value()), "raft.nodeId"), nodeIdSource());
     }
 
-    private Optional<Assignment> givenDefaultDataDirectory() {
-        ValueSource origin = ValueSource.derivedFrom("variable " + Overrides.DEFAULT_DATA_DIR);
-        return Optional.ofNullable(inputs.environment().get(Overrides.DEFAULT_DATA_DIR))
-                .filter(text -> !text.isBlank())
-                .map(text -> new Assignment(Settings.DATA_DIR.key(), text.strip(), origin));
-    }
-
-    /** Returns the source that chose the data directory, by its path or by the node id in the default path. */
-    private ValueSource dataDirectorySource() throws ConfigFault {
-        if (values.explicit(Settings.DATA_DIR).isPresent()) {
-            return values.origin(Settings.DATA_DIR);
-        }
-        if (givenDefaultDataDirectory().isPresent()) {
-            return ValueSource.variable(Overrides.DEFAULT_DATA_DIR);
-        }
+    private ValueSource nodeIdSource() throws ConfigFault {
         ValueSource ofId = values.origin(Settings.NODE_ID);
         return ofId.kind() == ValueSource.Kind.DEFAULT && values.value(Settings.NODE_ID_FROM_HOST_NAME)
                 ? values.origin(Settings.NODE_ID_FROM_HOST_NAME)
