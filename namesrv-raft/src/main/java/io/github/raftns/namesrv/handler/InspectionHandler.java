@@ -12,7 +12,6 @@ import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.registration.SkippedTopics;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.message.NativeRequest;
-import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.EventQuery;
@@ -56,10 +55,9 @@ final class InspectionHandler {
 
     void listEvents(RequestContext context, Permit permit, NativeRequest request)
             throws InvalidProtocolBufferException {
-        EventQuery query = EventQuery.parseFrom(request.body().buffer());
-        BrokerName broker = NativeFields.readOptional(query.getBroker(), BrokerName::new);
-        TopicName topic = NativeFields.readOptional(query.getTopic(), TopicName::new);
-        answer(context, permit, history -> EventSearch.page(context.view(), history, query, broker, topic));
+        EventSearch search =
+                NativeFields.read(EventQuery.parseFrom(request.body().buffer()), EventSearch::new);
+        answer(context, permit, history -> search.page(context.view(), history));
     }
 
     private void answer(RequestContext context, Permit permit, Function<EventHistory, MessageLite> work) {

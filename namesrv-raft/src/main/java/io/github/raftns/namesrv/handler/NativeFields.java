@@ -15,9 +15,4 @@ final class NativeFields {
             throw new InvalidProtocolBufferException(impossible.getMessage(), impossible);
         }
     }
-
-    /** Returns null for an empty text. */
-    static <V> V readOptional(String field, Function<String, V> constructor) throws InvalidProtocolBufferException {
-        return field.isEmpty() ? null : read(field, constructor);
-    }
 }

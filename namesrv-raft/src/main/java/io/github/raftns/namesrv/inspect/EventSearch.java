@@ -18,35 +18,44 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Selects a page of the history of events. Stateless. */
+/** Selects a page of the history of events. */
 public final class EventSearch {
-    private EventSearch() {}
+    private final EventQuery query;
 
-    /**
-     * @param broker the query's broker name, or null for any
-     * @param topic the query's topic, or null for any
-     */
-    public static EventPage page(
-            RouteView view, EventHistory history, EventQuery query, BrokerName broker, TopicName topic) {
+    /** Null for any. */
+    private final BrokerName broker;
+
+    /** Null for any. */
+    private final TopicName topic;
+
+    /** @throws IllegalArgumentException when the query has a name that no broker or topic can have */
+    public EventSearch(EventQuery query) {
+        this.query = query;
+        this.broker = query.getBroker().isEmpty() ? null : new BrokerName(query.getBroker());
+        this.topic = query.getTopic().isEmpty() ? null : new TopicName(query.getTopic());
+    }
+
+    public EventPage page(RouteView view, EventHistory history) {
         int limit = query.getLimit() <= 0 ? EventPages.SIZE_MAX : Math.min(EventPages.SIZE_MAX, query.getLimit());
         LogIndex upTo = view.at().index();
         Stream<Event> events =
                 history.newestFirst(upTo).takeWhile(event -> event.sequence() > query.getAfterSequence());
         if (topic != null) {
-            events = events.filter(affecting(view, topic));
+            events = events.filter(affectingTopic(view));
         }
         events = events.filter(event -> event.origin().timeMillis() >= query.getSinceMillis())
                 .filter(event -> broker == null || event.change().brokers().contains(broker));
         if (query.getNewest()) {
             events = events.limit(limit + 1L);
         }
-        List<io.github.raftns.rpc.wire.Event> found =
-                events.map(EventText::toWire).collect(Collectors.toCollection(ArrayList::new));
+        List<Event> found = events.collect(Collectors.toCollection(ArrayList::new));
         Collections.reverse(found);
         int size = Math.min(limit, found.size());
         int from = query.getNewest() ? found.size() - size : 0;
         return EventPage.newBuilder()
-                .addAllEvents(found.subList(from, from + size))
+                .addAllEvents(found.subList(from, from + size).stream()
+                        .map(EventText::toWire)
+                        .toList())
                 .setMore(found.size() > size)
                 .setOldestSequence(history.oldest())
                 .setNewestSequence(history.newestFirst(upTo)
@@ -60,7 +69,7 @@ public final class EventSearch {
      * Returns a filter that must see every event, the newest first. Going back in time, a broker name counts from the
      * start if it has the topic now, and otherwise from the event in which it lost the topic.
      */
-    private static Predicate<Event> affecting(RouteView view, TopicName topic) {
+    private Predicate<Event> affectingTopic(RouteView view) {
         Set<BrokerName> holders = new HashSet<>(view.brokersOf(topic));
         return event -> {
             Event.Change change = event.change();
