@@ -1,7 +1,6 @@
 package io.github.raftns.namesrv.handler;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.github.raftns.namesrv.admission.Permit;
 import io.github.raftns.namesrv.command.ChangePermission;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.request.RequestContext;
@@ -29,10 +28,9 @@ final class DrainHandler {
         this.writes = writes;
     }
 
-    void handle(RequestContext context, Permit permit, NativeRequest request) throws InvalidProtocolBufferException {
+    void handle(RequestContext context, NativeRequest request) throws InvalidProtocolBufferException {
         DrainRequest asked = DrainRequest.parseFrom(request.body().buffer());
         BrokerName name = NativeFields.read(asked.getBroker(), BrokerName::new);
-        permit.close(); // the write takes one of its own
         // The controller replaces the 0 with the leader's time.
         writes.submit(
                 context,

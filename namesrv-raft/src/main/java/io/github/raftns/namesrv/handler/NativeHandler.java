@@ -139,7 +139,10 @@ final class NativeHandler {
             case RequestCode.KV_NAMESPACES -> onWorker(context, permit, () -> replies.kvNamespaces(context.view()));
             case RequestCode.EXPLAIN_TOPIC -> inspection.explain(context, permit, request);
             case RequestCode.LIST_EVENTS -> inspection.listEvents(context, permit, request);
-            case RequestCode.DRAIN_BROKER -> drains.handle(context, permit, request);
+            case RequestCode.DRAIN_BROKER -> {
+                permit.close(); // the write takes one of its own
+                drains.handle(context, request);
+            }
             case RequestCode.ADMINISTER_CLUSTER -> administer(context, permit, request);
             case RequestCode.END_WATCH -> watches.end(context, permit, request);
             case RequestCode.MARK_STATE -> submit(context, permit, new MarkState(), NativeHandler::markReply);
