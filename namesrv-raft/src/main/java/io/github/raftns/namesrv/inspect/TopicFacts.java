@@ -14,12 +14,17 @@ import io.github.raftns.rpc.model.TopicName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Gathers what a node knows about one topic from its view and, in one pass, from its history of events. */
 public final class TopicFacts {
+    /** The events that leave a fence, a write mask or a tombstone, which name their log entry but not its origin. */
+    private static final Set<EventKind> KINDS_WITH_ORIGIN =
+            Set.of(EventKind.BROKER_FENCED, EventKind.BROKER_DRAINED, EventKind.WRITE_WIPED, EventKind.TOPIC_DELETED);
+
     final RouteView view;
     final TopicName topic;
     /** Null for a client without one. */
@@ -58,7 +63,9 @@ public final class TopicFacts {
 
     private void note(Event event) {
         Event.Change change = event.change();
-        origins.put(event.index(), event.origin());
+        if (KINDS_WITH_ORIGIN.contains(change.kind())) {
+            origins.put(event.index(), event.origin());
+        }
         boolean removal = change.kind().removesTopics();
         if ((removal || change.kind() == EventKind.BROKER_REGISTERED)
                 && (isMaster(change.member()) || isMaster(change.former()))) {
@@ -76,7 +83,7 @@ public final class TopicFacts {
     }
 
     /**
-     * Returns the origin of a log entry.
+     * Returns the origin of the log entry that set a fence, a write mask or a tombstone.
      *
      * @param timeMillis what the state knows of its time, in case the history has dropped it; 0 if nothing
      */
