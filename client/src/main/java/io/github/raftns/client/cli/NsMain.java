@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -115,10 +116,13 @@ public final class NsMain {
 
     /** What {@link #main} does but for the end of the process. */
     static int run(PrintWriter out, PrintWriter err, String... args) {
+        CommandLine line = commandLine(out, err);
         // An argument such as @options stands for the words in that file, but a key or value may start with @ too.
-        return commandLine(out, err)
-                .setExpandAtFiles(!List.of(args).contains("kv"))
-                .execute(args);
+        boolean isKv = Stream.of(args)
+                .filter(line.getSubcommands()::containsKey)
+                .limit(1)
+                .anyMatch("kv"::equals);
+        return line.setExpandAtFiles(!isKv).execute(args);
     }
 
     static CommandLine commandLine(PrintWriter out, PrintWriter err) {

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,6 +70,14 @@ class NsArgumentsTest {
         assertThat(ns.err()).startsWith("ns: ").contains(mistake);
         assertThat(ns.err().lines()).hasSize(1);
         assertThat(ns.out()).isEmpty();
+    }
+
+    @Test
+    void onlyTheKvCommandTakesAnArgumentFileAsText(@TempDir Path directory) throws IOException {
+        String file = "@" + Files.writeString(directory.resolve("words"), "--nonsense");
+
+        assertThat(Ns.run("explain", "kv", file).err()).contains("unknown option '--nonsense'");
+        assertThat(Ns.run("--json", "kv", file).err()).contains("unknown command '" + file + "'");
     }
 
     @Test
