@@ -40,6 +40,7 @@ final class StatusCommand implements Callable<Integer> {
         }
         survey.findings().forEach(ns::note);
         survey.warnings().forEach(ns::note);
+        survey.fencedBrokersNote().ifPresent(ns::note);
         survey.nonMemberNotes().forEach(ns::note);
         return survey.findings().isEmpty() ? 0 : 1;
     }
@@ -108,6 +109,7 @@ final class StatusCommand implements Callable<Integer> {
             json.writeBooleanField("voter", node.voter());
             Json.texts(json, "troubles", status.getTroublesList());
             Json.texts(json, "warnings", status.getWarningsList());
+            json.writeNumberField("fencedBrokers", status.getFencedBrokers());
             json.writeEndObject();
         }
         for (Survey.Absent node : survey.absent()) {

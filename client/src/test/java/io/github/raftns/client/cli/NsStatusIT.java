@@ -205,6 +205,19 @@ class NsStatusIT {
                 .contains("\"voter\":false,\"troubles\":[],\"warnings\":[\"raft.peers differs\"]");
     }
 
+    @Test
+    void fencedBrokersAreMentionedWithoutFailing() {
+        FakeNode leader = cluster.node(1);
+        leader.status =
+                leader.status.toBuilder().setBrokers(5).setFencedBrokers(2).build();
+
+        Ns ns = Ns.ask(cluster.all(), "status", "--json");
+
+        assertThat(ns.code()).isZero();
+        assertThat(ns.err()).hasLineCount(1).contains("2 of 5 brokers fenced", "run: ns brokers");
+        assertThat(ns.out()).contains("\"fencedBrokers\":2");
+    }
+
     private static void joinHistory(FakeNode node, String history) {
         node.status = node.status.toBuilder()
                 .setConfiguredClusterId("cluster-a")

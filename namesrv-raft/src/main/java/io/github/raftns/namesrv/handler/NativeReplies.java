@@ -64,7 +64,6 @@ final class NativeReplies {
     }
 
     NodeStatus status(RouteView view) {
-
         Leadership raft = leadership.current();
         NodeCondition health = condition.get();
         NodeStatus.Builder status = NodeStatus.newBuilder()
@@ -83,6 +82,7 @@ final class NativeReplies {
                 .setDigest(view.at().digest().toString())
                 .setLeaderAgeMillis(leaderAge.millis())
                 .setBrokers(view.brokerCount())
+                .setFencedBrokers(fencedBrokers(view))
                 .setTopics(view.topicCount())
                 .setProcessId(nodeInfo.processId())
                 .setVersion(nodeInfo.version())
@@ -103,6 +103,13 @@ final class NativeReplies {
                     .setNonVoter(!votes));
         }
         return status.build();
+    }
+
+    private static int fencedBrokers(RouteView view) {
+        return (int) view.groups().stream()
+                .flatMap(group -> group.members().values().stream())
+                .filter(MemberRecord::isFenced)
+                .count();
     }
 
     DigestReply digestAt(long index) {
