@@ -2,6 +2,7 @@ package io.github.raftns.client.cli;
 
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.ShellText;
 import io.github.raftns.rpc.wire.DrainReply;
 import io.github.raftns.rpc.wire.DrainRequest;
 import java.util.List;
@@ -31,8 +32,9 @@ abstract class DrainCommand implements Callable<Integer> {
             Json.print(ns.out(), reply);
         }
         if (!reply.getKnown()) {
-            throw new CliFailure(
-                    "there is no broker name '" + broker + "'" + Suggestions.question(reply.getNearNamesList()));
+            String question = Suggestions.question(reply.getNearNamesList());
+            throw new CliFailure("there is no broker name '" + broker + "'" + (question.isEmpty() ? "." : question)
+                    + " It may have left; to find out, run: ns events --broker " + ShellText.quoted(broker.value()));
         }
         if (!ns.json()) {
             ns.print(broker + " " + outcome(reply) + " (" + reply.getTopics()

@@ -43,6 +43,8 @@ class NsDrainIT {
 
         assertThat(ns.code()).isEqualTo(1);
         assertThat(ns.out()).startsWith("{\"known\":false,");
-        assertThat(ns.err().lines()).containsExactly("ns: there is no broker name 'b'; did you mean 'b1' or 'b2'?");
+        assertThat(ns.err().lines())
+                .containsExactly("ns: there is no broker name 'b'; did you mean 'b1' or 'b2'?"
+                        + " It may have left; to find out, run: ns events --broker b");
     }
 }
