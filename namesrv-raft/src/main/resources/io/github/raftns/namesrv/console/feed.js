@@ -38,6 +38,7 @@ export class Feed {
   #pending;
   /** @type {Reply | undefined} */
   #reply;
+  #repliedMillis = 0;
   #problem = "";
 
   /**
@@ -53,7 +54,7 @@ export class Feed {
    * Asks again. If that fails, the last reply to the same URL stays, below a notice.
    *
    * @param {string} url
-   * @param {(reply: Reply) => boolean} isCurrent tells that a reply to this URL needs no new request
+   * @param {(reply: Reply, ageMillis: number) => boolean} isCurrent tells that a reply to this URL needs no new request
    */
   async load(url, isCurrent = () => false) {
     if (url !== this.#url) {
@@ -62,7 +63,7 @@ export class Feed {
       this.#reply = undefined;
     } else if (this.#pending) {
       return;
-    } else if (this.#reply && isCurrent(this.#reply)) {
+    } else if (this.#reply && isCurrent(this.#reply, performance.now() - this.#repliedMillis)) {
       this.#problem = "";
       this.#show();
       return;
@@ -75,6 +76,9 @@ export class Feed {
     );
     if (!request.signal.aborted) {
       this.#pending = undefined;
+      if (outcome.reply !== this.#reply) {
+        this.#repliedMillis = performance.now();
+      }
       this.#reply = outcome.reply;
       this.#problem = outcome.problem;
       this.#show();

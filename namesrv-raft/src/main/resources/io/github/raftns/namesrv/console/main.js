@@ -15,6 +15,7 @@ import { badge, dateTime, detail, empty, notice, number, ROWS_AT_FIRST, setNodeT
 /** @import { BrokersReply, ClusterReply, NodeReply } from "./replies.js" */
 
 const REFRESH_MILLIS = 2000;
+const EXPLANATION_REFRESH_MILLIS = 15_000;
 const NODE_TIMEOUT_MILLIS = 5000;
 const TYPING_PAUSE_MILLIS = 150;
 
@@ -60,7 +61,11 @@ const VIEWS = {
     // A search walks over all topics, so it is repeated only after a change.
     feeds.topics.load(withQuery("api/topics", { search, limit }), (reply) => reply.index === node?.appliedIndex);
     if (topic) {
-      feeds.explanation.load(withQuery("api/explain", { topic, zone }));
+      // An explanation reads the whole history. Refused registrations and skipped topics change it without a log entry.
+      feeds.explanation.load(
+        withQuery("api/explain", { topic, zone }),
+        (reply, ageMillis) => reply.explanation.index === node?.appliedIndex && ageMillis < EXPLANATION_REFRESH_MILLIS,
+      );
     } else {
       feeds.explanation.replace(empty("Choose a topic, or type any name and press Enter, to see its route and why."));
     }

@@ -110,6 +110,7 @@ export interface ExplainReply extends Source {
   explanation: {
     topic: string;
     zone: string;
+    index: number;
     hasRoute: boolean;
     writable: boolean;
     readable: boolean;
