@@ -465,6 +465,7 @@ class ArchitectureTest {
                 "namesrv.backup",
                 "namesrv.replication.disk",
                 "rpc.codec",
+                "rpc.model",
                 "rpc.wire",
                 "namesrv.wire",
                 "namesrv.console",

@@ -24,7 +24,7 @@ final class RegistrationCodec {
         if (registration.zone() != null) {
             wire.setZone(StrictWire.text(registration.zone()));
         }
-        for (ReportedTopic topic : registration.table().topics()) {
+        for (ReportedTopic topic : registration.table().topics().toList()) {
             wire.addTopics(ValueWire.Topic.newBuilder()
                     .setName(StrictWire.text(topic.name().value()))
                     .setSettings(ValueCodec.toWire(topic)));

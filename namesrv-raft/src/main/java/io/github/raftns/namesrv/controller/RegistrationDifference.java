@@ -18,9 +18,9 @@ import io.github.raftns.rpc.model.FilterServers;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,21 +58,13 @@ import java.util.Optional;
  * @param base the state that the difference was computed from
  * @param record whether the member's record changes, or a member with the same address or a tombstone is removed
  * @param versionAlone whether only the record's data version changes
- * @param topics the added and changed topics, sorted by name, unmodifiable
+ * @param topics the added and changed topics
  * @param refusal present when the state machine would refuse the registration in this state
  */
 public record RegistrationDifference(
-        Base base,
-        boolean record,
-        boolean versionAlone,
-        List<ReportedTopic> topics,
-        Optional<Outcome.Refused> refusal) {
+        Base base, boolean record, boolean versionAlone, TopicSet topics, Optional<Outcome.Refused> refusal) {
     /** The arrival index of a registration that has not waited: no topic was deleted after it. */
     private static final LogIndex NOW = new LogIndex(Long.MAX_VALUE);
-
-    public RegistrationDifference {
-        topics = Collections.unmodifiableList(topics);
-    }
 
     /** Diffs a registration that has just arrived, in time proportional to its own topics. Thread-safe. */
     public static RegistrationDifference between(RouteView view, Registration registration) {
@@ -99,7 +91,7 @@ public record RegistrationDifference(
         Base base = base(view, broker.key());
         Optional<Outcome.Refused> refusal = refusal(view, group, holder, registration);
         if (refusal.isPresent()) {
-            return new RegistrationDifference(base, true, false, List.of(), refusal);
+            return new RegistrationDifference(base, true, false, TopicSet.EMPTY, refusal);
         }
         MemberRecord former = former(group, broker);
         MemberRecord renewed = holder == null ? null : renewed(holder, registration);
@@ -108,8 +100,7 @@ public record RegistrationDifference(
                 : group.takesTopicsFrom(broker, registration.actingMaster());
         boolean endsDeletions = publishes && group != null && group.hasTombstoneUpTo(endedDeletions);
         boolean record = renewed == null || !renewed.equals(holder) || former != null || endsDeletions;
-        List<ReportedTopic> topics =
-                publishes ? topics(view, group, registration, endedDeletions, arrivedAt) : List.of();
+        TopicSet topics = publishes ? topics(view, group, registration, endedDeletions, arrivedAt) : TopicSet.EMPTY;
         boolean versionAlone = record
                 && renewed != null
                 && !holder.isFenced()
@@ -140,7 +131,7 @@ public record RegistrationDifference(
     public boolean isSmall() {
         return refusal.isEmpty()
                 && !base.epoch().equals(Epoch.NONE)
-                && EntrySplitter.fitting(topics, ControllerLimits.DEFAULT.partBytes()) == topics.size();
+                && EntrySplitter.fitting(topics.toList(), ControllerLimits.DEFAULT.partBytes()) == topics.size();
     }
 
     /** Returns the registration reduced to the topics that differ. */
@@ -233,7 +224,7 @@ public record RegistrationDifference(
         return atAddress == null || atAddress.key().equals(broker.key()) ? null : atAddress;
     }
 
-    private static List<ReportedTopic> topics(
+    private static TopicSet topics(
             RouteView view, GroupView group, Registration registration, LogIndex endedDeletions, LogIndex arrivedAt) {
         boolean tombstones = group != null && group.tombstoneCount() > 0;
         BrokerName name = registration.broker().name();
@@ -251,6 +242,6 @@ public record RegistrationDifference(
                 different.add(topic);
             }
         }
-        return different;
+        return TopicSet.of(different);
     }
 }

@@ -169,7 +169,7 @@ final class RegistrationEvaluator {
                 recordConflict(job, difference.refusal().get());
                 scheduler.finish(job, difference.refusal().get());
             } else if (!difference.isEmpty() || process.isNew()) {
-                propose(job, difference.topics(), difference.base(), process, endedDeletions);
+                propose(job, difference.topics().toList(), difference.base(), process, endedDeletions);
             } else if (job.applied().equals(LogIndex.NONE)) {
                 confirm(job, view);
             } else {

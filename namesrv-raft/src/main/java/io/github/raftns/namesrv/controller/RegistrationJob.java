@@ -210,7 +210,7 @@ final class RegistrationJob {
     /** Returns the topics of a full table that are not proposed yet, except those deleted since the job arrived. */
     List<ReportedTopic> remainingTopics(RouteView view) {
         BrokerName name = registration.broker().name();
-        return registration.table().topics().stream()
+        return registration.table().topics().toList().stream()
                 .filter(topic -> lastSentTopic == null || topic.name().compareTo(lastSentTopic) > 0)
                 .filter(topic -> {
                     Tombstone tombstone = view.tombstone(name, topic.name());

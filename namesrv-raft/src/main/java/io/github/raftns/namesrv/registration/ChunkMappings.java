@@ -22,7 +22,7 @@ final class ChunkMappings {
         if (body.strays().isEmpty()) {
             return body.table();
         }
-        List<ReportedTopic> topics = new ArrayList<>(body.table().topics());
+        List<ReportedTopic> topics = new ArrayList<>(body.table().topics().toList());
         for (TopicMapping mapping : body.strays()) {
             ReportedTopic known = view.topic(broker, mapping.topic());
             if (known != null) {

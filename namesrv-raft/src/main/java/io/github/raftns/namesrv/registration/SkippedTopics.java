@@ -61,7 +61,7 @@ public final class SkippedTopics {
         }
         Map<SkippedTopic, Set<TopicName>> before = known(member);
         Map<SkippedTopic, Set<TopicName>> after = new LinkedHashMap<>(before);
-        List<ReportedTopic> topics = registration.table().topics();
+        List<ReportedTopic> topics = registration.table().topics().toList();
         boolean whole = !topics.isEmpty() && view.hasOnly(broker.name(), registration.table());
         after.entrySet().removeIf(old -> !skipped.contains(old.getKey()) && (whole || hasMost(topics, old.getValue())));
         Set<TopicName> neighbours = sample(topics);

@@ -97,7 +97,7 @@ final class TableRound {
     }
 
     private static Optional<TopicName> firstOwnTopic(Registration registration) {
-        List<ReportedTopic> topics = registration.table().topics();
+        List<ReportedTopic> topics = registration.table().topics().toList();
         List<String> named = namedTopics(registration.broker());
         return topics.stream()
                 .map(ReportedTopic::name)

@@ -693,7 +693,7 @@ class ControllerTest {
 
     private List<String> topics(int entry) {
         return ((RegisterBroker) log.entries().get(entry))
-                .registration().table().topics().stream()
+                .registration().table().topics().toList().stream()
                         .map(ReportedTopic::name)
                         .map(TopicName::value)
                         .toList();

@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.machine.DifferenceContract;
 import io.github.raftns.namesrv.machine.RegistrationDiffer;
 import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.model.Registration;
-import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ class RegistrationDifferenceContractTest implements DifferenceContract {
         // one that the machine would refuse is proposed here all the same, so that it does; whole, since names may be
         // strict no
         // more when it arrives
-        List<ReportedTopic> topics = difference.refusal().isPresent() ? whole.topics() : difference.topics();
+        TopicSet topics = difference.refusal().isPresent() ? whole.topics() : difference.topics();
         return Optional.of(new RegisterBroker(
                 registration.withTable(new TopicTable(whole.version(), topics, whole.filterServers())),
                 difference.base(),

@@ -5,7 +5,7 @@ package io.github.raftns.rpc.codec;
  * bytes of JSON can become an object of a hundred, so bytes and counts are both bounded.
  *
  * @param inflatedBytesMax bytes that come out of a compressed body
- * @param topicsMax different topics in one body
+ * @param topicsMax topics in one body
  * @param mappedQueuesMax entries of all static-topic mappings of one body together
  * @param filterServersMax entries of the list of filter servers
  */

@@ -28,7 +28,7 @@ public final class RegistrationBodyEncoder {
                 .structure(",\"mappingDataVersion\":{\"counter\":0,\"stateVersion\":0,\"timestamp\":0}")
                 .structure(",\"topicConfigTable\":{");
         boolean first = true;
-        for (ReportedTopic topic : table.topics()) {
+        for (ReportedTopic topic : table.topics().toList()) {
             if (!first) {
                 json.comma();
             }
@@ -38,7 +38,7 @@ public final class RegistrationBodyEncoder {
         }
         json.structure("},\"topicQueueMappingDetailMap\":{},\"topicQueueMappingInfoMap\":{");
         first = true;
-        for (ReportedTopic topic : table.topics()) {
+        for (ReportedTopic topic : table.topics().toList()) {
             if (topic.mapping() != null) {
                 if (!first) {
                     json.comma();

@@ -8,10 +8,11 @@ import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicMapping;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
+import io.github.raftns.rpc.model.TopicSetBuilder;
 import io.github.raftns.rpc.model.TopicTable;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +26,12 @@ import java.util.Set;
 final class TableCollector {
     private final BodyLimits limits;
     private final BodyBudget budget;
-    private final Map<TopicName, TopicConfig> configs = new LinkedHashMap<>(); // many come sorted, as they are wanted
+    private final TopicSetBuilder topics = new TopicSetBuilder();
     private final Map<TopicName, TopicMapping> mappings = new HashMap<>();
     private final Set<SkippedTopic> skipped = new LinkedHashSet<>();
     private DataVersion version = DataVersion.INITIAL;
     private FilterServers filterServers = FilterServers.UNSAID;
+    private int topicEntries;
     private int mappedQueues;
     private int skippedEntries;
 
@@ -60,15 +62,13 @@ final class TableCollector {
             return false;
         }
         reserve(HeapBytes.ofTopic(topic));
-        configs.put(
+        topics.add(ReportedTopic.of(new TopicConfig(
                 topic,
-                new TopicConfig(
-                        topic,
-                        numbers.readQueues(),
-                        numbers.writeQueues(),
-                        Permission.of(numbers.permission()),
-                        numbers.systemFlags()));
-        checkCount("topics", configs.size(), limits.topicsMax());
+                numbers.readQueues(),
+                numbers.writeQueues(),
+                Permission.of(numbers.permission()),
+                numbers.systemFlags())));
+        checkCount("topics", ++topicEntries, limits.topicsMax());
         return true;
     }
 
@@ -102,14 +102,19 @@ final class TableCollector {
     }
 
     RegistrationBody collected(TopicChecksums checksums) {
-        List<ReportedTopic> topics = new ArrayList<>(configs.size());
-        for (TopicConfig config : configs.values()) {
-            topics.add(new ReportedTopic(config, mappings.get(config.topic())));
+        TopicSet plain = topics.build();
+        List<ReportedTopic> mapped = new ArrayList<>();
+        List<TopicMapping> strays = new ArrayList<>();
+        for (TopicMapping mapping : mappings.values()) {
+            ReportedTopic topic = plain.get(mapping.topic());
+            if (topic == null) {
+                strays.add(mapping);
+            } else {
+                mapped.add(new ReportedTopic(topic.config(), mapping));
+            }
         }
-        List<TopicMapping> strays = new ArrayList<>(mappings.values());
-        strays.removeIf(mapping -> configs.containsKey(mapping.topic()));
-        return new RegistrationBody(
-                new TopicTable(version, topics, filterServers), strays, checksums, List.copyOf(skipped));
+        TopicTable table = new TopicTable(version, TopicSet.of(mapped).over(plain), filterServers);
+        return new RegistrationBody(table, strays, checksums, List.copyOf(skipped));
     }
 
     private void reserve(long bytes) throws BodyException {

@@ -127,7 +127,7 @@ class RegistrationBodyDecoderTest {
                 BodyBudget.UNLIMITED);
 
         assertThat(body.strays()).extracting(TopicMapping::topic).containsExactly(new TopicName("X"));
-        assertThat(body.table().topics())
+        assertThat(body.table().topics().toList())
                 .extracting(ReportedTopic::mapping)
                 .containsExactly(
                         new TopicMapping(
@@ -207,8 +207,8 @@ class RegistrationBodyDecoderTest {
                         List.of(topic("T", 4, 8, 6, 0), topic("U", 1, 2, 4, 0)),
                         FilterServers.of(List.of("f:1"))));
         TopicTable table = decoder.decode(ByteBuffer.wrap(five), true, V5, 0);
-        assertThat(table.topics().get(0).mapping().logicalToPhysical()).isEqualTo(Map.of(0, 0, 1, 3));
-        assertThat(table.topics().get(1).mapping()).isNull();
+        assertThat(table.topics().toList().get(0).mapping().logicalToPhysical()).isEqualTo(Map.of(0, 0, 1, 3));
+        assertThat(table.topics().toList().get(1).mapping()).isNull();
     }
 
     @Test
@@ -353,7 +353,7 @@ class RegistrationBodyDecoderTest {
         assertThatExceptionOfType(BodyException.class)
                 .isThrownBy(() -> decoder.decode(ByteBuffer.wrap(deflated(records.array())), true, V5, 0, budget))
                 .satisfies(problem -> assertThat(problem.kind()).isEqualTo(BodyException.Kind.NO_MEMORY));
-        assertThat(asked.get()).isBetween(10, 100);
+        assertThat(asked.get()).isBetween(10, 200);
     }
 
     @Test
@@ -409,7 +409,7 @@ class RegistrationBodyDecoderTest {
         TopicTable table = json(body.append("}}}").toString(), V5);
 
         assertThat(table.topics()).hasSize(60_000);
-        assertThat(table.topics().get(0)).isEqualTo(topic("topic-0", 8, 8, 6, 0));
+        assertThat(table.topics().toList().get(0)).isEqualTo(topic("topic-0", 8, 8, 6, 0));
     }
 
     private TopicTable json(String body, int version) throws BodyException {

@@ -1,0 +1,285 @@
+package io.github.raftns.rpc.model;
+
+import com.google.protobuf.CodedInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Holds the topics of one bucket of a {@link TopicSet} in one byte array, ordered by {@linkplain #hash hash} and then
+ * by name. Equal topics give equal bytes, so chunks are compared, logged and stored without being decoded. Immutable.
+ */
+public final class TopicChunk {
+    /** The number of buckets. It is part of the stored format, like {@link #hash}. */
+    public static final int BUCKETS = 128;
+
+    public static final TopicChunk EMPTY = new TopicChunk(new byte[0], new int[0], new int[0]);
+
+    private static final int BUCKET_SHIFT = Integer.numberOfLeadingZeros(BUCKETS - 1);
+
+    /** Multiplying by it spreads similar names over the upper bits, which choose the bucket. */
+    private static final int GOLDEN_RATIO = 0x9E3779B9;
+
+    private final byte[] records;
+    private final int[] hashes;
+    private final int[] ends; // the offset behind each record
+
+    private TopicChunk(byte[] records, int[] hashes, int[] ends) {
+        this.records = records;
+        this.hashes = hashes;
+        this.ends = ends;
+    }
+
+    /**
+     * Reads what {@link #toByteArray} has returned.
+     *
+     * @throws IllegalArgumentException unless the bytes are one or more valid topics of one bucket, in order
+     */
+    public static TopicChunk parse(byte[] records) {
+        Builder chunk = new Builder(records.length);
+        CodedInputStream in = CodedInputStream.newInstance(records);
+        try {
+            TopicName previous = null;
+            do {
+                int start = in.getTotalBytesRead();
+                TopicName name = TopicRecord.read(in).name();
+                if (previous != null && (bucketOf(previous) != bucketOf(name) || compare(previous, name) >= 0)) {
+                    throw new IllegalArgumentException("topic " + name + " is out of order in its chunk");
+                }
+                chunk.add(hash(name), records, start, in.getTotalBytesRead());
+                previous = name;
+            } while (!in.isAtEnd());
+        } catch (IOException malformed) {
+            throw new IllegalArgumentException("a chunk of topics is cut off or is not UTF-8", malformed);
+        }
+        return chunk.build();
+    }
+
+    /** Returns the same number on every JVM, since the language specifies {@link String#hashCode}. */
+    public static int hash(TopicName topic) {
+        return topic.value().hashCode() * GOLDEN_RATIO;
+    }
+
+    public static int bucketOf(TopicName topic) {
+        return bucketOf(hash(topic));
+    }
+
+    static int bucketOf(int hash) {
+        return hash >>> BUCKET_SHIFT;
+    }
+
+    private static int compare(TopicName one, TopicName other) {
+        int byHash = Integer.compare(hash(one), hash(other));
+        return byHash != 0 ? byHash : one.compareTo(other);
+    }
+
+    /** Returns the bucket of a chunk that is not empty. */
+    public int bucket() {
+        return bucketOf(hashes[0]);
+    }
+
+    public int size() {
+        return hashes.length;
+    }
+
+    public boolean isEmpty() {
+        return hashes.length == 0;
+    }
+
+    /** Returns the length of {@link #toByteArray}. */
+    public int bytes() {
+        return records.length;
+    }
+
+    public byte[] toByteArray() {
+        return records.clone();
+    }
+
+    /** Returns the hash of the topic at an index. The hashes ascend. */
+    public int hashAt(int index) {
+        return hashes[index];
+    }
+
+    public ReportedTopic topicAt(int index) {
+        try {
+            return TopicRecord.read(CodedInputStream.newInstance(records, start(index), ends[index] - start(index)));
+        } catch (IOException impossible) {
+            throw new UncheckedIOException("every record was checked when the chunk was made", impossible);
+        }
+    }
+
+    public Stream<ReportedTopic> stream() {
+        return IntStream.range(0, size()).mapToObj(this::topicAt);
+    }
+
+    /** Returns null if there is no such topic. */
+    public ReportedTopic get(TopicName topic) {
+        int index = search(hash(topic), at -> topicAt(at).name().compareTo(topic));
+        return index < 0 ? null : topicAt(index);
+    }
+
+    /** Returns whether this chunk has a topic of the name that another chunk has at an index. */
+    public boolean hasNameOf(TopicChunk other, int index) {
+        return find(other, index) >= 0;
+    }
+
+    /** Returns the topics that would change the known ones: those that are new, or have other values. */
+    public TopicChunk differenceFrom(TopicChunk known) {
+        if (equals(known)) {
+            return EMPTY;
+        }
+        return known.isEmpty() ? this : filter(index -> changes(index, known));
+    }
+
+    private boolean changes(int index, TopicChunk known) {
+        int at = known.find(this, index);
+        if (at < 0) {
+            return true;
+        }
+        return !isSame(index, known, at)
+                && !topicAt(index).over(known.topicAt(at)).equals(known.topicAt(at));
+    }
+
+    /** Returns the known topics with these added, each as {@link ReportedTopic#over} says. */
+    public TopicChunk over(TopicChunk known) {
+        if (isEmpty() || known.isEmpty()) {
+            return isEmpty() ? known : this;
+        }
+        Builder merged = new Builder(known.bytes() + bytes());
+        int next = 0;
+        for (int index = 0; index < size(); index++) {
+            int at = known.find(this, index);
+            for (int before = at < 0 ? -at - 1 : at; next < before; next++) {
+                merged.add(known, next);
+            }
+            if (at < 0 || isSame(index, known, at)) {
+                merged.add(this, index);
+            } else {
+                merged.add(TopicSet.of(topicAt(index).over(known.topicAt(at))).chunk(bucket()), 0);
+            }
+            next = Math.max(next, at + 1);
+        }
+        for (; next < known.size(); next++) {
+            merged.add(known, next);
+        }
+        return merged.build();
+    }
+
+    /** Returns the topics whose names the other chunk lacks. */
+    public TopicChunk missingFrom(TopicChunk other) {
+        return equals(other) ? EMPTY : filter(index -> !other.hasNameOf(this, index));
+    }
+
+    public TopicChunk without(Set<TopicName> names) {
+        return filter(index -> !names.contains(topicAt(index).name()));
+    }
+
+    private TopicChunk filter(IntPredicate keep) {
+        Builder kept = new Builder(bytes());
+        for (int index = 0; index < size(); index++) {
+            if (keep.test(index)) {
+                kept.add(this, index);
+            }
+        }
+        return kept.size == size() ? this : kept.build();
+    }
+
+    /** Searches for the name that another chunk has at an index. Equal records need not be decoded for that. */
+    private int find(TopicChunk other, int index) {
+        return search(
+                other.hashes[index],
+                at -> isSame(at, other, index)
+                        ? 0
+                        : topicAt(at).name().compareTo(other.topicAt(index).name()));
+    }
+
+    /** Returns an index as {@link Arrays#binarySearch} does. The names are compared only where the hashes are equal. */
+    private int search(int hash, IntUnaryOperator compareName) {
+        int low = 0;
+        int high = size() - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            int order = hashes[middle] == hash ? compareName.applyAsInt(middle) : Integer.compare(hashes[middle], hash);
+            if (order == 0) {
+                return middle;
+            } else if (order < 0) {
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return -low - 1;
+    }
+
+    private boolean isSame(int index, TopicChunk other, int otherIndex) {
+        return Arrays.equals(
+                records, start(index), ends[index], other.records, other.start(otherIndex), other.ends[otherIndex]);
+    }
+
+    private int start(int index) {
+        return index == 0 ? 0 : ends[index - 1];
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof TopicChunk that && Arrays.equals(records, that.records);
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.hashCode(records);
+    }
+
+    @Override
+    public String toString() {
+        return stream().toList().toString();
+    }
+
+    /** Appends records, which must come in the order of a chunk. */
+    static final class Builder {
+        private static final int FIRST_CAPACITY = 16;
+
+        private byte[] records;
+        private int[] hashes = new int[FIRST_CAPACITY];
+        private int[] ends = new int[FIRST_CAPACITY];
+        private int size;
+        private int length;
+
+        Builder(int expectedBytes) {
+            records = new byte[expectedBytes];
+        }
+
+        void add(TopicChunk source, int index) {
+            add(source.hashes[index], source.records, source.start(index), source.ends[index]);
+        }
+
+        void add(int hash, byte[] source, int start, int end) {
+            if (size == hashes.length) {
+                hashes = Arrays.copyOf(hashes, 2 * size);
+                ends = Arrays.copyOf(ends, 2 * size);
+            }
+            if (length + end - start > records.length) {
+                records = Arrays.copyOf(records, 2 * length + end - start);
+            }
+            System.arraycopy(source, start, records, length, end - start);
+            length += end - start;
+            hashes[size] = hash;
+            ends[size++] = length;
+        }
+
+        TopicChunk build() {
+            if (size == 0) {
+                return EMPTY;
+            }
+            return new TopicChunk(
+                    length == records.length ? records : Arrays.copyOf(records, length),
+                    Arrays.copyOf(hashes, size),
+                    Arrays.copyOf(ends, size));
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.github.raftns.rpc.model;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Builds a {@link TopicSet} from topics in any order, and keeps no object for each. Of two topics with one name, the
+ * later counts. One thread uses it.
+ */
+public final class TopicSetBuilder {
+    private static final int FIRST_CAPACITY = 16;
+    private static final int BUFFER_BYTES = 256;
+
+    private final ByteArrayOutputStream records = new ByteArrayOutputStream();
+    private final CodedOutputStream out = CodedOutputStream.newInstance(records, BUFFER_BYTES);
+
+    /** Each topic's hash in the upper half and its number in the lower, so that sorting these sorts the topics. */
+    private long[] keys = new long[FIRST_CAPACITY];
+
+    private int[] starts = new int[FIRST_CAPACITY + 1]; // of each record by its number, and of the next one
+    private int count;
+
+    public void add(ReportedTopic topic) {
+        if (count == keys.length) {
+            keys = Arrays.copyOf(keys, 2 * count);
+            starts = Arrays.copyOf(starts, 2 * count + 1);
+        }
+        try {
+            TopicRecord.write(topic, out);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException("the records are in memory", impossible);
+        }
+        keys[count] = (long) TopicChunk.hash(topic.name()) << Integer.SIZE | count;
+        starts[++count] = out.getTotalBytesWritten();
+    }
+
+    public TopicSet build() {
+        try {
+            out.flush();
+            Arrays.sort(keys, 0, count);
+            return TopicSet.ofChunks(chunks(records.toByteArray()));
+        } catch (IOException impossible) {
+            throw new UncheckedIOException("the records are in memory", impossible);
+        }
+    }
+
+    private List<TopicChunk> chunks(byte[] bytes) throws IOException {
+        List<TopicChunk> chunks = new ArrayList<>();
+        int next = 0;
+        while (next < count) {
+            int bucket = TopicChunk.bucketOf(hashAt(next));
+            TopicChunk.Builder chunk = new TopicChunk.Builder(2 * bytes.length / TopicChunk.BUCKETS);
+            while (next < count && TopicChunk.bucketOf(hashAt(next)) == bucket) {
+                next = addEqualHashes(chunk, bytes, next);
+            }
+            chunks.add(chunk.build());
+        }
+        return chunks;
+    }
+
+    /** Adds the topic at a place and the following ones with its hash, and returns the place behind them. */
+    private int addEqualHashes(TopicChunk.Builder chunk, byte[] bytes, int first) throws IOException {
+        int hash = hashAt(first);
+        int next = first;
+        if (next + 1 == count || hashAt(next + 1) != hash) {
+            int number = (int) keys[next];
+            chunk.add(hash, bytes, starts[number], starts[number + 1]);
+            return next + 1;
+        }
+        SortedMap<TopicName, Integer> latest = new TreeMap<>();
+        for (; next < count && hashAt(next) == hash; next++) {
+            int number = (int) keys[next];
+            CodedInputStream in = CodedInputStream.newInstance(bytes, starts[number], bytes.length - starts[number]);
+            latest.put(TopicRecord.read(in).name(), number);
+        }
+        latest.values().forEach(number -> chunk.add(hash, bytes, starts[number], starts[number + 1]));
+        return next;
+    }
+
+    private int hashAt(int place) {
+        return (int) (keys[place] >> Integer.SIZE);
+    }
+}
