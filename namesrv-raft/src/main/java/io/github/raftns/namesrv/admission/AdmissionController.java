@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class AdmissionController {
     private final Budget registrations;
     private final Budget registrationBytes;
-    private final Budget waitingBytes;
+
     private final Budget reserved;
     private final Budget reservedBytes;
     private final Budget controls;
@@ -40,7 +40,6 @@ public final class AdmissionController {
         registrationBytes = new Budget(limits.registrationBytes(), registrationsShed);
         reserved = new Budget(limits.reservedRegistrations(), registrationsShed);
         reservedBytes = new Budget(limits.reservedRegistrationBytes(), registrationsShed);
-        waitingBytes = new Budget(limits.waitingBytes(), () -> {}); // its sender may be served without its body
         controls = new Budget(limits.controls(), metrics.sheds(OverloadSource.CONTROL));
         controlBytes = new Budget(limits.heldBytes(), () -> {}); // counted by the budget of slots
         listings = new Budget(limits.listings(), metrics.sheds(OverloadSource.LISTING));
@@ -60,16 +59,8 @@ public final class AdmissionController {
      * @param registered whether its broker is registered already, and may use the reserve
      */
     public Optional<GrowingPermit> registration(int bodyBytes, boolean registered) {
-        return registration(new Growing(registered), bodyBytes, 0);
-    }
-
-    /** Admits a new broker's registration that must wait behind others. No body is too large for the waiting budget. */
-    public Optional<GrowingPermit> waitingRegistration(int bodyBytes) {
-        return registration(new Growing(false), bodyBytes, Math.min(bodyBytes, waitingBytes.max));
-    }
-
-    private static Optional<GrowingPermit> registration(Growing growing, int bodyBytes, long waits) {
-        if (!growing.enter(waits) || !growing.grow(bodyBytes)) {
+        Growing growing = new Growing(registered);
+        if (!growing.slots.grow(1) || !growing.grow(bodyBytes)) {
             growing.close();
             return Optional.empty();
         }
@@ -118,17 +109,12 @@ public final class AdmissionController {
     private final class Growing implements GrowingPermit {
         private final Share slots;
         private final Share bytes;
-        private final Share waiting = new Share(waitingBytes, null);
+
         private long asked;
 
         Growing(boolean registered) {
             this.slots = new Share(registrations, registered ? reserved : null);
             this.bytes = new Share(registrationBytes, registered ? reservedBytes : null);
-        }
-
-        /** @param waits bytes that wait */
-        synchronized boolean enter(long waits) {
-            return slots.grow(1) && waiting.grow(waits);
         }
 
         @Override
@@ -145,7 +131,7 @@ public final class AdmissionController {
         @Override
         public synchronized void close() {
             bytes.release();
-            waiting.release();
+
             slots.release();
         }
     }

@@ -5,7 +5,6 @@ package io.github.raftns.namesrv.admission;
  *
  * @param registrations unanswered {@code REGISTER_BROKER} requests (code 103) that are not known to be unchanged
  * @param registrationBytes their memory: the bodies as received, and the tables decoded from them
- * @param waitingBytes the part of that for bodies of new brokers that wait behind others
  * @param controls unregister requests and admin writes
  * @param listings replies that list the state and that a worker must encode; low, as they delay the registrations
  *     behind them
@@ -13,26 +12,17 @@ package io.github.raftns.namesrv.admission;
  * @param reads native reads that wait until this node is fresh enough for them
  */
 public record AdmissionLimits(
-        int registrations,
-        long registrationBytes,
-        long waitingBytes,
-        int controls,
-        int listings,
-        int natives,
-        int reads) {
-    public static final AdmissionLimits DEFAULT =
-            new AdmissionLimits(4_096, 256L << 20, 64L << 20, 4_096, 32, 256, 4_096);
+        int registrations, long registrationBytes, int controls, int listings, int natives, int reads) {
 
-    /** Registrations of a node may take this part of its heap. */
-    private static final int HEAP_SHARE = 6;
-
-    private static final long REGISTRATION_BYTES_MIN = 8L << 20;
+    public static final AdmissionLimits DEFAULT = new AdmissionLimits(4_096, 256L << 20, 4_096, 32, 256, 4_096);
 
     /**
-     * Waiting bodies may take this part of the heap. One that outwaits its broker's timeout was kept in vain, but a
-     * rejected broker retries only after 30 s.
+     * Registrations may take this part of the heap. Of 4 GB that is room for the 510 MB that wait for a worker when 300
+     * brokers with 10,000 topics start at once. A rejected broker would try again only after 30 s.
      */
-    private static final int WAITING_SHARE = 16;
+    private static final int HEAP_SHARE = 5;
+
+    private static final long REGISTRATION_BYTES_MIN = 8L << 20;
 
     /** Registrations of brokers that are in the table already may take this part more, both of slots and of bytes. */
     private static final int RESERVE_SHARE = 8;
@@ -43,16 +33,11 @@ public record AdmissionLimits(
     /** One thousand topics to look up, at the least. */
     private static final long HELD_BYTES_MIN = 2L << 20;
 
-    /**
-     * @param heapBytes what the heap may grow to; the bound of the registrations follows it, and is never above the
-     * default
-     */
+    /** @param heapBytes what the heap may grow to */
     public static AdmissionLimits forHeap(long heapBytes) {
-        long share = Math.max(REGISTRATION_BYTES_MIN, heapBytes / HEAP_SHARE);
         return new AdmissionLimits(
                 DEFAULT.registrations,
-                Math.min(DEFAULT.registrationBytes, share),
-                Math.min(DEFAULT.waitingBytes, Math.max(REGISTRATION_BYTES_MIN, heapBytes / WAITING_SHARE)),
+                Math.max(REGISTRATION_BYTES_MIN, heapBytes / HEAP_SHARE),
                 DEFAULT.controls,
                 DEFAULT.listings,
                 DEFAULT.natives,
@@ -60,13 +45,8 @@ public record AdmissionLimits(
     }
 
     public AdmissionLimits {
-        if (registrations < 1
-                || registrationBytes < 1
-                || waitingBytes < 1
-                || controls < 1
-                || listings < 1
-                || natives < 1
-                || reads < 1) {
+        if (registrations < 1 || registrationBytes < 1 || controls < 1 || listings < 1 || natives < 1 || reads < 1) {
+
             throw new IllegalArgumentException("every limit must be at least 1");
         }
     }

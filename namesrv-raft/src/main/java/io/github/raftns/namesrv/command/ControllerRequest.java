@@ -12,7 +12,6 @@ import java.util.Objects;
 public sealed interface ControllerRequest
         permits ControllerRequest.Register,
                 ControllerRequest.Update,
-                ControllerRequest.Offer,
                 ControllerRequest.Confirm,
                 ControllerRequest.Direct {
     /**
@@ -21,39 +20,21 @@ public sealed interface ControllerRequest
      * @param base null for a registration as the broker sent it. Otherwise the topics that are unchanged from the state
      *     at this base are omitted. If the leader's state differs, it refuses with {@link Refusal#BASE_MOVED}, and the
      *     full table must be sent
-     * @param hash null for a registration that nodes forward without an {@link Offer} first
      */
-    record Register(Registration registration, Base base, RegistrationHash hash, Arrival arrival)
-            implements ControllerRequest {
+    record Register(Registration registration, Base base, Arrival arrival) implements ControllerRequest {
         public Register {
             Objects.requireNonNull(registration, "registration");
             Objects.requireNonNull(arrival, "arrival");
-            if (base != null && hash != null) {
-                throw new IllegalArgumentException("a difference cannot carry the hash of a full registration");
-            }
         }
 
         /** One that differs from the state at this base. */
         public Register(Registration registration, Base base) {
-            this(registration, base, null, Arrival.USUAL);
+            this(registration, base, Arrival.USUAL);
         }
 
         /** As its broker sent it. */
         public Register(Registration registration) {
             this(registration, null);
-        }
-    }
-
-    /**
-     * Asks whether the leader already has a large registration, from the broker or from another node, before the body
-     * is sent. It writes nothing. {@code Unchanged} means that it has, and that the broker is registered, as after
-     * {@link Confirm}. {@link Refusal#BODY_REQUIRED} means that the body must be sent. Any other outcome is that of the
-     * other copy.
-     */
-    record Offer(BrokerKey broker, RegistrationHash hash) implements ControllerRequest {
-        public Offer {
-            Objects.requireNonNull(broker, "broker");
-            Objects.requireNonNull(hash, "hash");
         }
     }
 

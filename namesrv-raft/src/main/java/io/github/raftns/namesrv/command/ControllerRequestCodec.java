@@ -18,11 +18,7 @@ public final class ControllerRequestCodec {
                 ControllerRequestWire.ControllerRequestEnvelope.newBuilder().setFormat(FORMAT);
         if (request instanceof ControllerRequest.Register register) {
             setArrival(envelope, register.arrival());
-            if (register.hash() != null) {
-                envelope.setHashed(ControllerRequestWire.HashedRegistration.newBuilder()
-                        .setRegistration(RegistrationCodec.toWire(register.registration()))
-                        .setHash(toWire(register.hash())));
-            } else if (register.base() == null) {
+            if (register.base() == null) {
                 envelope.setRegister(RegistrationCodec.toWire(register.registration()));
             } else {
                 envelope.setDifference(ControllerRequestWire.Difference.newBuilder()
@@ -34,11 +30,6 @@ public final class ControllerRequestCodec {
             envelope.setUpdate(ControllerRequestWire.Update.newBuilder()
                     .setChanges(RegistrationCodec.toWire(update.changes()))
                     .setEpoch(update.epoch().index()));
-        } else if (request instanceof ControllerRequest.Offer offer) {
-            envelope.setOffer(ControllerRequestWire.Offer.newBuilder()
-                    .setBrokerName(offer.broker().name().value())
-                    .setBrokerId(offer.broker().id().value())
-                    .setHash(toWire(offer.hash())));
         } else if (request instanceof ControllerRequest.Confirm confirm) {
             envelope.setConfirm(ControllerRequestWire.Confirm.newBuilder()
                     .setBrokerName(confirm.broker().name().value())
@@ -110,41 +101,7 @@ public final class ControllerRequestCodec {
         StrictWire.present(wire.hasRegistration(), "Difference.registration");
         StrictWire.present(wire.hasBase(), "Difference.base");
         return new ControllerRequest.Register(
-                RegistrationCodec.fromWire(wire.getRegistration()),
-                CommandCodec.fromWire(wire.getBase()),
-                null,
-                arrival);
-    }
-
-    private static ControllerRequestWire.RegistrationHash toWire(RegistrationHash hash) {
-        return ControllerRequestWire.RegistrationHash.newBuilder()
-                .setHigh(hash.high())
-                .setLow(hash.low())
-                .build();
-    }
-
-    private static RegistrationHash fromWire(ControllerRequestWire.RegistrationHash wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasHigh(), "RegistrationHash.high");
-        StrictWire.present(wire.hasLow(), "RegistrationHash.low");
-        return new RegistrationHash(wire.getHigh(), wire.getLow());
-    }
-
-    private static ControllerRequest hashed(ControllerRequestWire.HashedRegistration wire, Arrival arrival) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasRegistration(), "HashedRegistration.registration");
-        StrictWire.present(wire.hasHash(), "HashedRegistration.hash");
-        return new ControllerRequest.Register(
-                RegistrationCodec.fromWire(wire.getRegistration()), null, fromWire(wire.getHash()), arrival);
-    }
-
-    private static ControllerRequest offer(ControllerRequestWire.Offer wire) {
-        StrictWire.known(wire);
-        StrictWire.present(wire.hasBrokerName(), "Offer.broker_name");
-        StrictWire.present(wire.hasBrokerId(), "Offer.broker_id");
-        StrictWire.present(wire.hasHash(), "Offer.hash");
-        return new ControllerRequest.Offer(
-                ValueCodec.key(wire.getBrokerName(), wire.getBrokerId()), fromWire(wire.getHash()));
+                RegistrationCodec.fromWire(wire.getRegistration()), CommandCodec.fromWire(wire.getBase()), arrival);
     }
 
     private static ControllerRequest confirm(ControllerRequestWire.Confirm wire) {
@@ -164,11 +121,9 @@ public final class ControllerRequestCodec {
         Arrival arrival = envelope.hasArrival() ? fromWire(envelope.getArrival()) : Arrival.USUAL;
         return switch (envelope.getRequestCase()) {
             case REGISTER -> new ControllerRequest.Register(
-                    RegistrationCodec.fromWire(envelope.getRegister()), null, null, arrival);
+                    RegistrationCodec.fromWire(envelope.getRegister()), null, arrival);
             case UPDATE -> update(envelope.getUpdate(), arrival);
             case DIFFERENCE -> difference(envelope.getDifference(), arrival);
-            case HASHED -> hashed(envelope.getHashed(), arrival);
-            case OFFER -> offer(envelope.getOffer());
             case CONFIRM -> confirm(envelope.getConfirm());
             case DIRECT -> new ControllerRequest.Direct(
                     CommandCodec.fromWire(envelope.getDirect()), envelope.getRequester());

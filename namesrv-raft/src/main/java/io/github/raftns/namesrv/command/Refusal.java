@@ -31,7 +31,7 @@ public enum Refusal {
      * forgotten.
      */
     SESSION_EXPIRED(9),
-    /** The leader needs the whole registration, of which it was sent only the hash or a difference. */
+    /** The leader needs the whole registration, of which it was sent only a difference. */
     BODY_REQUIRED(10),
     /** An unregistration may have overtaken the registration. One that is still wanted is sent anew. */
     OVERTAKEN(11);

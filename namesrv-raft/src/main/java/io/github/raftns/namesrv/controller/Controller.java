@@ -7,7 +7,6 @@ import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.Refusal;
-import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.command.UnregisterBroker;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.leadership.ControllerApi;
@@ -24,17 +23,14 @@ import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerIdentity;
-import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.Registration;
-import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.WallClock;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -48,9 +44,6 @@ import org.slf4j.LoggerFactory;
  * Handles writes on the Raft leader. It admits and queues each broker registration, which a {@link
  * RegistrationEvaluator} then turns into log entries. Other commands go to {@link AdminCommandProcessor}. {@link
  * WriteSubmitter} calls it for this node, and the Raft port for other nodes.
- *
- * <p>An offer (the hash of a large registration) is answered with the outcome of the same registration from another
- * node; see {@link RegistrationDeduplicator}.
  *
  * <p>Any thread may call. Evaluation runs on the worker pool, one job at a time for each broker name
  * ({@link RegistrationQueues}), and only a few large jobs at once ({@link ConcurrencyLimiter}).
@@ -84,27 +77,12 @@ public final class Controller implements ControllerApi {
     /** Enough to keep the log busy. Each large registration is written as several entries, one after another. */
     private static final int LARGE_AT_ONCE = 2;
 
-    /**
-     * With this many large registrations being parsed or queued, the leader asks for no more. The limit is low because
-     * each takes four objects a topic, which the garbage collector moves while lookups wait.
-     */
-    private static final int READ_AHEAD = 2;
-
-    private static final Outcome BODY_REQUIRED =
-            new Outcome.Refused(Refusal.BODY_REQUIRED, "the leader has no registration with this hash");
-
-    /** The answer to an offer whose table this node is still parsing. */
-    private static final Outcome STILL_PARSING = new Outcome.Overloaded("earlier registrations");
-
-    /** The answer to every offer of an unknown table while too many large registrations are pending. */
-    public static final Outcome BUSY = new Outcome.Overloaded("large registrations");
-
     private final Ports ports;
     private final ControllerLimits limits;
     private final RegistrationQueues queues;
     private final AtomicInteger registrations = new AtomicInteger();
     private final AtomicLong topics = new AtomicLong(); // of those registrations
-    private final RegistrationDeduplicator deduplicator = new RegistrationDeduplicator();
+
     private final ConcurrencyLimiter<RegistrationJob> largeJobs = new ConcurrencyLimiter<>(LARGE_AT_ONCE);
     private final AdminCommandProcessor adminCommands;
     private final EventCounter shed;
@@ -146,50 +124,13 @@ public final class Controller implements ControllerApi {
                     ? unregister(BrokerSender.of(unregister.broker()), direct)
                     : direct(direct);
         }
-        if (request instanceof ControllerRequest.Offer offer) {
-            return answerOffer(offer, leadership.term());
-        }
         return request instanceof ControllerRequest.Update update
                 ? update(update)
-                : register((ControllerRequest.Register) request, leadership.term());
+                : register((ControllerRequest.Register) request);
     }
 
-    private CompletionStage<Outcome> register(ControllerRequest.Register register, Term term) {
-        CompletionStage<Outcome> outcome =
-                enqueue(newJob(register.registration(), register.base(), Epoch.NONE, register.arrival()));
-        deduplicator.record(register, term, outcome);
-        return outcome;
-    }
-
-    /** An earlier success is not enough for an offer: the broker must be confirmed to be still registered. */
-    private CompletionStage<Outcome> answerOffer(ControllerRequest.Offer offer, Term term) {
-        Optional<RegistrationDeduplicator.Received> found = deduplicator.find(offer, term);
-        if (found.isEmpty()) {
-            if (isBusy()) {
-                return CompletableFuture.completedStage(BUSY);
-            }
-            return CompletableFuture.completedStage(deduplicator.isExpected(offer) ? STILL_PARSING : BODY_REQUIRED);
-        }
-        return found.get().outcome().thenCompose(outcome -> {
-            if (outcome.isSuccess()) {
-                return confirmRegistered(found.get().broker());
-            }
-            return CompletableFuture.completedStage(outcome instanceof Outcome.Refused ? BODY_REQUIRED : outcome);
-        });
-    }
-
-    /** A table that is parsed long before it can be proposed only fills the heap. */
-    private boolean isBusy() {
-        return deduplicator.expected() + largeJobs.waiting() >= READ_AHEAD;
-    }
-
-    private CompletionStage<Outcome> confirmRegistered(BrokerIdentity broker) {
-        MemberRecord member = ports.views().view().member(broker.key());
-        if (member == null || !member.identity().equals(broker)) {
-            return CompletableFuture.completedStage(BODY_REQUIRED);
-        }
-        return confirm(new ControllerRequest.Confirm(broker.key(), member.epoch()))
-                .thenApply(confirmation -> confirmation instanceof Outcome.Refused ? BODY_REQUIRED : confirmation);
+    private CompletionStage<Outcome> register(ControllerRequest.Register register) {
+        return enqueue(newJob(register.registration(), register.base(), Epoch.NONE, register.arrival()));
     }
 
     private CompletionStage<Outcome> enqueue(ControllerRequest.Update update) {
@@ -256,11 +197,6 @@ public final class Controller implements ControllerApi {
                         ? CompletableFuture.completedStage(new Outcome.Refused(
                                 Refusal.STALE_EPOCH, "the process that registered as " + broker.key() + " has ended"))
                         : ports.liveness().confirm(request.broker(), request.epoch()));
-    }
-
-    @Override
-    public Runnable expect(BrokerKey broker, RegistrationHash hash) {
-        return deduplicator.expect(broker, hash);
     }
 
     @Override

@@ -127,13 +127,6 @@ public record RegistrationDifference(
         return !record && topics.isEmpty();
     }
 
-    /** Whether the broker is already registered and the difference fits into one log entry. */
-    public boolean isSmall() {
-        return refusal.isEmpty()
-                && !base.epoch().equals(Epoch.NONE)
-                && EntrySplitter.fitting(topics.toList(), ControllerLimits.DEFAULT.partBytes()) == topics.size();
-    }
-
     /** Returns the registration reduced to the topics that differ. */
     public Registration of(Registration whole) {
         TopicTable table = whole.table();

@@ -7,7 +7,6 @@ import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegisterBroker;
-import io.github.raftns.namesrv.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.view.GroupView;
@@ -73,7 +72,7 @@ final class RegistrationEvaluator {
     }
 
     /** The longest time that a registration may wait in the queues: as long as its sender waits. */
-    private static final Duration QUEUE_WAIT_MAX = SubmitLimits.DEFAULT.registrationTimeout();
+    private static final Duration QUEUE_WAIT_MAX = Duration.ofSeconds(24);
 
     private final Controller.Ports ports;
     private final int partBytes;

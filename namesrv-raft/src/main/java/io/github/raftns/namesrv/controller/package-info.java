@@ -6,7 +6,6 @@
  *
  * <ol>
  *   <li>{@link Controller} admits it within the {@link ControllerLimits} as a {@link RegistrationJob}.
- *       {@link RegistrationDeduplicator} remembers its hash, so that other nodes need not send the same large table.
  *   <li>{@link RegistrationQueues} runs one job at a time for each broker name, and {@link ConcurrencyLimiter} lets
  *       only a few large jobs run at once.
  *   <li>{@link RegistrationEvaluator} runs the job. {@link RegistrationDifference} compares it with the current route view, and {@link NewProcessRule} decides

@@ -10,6 +10,8 @@ import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,14 +33,17 @@ import java.util.function.BooleanSupplier;
  * none yet, and another node is elected   retry if that is safe; otherwise keep waiting
  * </pre>
  *
- * <p>When the deadline passes, or the sender no longer wants the write, it completes with the last outcome, or with
- * {@code Unknown} if a response is outstanding.
+ * <p>When the deadline passes, no leader is known for too long, or the sender no longer wants the write, it completes
+ * with the last outcome, or with {@code Unknown} if a response is outstanding.
  *
  * <p>At most one attempt is in flight. The result is completed once, by whichever thread is first.
  */
 final class PendingWrite {
+    /** A busy leader gets a write at most this often, however long its sender waits. */
+    private static final int ATTEMPTS_PER_TIMEOUT = 4;
+
     private final WriteSubmitter.Ports ports;
-    private final Duration attemptTimeoutMax;
+    private final SubmitLimits limits;
     private final RetryScheduler retries;
     private final ControllerRequest request;
     private final Duration timeout;
@@ -52,6 +57,7 @@ final class PendingWrite {
             new Outcome.Overloaded("timed out before it could be sent to the leader");
 
     private volatile Outcome.Unknown lastUnknown;
+    private volatile Timers.Timer timer;
 
     /** The forwarded attempt that has no response yet, or null. */
     private final AtomicReference<Forwarded> inFlight = new AtomicReference<>();
@@ -62,14 +68,14 @@ final class PendingWrite {
     /** @param wanted whether the write may still take effect; checked before each attempt */
     PendingWrite(
             WriteSubmitter.Ports ports,
-            Duration attemptTimeoutMax,
+            SubmitLimits limits,
             RetryScheduler retries,
             ControllerRequest request,
             Duration timeout,
             BooleanSupplier wanted) {
         this.wanted = wanted;
         this.ports = ports;
-        this.attemptTimeoutMax = attemptTimeoutMax;
+        this.limits = limits;
         this.retries = retries;
         this.request = request;
         this.timeout = timeout;
@@ -78,9 +84,9 @@ final class PendingWrite {
     }
 
     CompletionStage<Outcome> start() {
-        Timers.Timer deadline = ports.timers().after(timeout, this::onDeadline);
+        setTimer();
         attempt();
-        return result.minimalCompletionStage().whenComplete((outcome, fault) -> deadline.cancel());
+        return result.minimalCompletionStage().whenComplete((outcome, fault) -> timer.cancel());
     }
 
     void attempt() {
@@ -135,7 +141,8 @@ final class PendingWrite {
 
     private Duration attemptTimeout() {
         Duration left = timeLeft();
-        return safeToRetry && left.compareTo(attemptTimeoutMax) > 0 ? attemptTimeoutMax : left;
+        Duration attempt = Collections.max(List.of(limits.attemptTimeout(), timeout.dividedBy(ATTEMPTS_PER_TIMEOUT)));
+        return safeToRetry && left.compareTo(attempt) > 0 ? attempt : left;
     }
 
     private Duration timeLeft() {
@@ -184,7 +191,22 @@ final class PendingWrite {
                 .whenComplete((none, fault) -> result.complete(fault == null ? outcome : outcomeOnTimeout));
     }
 
-    private void onDeadline() {
+    private void setTimer() {
+        Duration left = timeLeft();
+        timer = left.compareTo(limits.leaderTimeout()) > 0
+                ? ports.timers().after(limits.leaderTimeout(), this::checkLeader)
+                : ports.timers().after(left, this::giveUp);
+    }
+
+    private void checkLeader() {
+        if (ports.leadership().current().leader().isEmpty()) {
+            giveUp();
+        } else if (!result.isDone()) {
+            setTimer();
+        }
+    }
+
+    private void giveUp() {
         retries.cancel(this);
         result.complete(outcomeOnTimeout);
     }

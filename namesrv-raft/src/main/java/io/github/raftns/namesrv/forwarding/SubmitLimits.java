@@ -5,25 +5,22 @@ import java.time.Duration;
 /**
  * Holds the timeouts for delivering a write to the leader.
  *
- * @param registrationTimeout how long a registration waits for a new leader before it fails; below the 6 s that a 4.9
- *     broker waits. A broker whose registration fails tries again only after 30 s
- * @param queueTimeout how long a registration may wait behind others while a leader reports that it is busy; below the
- *     24 s that a broker of 5.0 or later waits
+ * @param leaderTimeout a write with a longer timeout fails if no leader is known after each such period, so that a node
+ *     which is cut off does not hold up the brokers
  * @param adminTimeout how long an unregister or admin request waits for a leader; their senders wait 3 s or more
  * @param nativeTimeout the same for requests of the native client
- * @param attemptTimeout how long one attempt of a request that is safe to retry waits for the leader's response
+ * @param attemptTimeout how long one attempt of a request that is safe to retry waits for the leader's response, at
+ *     least
  * @param retryInterval how soon a waiting request is retried if the leader does not change
  */
 public record SubmitLimits(
-        Duration registrationTimeout,
-        Duration queueTimeout,
+        Duration leaderTimeout,
         Duration adminTimeout,
         Duration nativeTimeout,
         Duration attemptTimeout,
         Duration retryInterval) {
     public static final SubmitLimits DEFAULT = new SubmitLimits(
             Duration.ofSeconds(5),
-            Duration.ofSeconds(20),
             Duration.ofMillis(2_500),
             Duration.ofSeconds(5),
             Duration.ofSeconds(2),

@@ -3,14 +3,12 @@ package io.github.raftns.namesrv.forwarding;
 import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.leadership.ControllerApi;
 import io.github.raftns.namesrv.leadership.Forwarder;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.read.ReadBarrier;
 import io.github.raftns.namesrv.read.ReadPolicy;
-import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
@@ -24,7 +22,7 @@ import java.util.function.BooleanSupplier;
  * wrote to sees its own write.
  *
  * <p>A write that certainly did not reach a leader is retried at each leader change and at a short interval, until its
- * timeout. A write with an unknown outcome is retried only if {@link RetryPolicy} allows it; such a write also stops
+ * timeout or until it has waited too long for a leader. A write with an unknown outcome is retried only if {@link RetryPolicy} allows it; such a write also stops
  * waiting for a hung leader once another is elected.
  *
  * <p>Every stage completes within its timeout, and never exceptionally. Thread-safe; never blocks.
@@ -68,7 +66,7 @@ public final class WriteSubmitter {
      * @param wanted whether the write may still take effect; a write that nobody waits for any more is not retried
      */
     public CompletionStage<Outcome> submit(ControllerRequest request, Duration timeout, BooleanSupplier wanted) {
-        return new PendingWrite(ports, limits.attemptTimeout(), retries, request, timeout, wanted).start();
+        return new PendingWrite(ports, limits, retries, request, timeout, wanted).start();
     }
 
     /**
@@ -77,11 +75,6 @@ public final class WriteSubmitter {
      */
     public CompletionStage<Void> catchUp(Duration timeout) {
         return ports.barrier().await(ReadPolicy.LINEARIZABLE, timeout);
-    }
-
-    /** See {@link ControllerApi#expect}. */
-    public Runnable expect(BrokerKey broker, RegistrationHash hash) {
-        return ports.controller().expect(broker, hash);
     }
 
     public SubmitLimits limits() {

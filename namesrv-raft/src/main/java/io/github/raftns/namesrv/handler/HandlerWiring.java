@@ -7,13 +7,11 @@ import io.github.raftns.namesrv.registration.LeaseRenewals;
 import io.github.raftns.namesrv.registration.OmittedTopics;
 import io.github.raftns.namesrv.registration.QueryDataVersionHandler;
 import io.github.raftns.namesrv.registration.RegisterBrokerHandler;
-import io.github.raftns.namesrv.registration.RegistrationOffers;
 import io.github.raftns.namesrv.registration.RegistrationProcessor;
 import io.github.raftns.namesrv.registration.RegistrationReplies;
 import io.github.raftns.namesrv.registration.RegistrationSubmitter;
 import io.github.raftns.namesrv.registration.SkippedTopics;
 import io.github.raftns.namesrv.registration.StaleRequestGuard;
-import io.github.raftns.namesrv.registration.TopicTableReader;
 import io.github.raftns.namesrv.registration.UnregisterBrokerHandler;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.RequestContextFactory;
@@ -54,7 +52,7 @@ public final class HandlerWiring {
                 node.clock(),
                 node.metrics(),
                 limits.renewalFreshness());
-        this.omittedTopics = new OmittedTopics(node.views(), node.submitter());
+        this.omittedTopics = new OmittedTopics(node.views(), node.submitter(), node.workers());
         this.staleRequests = new StaleRequestGuard(node.pauseDetector(), node.clock());
         this.workerReplies = new WorkerReplies(node.workers());
         this.adminWrites = new AdminWrites(node.leadership(), node.submitter(), node.admission());
@@ -99,18 +97,15 @@ public final class HandlerWiring {
 
     private RegisterBrokerHandler registerBrokerHandler() {
         FingerprintCache fingerprints = new FingerprintCache(limits.cachedFingerprints());
-        RegistrationOffers offers = new RegistrationOffers(
-                node.views(), node.leadership(), node.submitter(), node.clock(), node.timers(), limits.offeredBytes());
-        RegistrationReplies replies = new RegistrationReplies(node.liveness(), node.metrics(), renewals);
+        RegistrationReplies replies = new RegistrationReplies(node.liveness(), node.metrics(), renewals, omittedTopics);
         RegistrationProcessor processor = new RegistrationProcessor(
                 node.views(),
-                node.submitter(),
                 node.workers(),
+                node.decoder(),
                 renewals,
                 fingerprints,
-                new TopicTableReader(node.decoder(), skippedTopics),
-                offers,
-                new RegistrationSubmitter(node.views(), node.submitter(), node.clock(), node.workers()),
+                new RegistrationSubmitter(node.views(), node.submitter(), renewals, node.clock()),
+                skippedTopics,
                 omittedTopics,
                 replies);
         return new RegisterBrokerHandler(
@@ -123,7 +118,7 @@ public final class HandlerWiring {
                 node.deletions(),
                 omittedTopics,
                 fingerprints,
-                offers,
+                node.clock(),
                 processor,
                 replies);
     }

@@ -340,7 +340,6 @@ final class NodeAssembly {
                         HandlerLimits.DEFAULT.unknownTopicHold(),
                         HandlerLimits.DEFAULT.renewalFreshness(),
                         HandlerLimits.DEFAULT.cachedFingerprints(),
-                        HandlerLimits.DEFAULT.offeredBytes(),
                         SessionLimits.DEFAULT.idle()));
     }
 

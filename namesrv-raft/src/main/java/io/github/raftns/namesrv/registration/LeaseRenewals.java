@@ -13,6 +13,7 @@ import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.BrokerIdentity;
@@ -108,6 +109,14 @@ public final class LeaseRenewals {
                 || !acknowledged(connection, member)
                 || queues.hasUnregister(BrokerSender.of(member.identity()))
                 || liveness.isSuspect(member.key(), member.epoch(), member.heartbeatTimeoutMillis());
+    }
+
+    /** Checks the leader contact again, because it may have been lost since the unchanged registration arrived. */
+    boolean canAnswerLocally(PendingRegistration pending, RouteView view) {
+        MemberRecord member = view.member(pending.broker().key());
+        return !pending.needsConfirmation()
+                && !allNeedConfirmation()
+                && (member == null || pending.context().matchesEpochOf(member));
     }
 
     private static boolean acknowledged(BrokerConnection connection, MemberRecord member) {

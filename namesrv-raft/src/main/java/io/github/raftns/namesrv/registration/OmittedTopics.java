@@ -33,6 +33,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,11 +75,13 @@ public final class OmittedTopics {
 
     private final RouteViewHolder views;
     private final WriteSubmitter submitter;
+    private final Executor workers;
     private final Map<BrokerSender, Master> masters = new LinkedHashMap<>(16, 0.75f, true); // guarded by this
 
-    public OmittedTopics(RouteViewHolder views, WriteSubmitter submitter) {
+    public OmittedTopics(RouteViewHolder views, WriteSubmitter submitter, Executor workers) {
         this.views = views;
         this.submitter = submitter;
+        this.workers = workers;
     }
 
     /** Returns whether this broker's tables are examined for omitted topics. */
@@ -129,10 +133,24 @@ public final class OmittedTopics {
     }
 
     /**
-     * Examines a registration that is applied, and removes the omitted topics if it completes a whole table. Runs on a
-     * worker. The stage completes when the removal has ended, with or without success.
+     * Examines a registration that is applied, on a worker, and removes the omitted topics if it completes a whole
+     * table. The stage completes when the removal has ended, with or without success.
      */
-    CompletionStage<Void> examine(PendingRegistration pending, Registration registration) {
+    CompletionStage<Void> examine(ParsedRegistration parsed) {
+        BrokerIdentity broker = parsed.registration().broker();
+        if (applies(views.view(), broker)) {
+            try {
+                return CompletableFuture.supplyAsync(() -> examine(parsed.pending(), parsed.registration()), workers)
+                        .thenCompose(removed -> removed);
+            } catch (RejectedExecutionException full) {
+                LOG.debug("the workers are busy, so a later round finds the topics that {} omits", broker);
+            }
+        }
+        forget(broker);
+        return CompletableFuture.completedStage(null);
+    }
+
+    private CompletionStage<Void> examine(PendingRegistration pending, Registration registration) {
         RouteView view = views.view();
         BrokerIdentity broker = registration.broker();
         MemberRecord member = view.member(broker.key());

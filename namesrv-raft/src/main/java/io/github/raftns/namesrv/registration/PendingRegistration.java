@@ -2,41 +2,57 @@ package io.github.raftns.namesrv.registration;
 
 import io.github.raftns.namesrv.admission.GrowingPermit;
 import io.github.raftns.namesrv.command.Arrival;
-import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.codec.RegistrationFingerprint;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
-import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.message.RequestHeader;
+import io.github.raftns.rpc.model.BrokerIdentity;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Holds a registration that could not be answered from the {@link FingerprintCache}, until it is answered.
  *
  * @param request the decoded header; its body buffer is no longer valid
- * @param body a heap copy of the body; null if there was no memory for one, so that it can only be offered
+ * @param body a heap copy of the body, until {@link #takeBody}
  * @param needsConfirmation whether the leader must confirm it even if it changes nothing
  * @param arrival what the leader must know of its arrival
  * @param permit accounts for its memory
- * @param hash identifies it in an offer to the leader; null if it is too small to be offered
  * @param entry its place in the broker's queue, at the head
  */
 record PendingRegistration(
         RequestContext context,
         RegisterBrokerRequest request,
-        ByteBuffer body,
+        AtomicReference<ByteBuffer> body,
         RegistrationFingerprint fingerprint,
         boolean needsConfirmation,
         Arrival arrival,
         GrowingPermit permit,
-        RegistrationHash hash,
         BrokerRequestQueues.Entry entry) {
-    BrokerKey broker() {
-        return request.broker().key();
+    /** The ordinal of {@code V5_0_0} in RocketMQ's version list. */
+    private static final int LONG_TIMEOUT_VERSION = 413;
+
+    /** A second less than the 24 s that a stock broker of 5.0 or later waits. */
+    static final Duration LONG_TIMEOUT = Duration.ofSeconds(23);
+
+    /** A second less than the 6 s that an older one waits. A native broker then tries another node. */
+    static final Duration SHORT_TIMEOUT = Duration.ofSeconds(5);
+
+    BrokerIdentity broker() {
+        return request.broker();
     }
 
-    /** Returns whether the body was kept and can be parsed. */
-    boolean hasBody() {
-        return body != null;
+    /** Returns the body and drops the reference to it, so that it is garbage once it has been parsed. */
+    ByteBuffer takeBody() {
+        return body.getAndSet(null);
+    }
+
+    /** Returns when the reply is due. The broker times out soon after. */
+    long deadlineNanos() {
+        RequestHeader header = context.header();
+        boolean waitsLong = header.version() >= LONG_TIMEOUT_VERSION && !header.marked();
+        return context.receivedNanos() + (waitsLong ? LONG_TIMEOUT : SHORT_TIMEOUT).toNanos();
     }
 
     /** Returns false once the broker has unregistered, or has disconnected and may unregister on another connection. */

@@ -5,7 +5,6 @@ import io.github.raftns.namesrv.admission.GrowingPermit;
 import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.command.SentAfter;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.liveness.BrokerActivity;
@@ -20,10 +19,11 @@ import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.time.MonotonicClock;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +37,6 @@ import org.slf4j.LoggerFactory;
  * 1. this class, on the event loop
  *      fingerprint is cached -------> success, without parsing                          RENEWAL_RECOGNISED
  *      no admission permit ---------> SYSTEM_BUSY                                       FAILED
- *      large table of a new broker -> offered to the leader first (RegistrationOffers)
  * 2. RegistrationProcessor, on a worker: parse, and diff against the route view
  *      no memory for the table -----> SYSTEM_BUSY                                       FAILED
  *      malformed body --------------> SYSTEM_ERROR                                      REFUSED
@@ -71,7 +70,7 @@ public final class RegisterBrokerHandler {
     private final DeletionHolds deletions;
     private final OmittedTopics omittedTopics;
     private final FingerprintCache fingerprints;
-    private final RegistrationOffers offers;
+    private final MonotonicClock clock;
     private final RegistrationProcessor processor;
     private final RegistrationReplies replies;
 
@@ -85,7 +84,7 @@ public final class RegisterBrokerHandler {
             DeletionHolds deletions,
             OmittedTopics omittedTopics,
             FingerprintCache fingerprints,
-            RegistrationOffers offers,
+            MonotonicClock clock,
             RegistrationProcessor processor,
             RegistrationReplies replies) {
         this.contexts = contexts;
@@ -97,7 +96,7 @@ public final class RegisterBrokerHandler {
         this.deletions = deletions;
         this.omittedTopics = omittedTopics;
         this.fingerprints = fingerprints;
-        this.offers = offers;
+        this.clock = clock;
         this.processor = processor;
         this.replies = replies;
     }
@@ -108,7 +107,11 @@ public final class RegisterBrokerHandler {
                 RegistrationFingerprint.of(request, context.header().version());
         BrokerIdentity broker = request.broker();
         BrokerSender sender = BrokerSender.of(broker);
-        boolean needsConfirmation = recordHeartbeatAndCheckConfirmation(context, broker);
+        boolean needsConfirmation = needsConfirmation(context, context.view(), broker);
+        MemberRecord member = registered(context.view(), broker);
+        if (member != null && context.matchesEpochOf(member)) {
+            liveness.recordHeartbeat(member.key(), member.epoch()); // now, because the reply may take long
+        }
         LogIndex endedDeletions = deletions.ended(context.view(), broker, request.actingMaster());
         boolean unchanged = !needsConfirmation
                 && queues.isEmpty(sender)
@@ -117,24 +120,13 @@ public final class RegisterBrokerHandler {
             replies.recognised(context, request);
             return;
         }
-        if (queues.isFull(sender)) {
-            refuse(context, broker);
-            return;
-        }
-        RegistrationHash hash = offers.hash(request.body(), fingerprint);
         int bytes = request.body().remaining();
-        boolean offered = offers.shouldOffer(context, request.broker().key(), hash);
-        Optional<GrowingPermit> permit = offered
-                ? admission.waitingRegistration(bytes)
-                : admission.registration(bytes, isRegistered(context.view(), request.broker()));
+        Optional<GrowingPermit> permit =
+                queues.isFull(sender) ? Optional.empty() : admission.registration(bytes, member != null);
         if (permit.isEmpty() && unchanged) {
             omittedTopics.forget(broker); // a later round can find them
             replies.recognised(context, request);
             return;
-        }
-        boolean bodyFits = permit.isPresent();
-        if (!bodyFits && offered) {
-            permit = admission.registration(0, false); // no body: the leader may have its own copy
         }
         if (permit.isEmpty()) {
             refuse(context, broker);
@@ -142,9 +134,8 @@ public final class RegisterBrokerHandler {
         }
         context.releaseView();
         // Copy the body: the receive buffer is reused once this method returns.
-        ByteBuffer body = bodyFits
-                ? ByteBuffer.allocate(bytes).put(request.body().duplicate()).flip()
-                : null;
+        AtomicReference<ByteBuffer> body = new AtomicReference<>(
+                ByteBuffer.allocate(bytes).put(request.body().duplicate()).flip());
         GrowingPermit granted = permit.get();
         SentAfter sentAfter = new SentAfter(LogIndex.NONE, context.connection().sentAfter());
         // From here on other threads use the context.
@@ -152,9 +143,10 @@ public final class RegisterBrokerHandler {
             boolean newConnection =
                     !liveness.hasRegisteredOn(broker, context.peer().connectionId());
             Arrival arrival = new Arrival(newConnection, context.header().marked(), endedDeletions, sentAfter);
-            boolean confirm = needsConfirmation || (entry.waited() && needsConfirmationNow(context, broker));
-            atHeadOfQueue(new PendingRegistration(
-                    context, request, body, fingerprint, confirm, arrival, granted, hash, entry));
+            boolean confirm =
+                    needsConfirmation || (entry.waited() && needsConfirmation(context, contexts.currentView(), broker));
+            atHeadOfQueue(
+                    new PendingRegistration(context, request, body, fingerprint, confirm, arrival, granted, entry));
         });
     }
 
@@ -169,7 +161,7 @@ public final class RegisterBrokerHandler {
     /** Runs on the connection's event loop. The requests ahead may have changed what this one means. */
     private void atHeadOfQueue(PendingRegistration pending) {
         RequestContext context = pending.context();
-        BrokerIdentity broker = pending.request().broker();
+        BrokerIdentity broker = pending.broker();
         RouteView view = contexts.currentView();
         if (!pending.needsConfirmation()
                 && isUnchanged(
@@ -181,7 +173,7 @@ public final class RegisterBrokerHandler {
             context.refreshView();
             replies.recognised(context, pending.request());
             finish(pending, null);
-        } else if (pending.entry().waited() && offers.isOverdue(pending)) {
+        } else if (pending.entry().waited() && clock.nanoTime() - pending.deadlineNanos() >= 0) {
             giveUp(pending, OutcomeReply.overloaded());
         } else {
             staleRequests.check(
@@ -190,72 +182,41 @@ public final class RegisterBrokerHandler {
     }
 
     private void giveUp(PendingRegistration pending, Response response) {
-        omittedTopics.forget(pending.request().broker());
-        replies.fail(pending.context(), pending.request().broker(), response);
+        replies.fail(pending.context(), pending.broker(), response);
         finish(pending, null);
     }
 
-    /** Offers the registration to the leader, or has it parsed. Runs on the connection's event loop. */
+    /** Runs on the connection's event loop. */
     private void start(PendingRegistration pending) {
         // Inside a stage, so that an exception also lets the next request start.
         CompletableFuture.completedStage(pending)
-                .thenCompose(first -> offers.shouldOffer(pending)
-                        ? offers.offer(pending).thenCompose(outcome -> afterOffer(pending, outcome))
-                        : processor.process(pending))
+                .thenCompose(processor::process)
                 .whenComplete((done, fault) -> finish(pending, fault));
-    }
-
-    private CompletionStage<Void> afterOffer(PendingRegistration pending, Outcome outcome) {
-        if (RegistrationOffers.mustBeSent(outcome)) {
-            Runnable endExpectation = offers.expectBody(pending);
-            return processor.process(pending).whenComplete((done, fault) -> endExpectation.run());
-        }
-        omittedTopics.forget(pending.request().broker());
-        replies.answer(pending.context(), pending.request().broker(), outcome);
-        return CompletableFuture.completedStage(null);
     }
 
     private void finish(PendingRegistration pending, Throwable fault) {
         RequestContext context = pending.context();
-        BrokerIdentity broker = pending.request().broker();
+        BrokerIdentity broker = pending.broker();
         pending.permit().close();
         context.peer().execute(pending.entry()::leave); // behind the task that records the acknowledgement
         if (fault != null) {
-            omittedTopics.forget(broker);
             LOG.error("event=registration-failed broker={}", broker, fault);
             replies.fail(context, broker, context.failure(new Outcome.Unknown("fault: " + fault)));
         }
     }
 
-    /**
-     * Returns whether the leader must confirm this registration. If the broker is registered, also records a heartbeat
-     * now, because the reply may take long.
-     */
-    private boolean recordHeartbeatAndCheckConfirmation(RequestContext context, BrokerIdentity broker) {
-        if (!isRegistered(context.view(), broker)) {
-            return context.namedEpoch() != null || renewals.allNeedConfirmation();
-        }
-        MemberRecord member = context.view().member(broker.key());
-        if (!context.matchesEpochOf(member)) {
-            return true;
-        }
-        boolean needsConfirmation = renewals.needsConfirmation(context.connection(), member);
-        liveness.recordHeartbeat(member.key(), member.epoch());
-        return needsConfirmation;
+    /** Returns whether the leader must confirm this registration even if it changes nothing. */
+    private boolean needsConfirmation(RequestContext context, RouteView view, BrokerIdentity broker) {
+        MemberRecord member = registered(view, broker);
+        return member == null
+                ? context.namedEpoch() != null || renewals.allNeedConfirmation()
+                : !context.matchesEpochOf(member) || renewals.needsConfirmation(context.connection(), member);
     }
 
-    private boolean needsConfirmationNow(RequestContext context, BrokerIdentity broker) {
-        RouteView view = contexts.currentView();
-        if (!isRegistered(view, broker)) {
-            return true;
-        }
+    /** Returns the broker's record, or null if it is not registered at this address. */
+    private static MemberRecord registered(RouteView view, BrokerIdentity broker) {
         MemberRecord member = view.member(broker.key());
-        return !context.matchesEpochOf(member) || renewals.needsConfirmation(context.connection(), member);
-    }
-
-    private static boolean isRegistered(RouteView view, BrokerIdentity broker) {
-        MemberRecord member = view.member(broker.key());
-        return member != null && member.identity().equals(broker);
+        return member != null && member.identity().equals(broker) ? member : null;
     }
 
     private boolean isUnchanged(

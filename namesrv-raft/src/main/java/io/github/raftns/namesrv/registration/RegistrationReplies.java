@@ -36,11 +36,14 @@ public final class RegistrationReplies {
     private final BrokerActivity liveness;
     private final NodeMetrics metrics;
     private final LeaseRenewals renewals;
+    private final OmittedTopics omittedTopics;
 
-    public RegistrationReplies(BrokerActivity liveness, NodeMetrics metrics, LeaseRenewals renewals) {
+    public RegistrationReplies(
+            BrokerActivity liveness, NodeMetrics metrics, LeaseRenewals renewals, OmittedTopics omittedTopics) {
         this.liveness = liveness;
         this.metrics = metrics;
         this.renewals = renewals;
+        this.omittedTopics = omittedTopics;
     }
 
     /** Acknowledges a repeat that was recognised by its fingerprint, without parsing. Runs on the event loop. */
@@ -56,7 +59,7 @@ public final class RegistrationReplies {
         succeed(context, broker, index);
     }
 
-    /** Replies with the outcome of a comparison, a write or an offer. */
+    /** Replies with the outcome of a comparison or a write. */
     void answer(RequestContext context, BrokerIdentity broker, Outcome outcome) {
         context.refreshView();
         if (outcome instanceof Outcome.Applied applied) {
@@ -86,7 +89,9 @@ public final class RegistrationReplies {
         context.reply(response);
     }
 
-    private static void noteFailure(RequestContext context, BrokerIdentity broker) {
+    /** The topics of a failed registration are unknown: they must be asked for, and must not count as omitted. */
+    private void noteFailure(RequestContext context, BrokerIdentity broker) {
+        omittedTopics.forget(broker);
         BrokerConnection connection = context.connection();
         context.peer().execute(() -> connection.missedTopics().onFailure(broker));
     }
@@ -95,10 +100,11 @@ public final class RegistrationReplies {
     void rejectBody(PendingRegistration pending, BodyException unreadable) {
         if (unreadable.kind() == BodyException.Kind.NO_MEMORY
                 && !pending.permit().isTooLarge()) {
-            fail(pending.context(), pending.request().broker(), OutcomeReply.overloaded());
+            fail(pending.context(), pending.broker(), OutcomeReply.overloaded());
             return;
         }
         metrics.registration(RegistrationResult.REFUSED);
+        noteFailure(pending.context(), pending.broker());
         pending.context().reply(unreadable(unreadable));
     }
 

@@ -13,8 +13,6 @@ import java.time.Duration;
  * @param renewalFreshness a node that is at most this far behind the leader may acknowledge an unchanged registration
  *     itself; any other node asks the leader
  * @param cachedFingerprints how many fingerprints of unchanged registrations are cached, for all brokers together
- * @param offeredBytes from this body size on, a new broker's registration is offered to the leader by hash before it is
- *     parsed and forwarded, since the broker sends it to every node
  * @param sessionIdle how long a session may stay unused before it can be evicted; reported to the client that opens one
  */
 public record HandlerLimits(
@@ -22,7 +20,6 @@ public record HandlerLimits(
         Duration unknownTopicHold,
         Duration renewalFreshness,
         int cachedFingerprints,
-        int offeredBytes,
         Duration sessionIdle) {
     /** How many chunks of one broker's split registration a node remembers, and so recognises when they repeat. */
     public static final int CHUNKS_MAX = 128;
@@ -32,6 +29,5 @@ public record HandlerLimits(
             Duration.ofSeconds(2),
             Duration.ofSeconds(1),
             262_144,
-            64 << 10,
             SessionLimits.DEFAULT.idle());
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class AdmissionControllerTest {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final AdmissionController admission =
-            new AdmissionController(new AdmissionLimits(2, 100, 100, 1, 1, 1, 1), new NodeMetrics(registry));
+            new AdmissionController(new AdmissionLimits(2, 100, 1, 1, 1, 1), new NodeMetrics(registry));
 
     @Test
     void aRequestClassAdmitsItsLimitAndShedsTheNextAtOnce() {
@@ -45,19 +45,6 @@ class AdmissionControllerTest {
     }
 
     @Test
-    void bodiesThatWaitMayTakeOnlyAPartButNoneIsTooLargeForIt() {
-        AdmissionController waiting =
-                new AdmissionController(new AdmissionLimits(9, 100, 20, 1, 1, 1, 1), new NodeMetrics(registry));
-        Permit large = waiting.waitingRegistration(50).orElseThrow();
-        assertThat(waiting.waitingRegistration(1)).isEmpty();
-        assertThat(waiting.registration(50, false)).isPresent();
-
-        large.close();
-
-        assertThat(waiting.waitingRegistration(20)).isPresent();
-    }
-
-    @Test
     void requestClassesTakeNothingFromEachOther() {
         assertThat(admission.control(0)).isPresent();
         assertThat(admission.listing()).isPresent();
@@ -76,7 +63,7 @@ class AdmissionControllerTest {
     @Test
     void whateverWaitsHoldsNoMoreThanItsByteBudget() {
         AdmissionController many =
-                new AdmissionController(new AdmissionLimits(1, 1, 1, 9, 1, 1, 9), new NodeMetrics(registry));
+                new AdmissionController(new AdmissionLimits(1, 1, 9, 1, 1, 9), new NodeMetrics(registry));
         Permit read = many.waitingRead(2 << 20).orElseThrow();
 
         assertThat(many.waitingRead(1)).isEmpty();
@@ -97,7 +84,7 @@ class AdmissionControllerTest {
     @Test
     void recountsGoOneAtATimeAndANativeRequestBesideThem() {
         AdmissionController wide =
-                new AdmissionController(new AdmissionLimits(1, 1, 1, 1, 1, 2, 1), new NodeMetrics(registry));
+                new AdmissionController(new AdmissionLimits(1, 1, 1, 1, 2, 1), new NodeMetrics(registry));
         Permit first = wide.recount().orElseThrow();
         assertThat(wide.recount()).isEmpty();
         Permit other = wide.nativeRequest().orElseThrow();
@@ -147,7 +134,7 @@ class AdmissionControllerTest {
     @Test
     void aRegisteredBrokerHasReservedBytesThatOthersCannotTake() {
         AdmissionController full =
-                new AdmissionController(new AdmissionLimits(8, 800, 800, 1, 1, 1, 1), new NodeMetrics(registry));
+                new AdmissionController(new AdmissionLimits(8, 800, 1, 1, 1, 1), new NodeMetrics(registry));
         GrowingPermit hostile = full.registration(800, false).orElseThrow();
         assertThat(full.registration(1, false)).isEmpty();
         assertThat(sheds("registration")).isEqualTo(1);
@@ -167,7 +154,7 @@ class AdmissionControllerTest {
     @Test
     void aRegisteredBrokerHasAReservedSlotThatOthersCannotTake() {
         AdmissionController full =
-                new AdmissionController(new AdmissionLimits(8, 800, 800, 1, 1, 1, 1), new NodeMetrics(registry));
+                new AdmissionController(new AdmissionLimits(8, 800, 1, 1, 1, 1), new NodeMetrics(registry));
         for (int i = 0; i < 8; i++) {
             assertThat(full.registration(1, i % 2 == 0)).isPresent();
         }
@@ -184,14 +171,16 @@ class AdmissionControllerTest {
 
     @Test
     void theBytesOfRegistrationsFollowTheHeap() {
-        assertThat(AdmissionLimits.forHeap(240L << 20).registrationBytes()).isEqualTo(40L << 20);
+        assertThat(AdmissionLimits.forHeap(200L << 20).registrationBytes()).isEqualTo(40L << 20);
         assertThat(AdmissionLimits.forHeap(1L << 20).registrationBytes()).isEqualTo(8L << 20);
-        assertThat(AdmissionLimits.forHeap(64L << 30)).isEqualTo(AdmissionLimits.DEFAULT);
+        assertThat(AdmissionLimits.forHeap(4L << 30).registrationBytes())
+                .as("300 bodies of 10,000 topics")
+                .isGreaterThan(300 * 2_000_000L);
     }
 
     @Test
     void aLimitOfNothingIsRefused() {
-        assertThatIllegalArgumentException().isThrownBy(() -> new AdmissionLimits(0, 1, 1, 1, 1, 1, 1));
+        assertThatIllegalArgumentException().isThrownBy(() -> new AdmissionLimits(0, 1, 1, 1, 1, 1));
     }
 
     private double sheds(String lane) {

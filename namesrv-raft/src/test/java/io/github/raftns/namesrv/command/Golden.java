@@ -195,12 +195,11 @@ final class Golden {
         requests.put(
                 "intent-2-register-arrival",
                 new ControllerRequest.Register(
-                        plainRegistration().registration(), null, null, new Arrival(true, false, new LogIndex(300))));
+                        plainRegistration().registration(), null, new Arrival(true, false, new LogIndex(300))));
         requests.put(
                 "intent-2-register-sent-after",
                 new ControllerRequest.Register(
                         plainRegistration().registration(),
-                        null,
                         null,
                         Arrival.USUAL.with(new SentAfter(new LogIndex(300), new LogIndex(7)))));
         requests.put(
@@ -208,12 +207,6 @@ final class Golden {
                 new ControllerRequest.Direct(new UnregisterBroker(BROKER, Epoch.NONE, true, 1_700_000_000_000L)));
         requests.put(
                 "intent-2-confirm-new-connection", new ControllerRequest.Confirm(BROKER.key(), new Epoch(7), true));
-        requests.put(
-                "intent-1-worded",
-                new ControllerRequest.Register(
-                        fullRegistration().registration(), null, new RegistrationHash(-1, 300), Arrival.USUAL));
-        requests.put(
-                "intent-1-offer", new ControllerRequest.Offer(BROKER.key(), new RegistrationHash(Long.MIN_VALUE, 7)));
         requests.put(
                 "intent-1-confirm",
                 new ControllerRequest.Confirm(

@@ -243,14 +243,7 @@ public final class Vocabulary {
         Arbitrary<ControllerRequest> confirm = Combinators.combine(names(), numbers(), counts())
                 .as((name, id, epoch) -> new ControllerRequest.Confirm(
                         new BrokerKey(new BrokerName(name), new BrokerId(id)), new Epoch(epoch)));
-        Arbitrary<RegistrationHash> hashes =
-                Combinators.combine(Arbitraries.longs(), Arbitraries.longs()).as(RegistrationHash::new);
-        Arbitrary<ControllerRequest> hashed = Combinators.combine(registrations(), hashes)
-                .as((registration, hash) -> new ControllerRequest.Register(registration, null, hash, Arrival.USUAL));
-        Arbitrary<ControllerRequest> offer = Combinators.combine(names(), numbers(), hashes)
-                .as((name, id, hash) ->
-                        new ControllerRequest.Offer(new BrokerKey(new BrokerName(name), new BrokerId(id)), hash));
-        return Arbitraries.oneOf(register, difference, hashed, offer, update, direct, confirm);
+        return Arbitraries.oneOf(register, difference, update, direct, confirm);
     }
 
     static Arbitrary<Outcome> outcomes() {

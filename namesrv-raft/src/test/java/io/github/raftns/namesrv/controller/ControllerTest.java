@@ -16,7 +16,6 @@ import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.command.UnregisterBroker;
-import io.github.raftns.namesrv.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
@@ -672,7 +671,7 @@ class ControllerTest {
         log.hold();
         begin(broker("b").with("t1"));
         CompletableFuture<Outcome> late = submit(broker("b", 1));
-        time.advance(SubmitLimits.DEFAULT.registrationTimeout().plusMillis(1));
+        time.advance(Duration.ofSeconds(25));
 
         log.release();
 

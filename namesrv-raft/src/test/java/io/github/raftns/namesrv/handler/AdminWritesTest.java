@@ -242,7 +242,7 @@ class AdminWritesTest {
 
     @Test
     void aFullAdmissionLimitIsBusyAtOnceAndReadsGoOn() {
-        TestNode small = new TestNode(new AdmissionLimits(8, 1 << 20, 1 << 20, 1, 1, 1, 1));
+        TestNode small = new TestNode(new AdmissionLimits(8, 1 << 20, 1, 1, 1, 1));
         small.log.hold();
         RecordedCall first = small.ask(new PutKvRequest(ITEM, new KvValue("v")));
 

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class ConfigHandlerTest {
-    private final TestNode node = new TestNode(new AdmissionLimits(8, 16 << 20, 16 << 20, 1, 1, 1, 1));
+    private final TestNode node = new TestNode(new AdmissionLimits(8, 16 << 20, 1, 1, 1, 1));
 
     @Test
     void theConfigurationIsShownWithTheSwitchesAsTheyAre() {

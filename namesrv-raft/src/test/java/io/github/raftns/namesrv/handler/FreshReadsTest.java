@@ -119,7 +119,7 @@ class FreshReadsTest {
 
     @Test
     void whoWaitsTakesAPermitAndGivesItBackHoweverItEnds() {
-        TestNode small = new TestNode(new AdmissionLimits(1, 1, 1, 1, 1, 1, 1));
+        TestNode small = new TestNode(new AdmissionLimits(1, 1, 1, 1, 1, 1));
         Marks linearizable = asking(ReadFreshness.linearizable(PATIENCE));
         small.barrier.hold();
         RecordedCall first = small.ask(LOOKUP, linearizable);

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ListingHandlerTest {
-    private final TestNode node = new TestNode(new AdmissionLimits(8, 16 << 20, 16 << 20, 1, 1, 1, 1));
+    private final TestNode node = new TestNode(new AdmissionLimits(8, 16 << 20, 1, 1, 1, 1));
 
     @Test
     void aSmallListIsAnsweredOnTheEventLoop() {

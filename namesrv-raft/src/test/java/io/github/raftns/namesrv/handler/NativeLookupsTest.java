@@ -218,7 +218,7 @@ class NativeLookupsTest {
 
     @Test
     void aLargeRequestThatWaitedTooLongOrFindsNoPermitIsSentElsewhere() {
-        TestNode small = new TestNode(new AdmissionLimits(1, 1, 1, 1, 1, 1, 1));
+        TestNode small = new TestNode(new AdmissionLimits(1, 1, 1, 1, 1, 1));
         small.workers.hold();
         RecordedCall old = small.askMarked(request(manyWith("t1")));
         assertThat(small.askMarked(request(manyWith("t1"))).answer()).satisfies(NativeLookupsTest::isBusy);

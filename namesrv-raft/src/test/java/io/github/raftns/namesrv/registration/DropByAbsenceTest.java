@@ -232,7 +232,7 @@ class DropByAbsenceTest {
 
     @Test
     void aNodeWithoutMemoryForTheProofAnswersTheRenewalAndProvesLater() {
-        TestNode small = new TestNode(new AdmissionLimits(1, 1 << 20, 1 << 20, 1, 1, 1, 1));
+        TestNode small = new TestNode(new AdmissionLimits(1, 1 << 20, 1, 1, 1, 1));
         List.of(OLD, NEW, NEW).forEach(small::register);
         small.log.append(DROP_ON);
         small.workers.hold();

@@ -8,7 +8,6 @@ import io.github.raftns.namesrv.command.ExpireBroker;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.command.UnregisterBroker;
-import io.github.raftns.namesrv.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RecordedCall;
@@ -119,7 +118,7 @@ class OvertakenRegistrationsTest {
         node.leadership.publish(Nodes.follows(Nodes.N2, 1));
         RecordedCall register = node.register(BROKER);
         ControllerRequest delayed = node.forwarder.forwarded().get(0).intent();
-        node.time.advance(SubmitLimits.DEFAULT.registrationTimeout());
+        node.time.advance(PendingRegistration.LONG_TIMEOUT);
         assertThat(register.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         node.log.nextTerm();
         node.leadership.publish(Nodes.leads(Nodes.N1, 2));

@@ -61,13 +61,13 @@ class RegisterBrokerHandlerTest {
         }
 
         assertThat(node.log.entries()).hasSize(1);
-        assertThat(results("renewal_parsed")).isEqualTo(1); // the first repeat teaches
-        assertThat(results("renewal_recognised")).isEqualTo(9);
+        assertThat(results("renewal_parsed")).isZero();
+        assertThat(results("renewal_recognised")).isEqualTo(10);
     }
 
     @Test
     void aRecognisedRenewalIsAHeartbeatAndNeedsNoWorkerAndNoPermit() {
-        TestNode small = new TestNode(new AdmissionLimits(1, 1 << 20, 1 << 20, 1, 1, 1, 1));
+        TestNode small = new TestNode(new AdmissionLimits(1, 1 << 20, 1, 1, 1, 1));
         small.register(broker("b"));
         small.register(broker("b"));
         small.workers.hold();
@@ -93,8 +93,8 @@ class RegisterBrokerHandlerTest {
         }
 
         assertThat(node.log.entries()).hasSize(1);
-        assertThat(results("renewal_parsed")).isEqualTo(5);
-        assertThat(results("renewal_recognised")).isEqualTo(20);
+        assertThat(results("renewal_parsed")).isEqualTo(4);
+        assertThat(results("renewal_recognised")).isEqualTo(21);
     }
 
     @Test
@@ -104,8 +104,8 @@ class RegisterBrokerHandlerTest {
         node.register(broker("b", 1)); // another member of the name
         node.register(broker("b").with("t1"));
 
-        assertThat(results("renewal_recognised")).isZero();
-        assertThat(results("renewal_parsed")).isEqualTo(2);
+        assertThat(results("renewal_recognised")).isEqualTo(1);
+        assertThat(results("renewal_parsed")).isEqualTo(1);
     }
 
     @Test
@@ -170,7 +170,8 @@ class RegisterBrokerHandlerTest {
         for (int round = 0; round < 3; round++) {
             node.register(broker("b").with("t1"));
         }
-        assertThat(results("renewal_recognised")).isEqualTo(1);
+        assertThat(results("renewal_recognised")).isEqualTo(2);
+
         fence("b");
 
         assertThat(node.register(broker("b").with("t1")).answer()).isEqualTo(SUCCESS);
@@ -263,8 +264,8 @@ class RegisterBrokerHandlerTest {
 
         assertThat(node.log.entries()).hasSize(2);
         assertThat(node.count("raftns.broker.conflicts", "result", "refused")).isEqualTo(1);
-        assertThat(results("renewal_parsed")).isEqualTo(1);
-        assertThat(results("renewal_recognised")).as("of the holder").isEqualTo(2);
+        assertThat(results("renewal_parsed")).isZero();
+        assertThat(results("renewal_recognised")).as("of the holder").isEqualTo(3);
     }
 
     @Test
@@ -280,7 +281,7 @@ class RegisterBrokerHandlerTest {
         assertThat(node.log.append(new RegisterBroker(shares.registration(), null, true, 0)))
                 .as("the machine says so too")
                 .isInstanceOf(Outcome.Applied.class);
-        assertThat(results("renewal_recognised")).isEqualTo(1);
+        assertThat(results("renewal_recognised")).isEqualTo(2);
     }
 
     private static ChangeSettings strictNames(boolean on) {
@@ -293,7 +294,7 @@ class RegisterBrokerHandlerTest {
         node.workers.full(true);
         assertThat(node.register(broker("b")).answer()).isEqualTo(OutcomeReply.overloaded());
 
-        TestNode small = new TestNode(new AdmissionLimits(1, 1 << 20, 1 << 20, 1, 1, 1, 1));
+        TestNode small = new TestNode(new AdmissionLimits(1, 1 << 20, 1, 1, 1, 1));
         small.workers.hold();
         small.register(broker("b"));
         assertThat(small.register(broker("c")).answer()).isEqualTo(OutcomeReply.overloaded());
@@ -304,7 +305,7 @@ class RegisterBrokerHandlerTest {
 
     @Test
     void aTableThatHasNoMemoryNowIsBusyAndOneThatNeverWillIsTooLarge() {
-        TestNode small = new TestNode(new AdmissionLimits(4, 3_500, 3_500, 1, 1, 1, 1));
+        TestNode small = new TestNode(new AdmissionLimits(4, 3_500, 1, 1, 1, 1));
         small.workers.hold();
         RecordedCall first = small.register(broker("b").with("t1", "t2", "t3"));
         RecordedCall second = small.register(broker("c").with("t1", "t2", "t3", "t4", "t5"));
@@ -325,7 +326,7 @@ class RegisterBrokerHandlerTest {
 
     @Test
     void everyEndGivesThePermitBack() {
-        TestNode small = new TestNode(new AdmissionLimits(1, 1 << 20, 1 << 20, 1, 1, 1, 1));
+        TestNode small = new TestNode(new AdmissionLimits(1, 1 << 20, 1, 1, 1, 1));
         small.register(broker("b"));
         small.register(broker("b"));
         small.ask(TestNode.request(broker("b"), "nonsense", 0));

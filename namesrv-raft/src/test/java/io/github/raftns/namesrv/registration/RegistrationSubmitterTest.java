@@ -4,12 +4,12 @@ import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static io.github.raftns.namesrv.testing.Brokers.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.Base;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegisterBroker;
-import io.github.raftns.namesrv.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RecordedCall;
@@ -19,10 +19,13 @@ import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.FilterServers;
 import io.github.raftns.rpc.model.LogIndex;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what a follower sends to the leader when a topic table has changed slightly. */
 class RegistrationSubmitterTest {
@@ -66,35 +69,56 @@ class RegistrationSubmitterTest {
     }
 
     @Test
-    void whatDiffersStillIsSaidAgainAndInTheEndTheWholeTable() {
+    void whatStillDiffersAfterTheBaseHasMovedIsSentAsTheWholeTable() {
         RecordedCall call = node.register(changed);
-        for (int move = 0; move < 3; move++) {
-            append(broker("b", 1).versioned(10 + move));
-            answer(move, MOVED);
-        }
+        append(broker("b", 1));
+        answer(0, MOVED);
 
         assertThat(forwardedRequests())
-                .containsExactly(
-                        differing(1),
-                        differing(2),
-                        differing(3),
-                        new ControllerRequest.Register(changed.registration()));
+                .containsExactly(differing(1), new ControllerRequest.Register(changed.registration()));
         assertThat(call.isAnswered()).isFalse();
     }
 
     @Test
-    void aLargeDifferenceAndANewBrokerGoWholeAtOnce() {
-        Brokers large = large();
+    void aNewBrokerGoesWholeAtOnce() {
         Brokers fresh = broker("new").filters(FilterServers.of(List.of())).with("t1");
-        node.register(large);
+
         node.register(fresh);
 
         assertThat(forwardedRequests())
-                .map(request -> (ControllerRequest.Register) request)
-                .map(sent -> new ControllerRequest.Register(sent.registration(), sent.base())) // ignores the hash
-                .containsExactly(
-                        new ControllerRequest.Register(large.registration()),
-                        new ControllerRequest.Register(fresh.registration()));
+                .containsExactly(new ControllerRequest.Register(
+                        fresh.registration(), null, new Arrival(true, false, LogIndex.NONE)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"412, 5", "413, 23"})
+    void theWaitForAWorkerAndForTheLeaderLastsAsLongAsTheBrokerWaits(int version, int seconds) {
+        node.workers.hold();
+        RecordedCall call = node.ask(TestNode.request(changed, 0), node.peer, null, version);
+        node.time.advance(Duration.ofSeconds(2));
+        node.workers.release();
+
+        node.time.advance(Duration.ofSeconds(seconds - 2).minusMillis(1));
+        assertThat(call.isAnswered()).isFalse();
+        node.time.advance(Duration.ofMillis(1));
+        assertThat(call.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+    }
+
+    @Test
+    void aBusyLeaderIsNotSentTheTableAgainEveryTwoSeconds() {
+        node.register(changed);
+
+        assertThat(node.forwarder.forwarded().get(0).timeout()).isGreaterThan(Duration.ofSeconds(5));
+    }
+
+    @Test
+    void aTableThatWasReadTooLateIsStillSent() {
+        node.workers.hold();
+        node.register(changed);
+        node.time.advance(PendingRegistration.LONG_TIMEOUT);
+        node.workers.release();
+
+        assertThat(forwardedRequests()).containsExactly(differing(1));
     }
 
     @Test
@@ -141,7 +165,7 @@ class RegistrationSubmitterTest {
         node.register(changed);
         RecordedCall second = node.register(changedAgain);
 
-        node.time.advance(SubmitLimits.DEFAULT.registrationTimeout());
+        node.time.advance(PendingRegistration.LONG_TIMEOUT);
 
         assertThat(second.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         assertThat(forwardedRequests()).containsExactly(differing(1));

@@ -84,7 +84,7 @@ class SuspectRenewalsTest {
         assertThat(call.isAnswered()).isFalse();
         assertThat(forwardedRequests())
                 .containsExactly(new ControllerRequest.Register(
-                        BROKER.with().registration(), new Base(new Epoch(1), new LogIndex(1)), null, FIRST));
+                        BROKER.with().registration(), new Base(new Epoch(1), new LogIndex(1)), FIRST));
     }
 
     @Test
@@ -286,7 +286,7 @@ class SuspectRenewalsTest {
 
         assertThat(unregister.answer().code()).isZero();
         assertThat(forwardedRequests().subList(1, forwardedRequests().size()))
-                .containsExactly(new ControllerRequest.Register(BROKER.registration(), null, null, FIRST));
+                .containsExactly(new ControllerRequest.Register(BROKER.registration(), null, FIRST));
         assertThat(comesBack.isAnswered()).isFalse();
         assertThat(version.isAnswered()).isFalse();
     }

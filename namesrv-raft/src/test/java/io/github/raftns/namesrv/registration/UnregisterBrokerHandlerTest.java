@@ -239,7 +239,7 @@ class UnregisterBrokerHandlerTest {
 
     @Test
     void aFullAdmissionLimitIsBusyAtOnceAndFreeAgainLater() {
-        TestNode small = new TestNode(new AdmissionLimits(8, 1 << 20, 1 << 20, 1, 1, 1, 1));
+        TestNode small = new TestNode(new AdmissionLimits(8, 1 << 20, 1, 1, 1, 1));
         small.register(broker("a"));
         small.register(broker("b"));
         small.log.hold();

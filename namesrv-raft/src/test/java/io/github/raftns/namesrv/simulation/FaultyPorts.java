@@ -11,7 +11,6 @@ import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.RegisterBroker;
-import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.command.SentAfter;
 import io.github.raftns.namesrv.command.UnregisterBroker;
 import io.github.raftns.namesrv.leadership.ControllerApi;
@@ -277,11 +276,6 @@ final class FaultyPorts {
             @Override
             public CompletionStage<Outcome> handle(ControllerRequest request) {
                 return change.handle(real, proposer, views.view(), request);
-            }
-
-            @Override
-            public Runnable expect(BrokerKey broker, RegistrationHash hash) {
-                return real.expect(broker, hash);
             }
 
             @Override

@@ -226,7 +226,6 @@ enum PlantedBug {
                     real.unknownTopicHold(),
                     Duration.ofDays(1),
                     real.cachedFingerprints(),
-                    real.offeredBytes(),
                     real.sessionIdle());
         }
     }),

@@ -11,7 +11,6 @@ import io.github.raftns.namesrv.command.ClusterSettings;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
-import io.github.raftns.namesrv.command.RegistrationHash;
 import io.github.raftns.namesrv.controller.Controller;
 import io.github.raftns.namesrv.controller.ControllerLimits;
 import io.github.raftns.namesrv.forwarding.SubmitLimits;
@@ -53,7 +52,6 @@ import io.github.raftns.namesrv.watch.WatchManager;
 import io.github.raftns.rpc.codec.BodyLimits;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
 import io.github.raftns.rpc.model.BrokerAddress;
-import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.server.Call;
@@ -172,18 +170,6 @@ final class SimulatedNode {
         afterApply = after;
     }
 
-    /** Tables are small here: one node offers them as if they were large. */
-    private HandlerLimits doorLimits() {
-        HandlerLimits real = HandlerLimits.DEFAULT;
-        return new HandlerLimits(
-                real.maxStaleness(),
-                real.unknownTopicHold(),
-                real.renewalFreshness(),
-                real.cachedFingerprints(),
-                number == 3 ? 0 : real.offeredBytes(),
-                real.sessionIdle());
-    }
-
     int number() {
         return number;
     }
@@ -216,11 +202,6 @@ final class SimulatedNode {
             public CompletionStage<Outcome> handle(ControllerRequest request) {
                 listener.handedOver(SimulatedNode.this, request);
                 return own.handle(request);
-            }
-
-            @Override
-            public Runnable expect(BrokerKey broker, RegistrationHash hash) {
-                return own.expect(broker, hash);
             }
 
             @Override
@@ -356,7 +337,7 @@ final class SimulatedNode {
                         time,
                         here,
                         metrics),
-                overrides.door(doorLimits()));
+                overrides.door(HandlerLimits.DEFAULT));
         liveness.start();
         time.every(PauseDetector.BEAT, pauses::beat);
         time.every(IsolationMonitor.INTERVAL, isolation::check);

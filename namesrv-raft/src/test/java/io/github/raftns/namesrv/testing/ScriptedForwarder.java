@@ -26,7 +26,6 @@ public final class ScriptedForwarder implements Forwarder {
                     ? new ControllerRequest.Register(
                             register.registration(),
                             register.base(),
-                            register.hash(),
                             register.arrival().with(null))
                     : intent;
         }

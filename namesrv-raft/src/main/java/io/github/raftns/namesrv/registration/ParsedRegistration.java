@@ -1,0 +1,64 @@
+package io.github.raftns.namesrv.registration;
+
+import io.github.raftns.namesrv.command.Arrival;
+import io.github.raftns.namesrv.controller.RegistrationDifference;
+import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.rpc.codec.BodyException;
+import io.github.raftns.rpc.codec.RegistrationBody;
+import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
+import io.github.raftns.rpc.codec.SkippedTopic;
+import io.github.raftns.rpc.message.RegisterBrokerRequest;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.TopicTable;
+import java.util.List;
+
+/**
+ * Holds a registration whose body has been parsed, and compares it with route views.
+ *
+ * @param skipped the topics in the body that cannot be stored
+ */
+record ParsedRegistration(PendingRegistration pending, Registration registration, List<SkippedTopic> skipped) {
+    /** Parses the body, within the memory that the permit grants. */
+    static ParsedRegistration parse(PendingRegistration pending, RegistrationBodyDecoder decoder) throws BodyException {
+        RegisterBrokerRequest request = pending.request();
+        RegistrationBody body = decoder.decode(
+                pending.takeBody(),
+                request.compressed(),
+                pending.context().header().version(),
+                request.bodyCrc32(),
+                pending.permit()::grow);
+        TopicTable table = ChunkMappings.attach(
+                pending.context().refreshView(), request.broker().name(), body);
+        Registration registration = new Registration(
+                request.broker(),
+                request.haServerAddress(),
+                request.heartbeatTimeoutMillis(),
+                request.actingMaster(),
+                request.zone(),
+                table);
+        return new ParsedRegistration(pending, registration, body.skipped());
+    }
+
+    /** Returns what the registration would change in this view. */
+    RegistrationDifference differenceFrom(RouteView view) {
+        return RegistrationDifference.between(view, registration, endedDeletions(view));
+    }
+
+    /** Returns the arrival of the registration, for a request that this node sends to the leader now. */
+    Arrival arrival(RouteView view) {
+        Arrival arrival = pending.arrival();
+        return OvertakenRegistrations.sentAt(
+                view,
+                new Arrival(
+                        arrival.newConnection(), arrival.nativeBroker(), endedDeletions(view), arrival.sentAfter()));
+    }
+
+    private LogIndex endedDeletions(RouteView view) {
+        Arrival arrival = pending.arrival();
+        return arrival.endedDeletions().equals(LogIndex.NONE)
+                        || DeletionHolds.settlesDeletions(view, registration, arrival.nativeBroker())
+                ? arrival.endedDeletions()
+                : LogIndex.NONE;
+    }
+}
