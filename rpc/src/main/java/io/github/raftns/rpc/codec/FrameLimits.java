@@ -8,7 +8,7 @@ package io.github.raftns.rpc.codec;
  *     sensible header is a dozen names of at most 512 characters
  * @param extFieldsMax most ext-fields in one header
  * @param unfinishedBytesMax bytes of frames still arriving that all channels of one server or client may hold together;
- *     a channel that would go over it is closed
+ *     a channel that would go over it is not read until there is memory
  */
 public record FrameLimits(int frameBytesMax, int headerBytesMax, int extFieldsMax, long unfinishedBytesMax) {
     /** The length field counts the type byte and the 24-bit header length, so no frame is shorter. */

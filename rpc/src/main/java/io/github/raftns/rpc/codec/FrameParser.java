@@ -83,8 +83,7 @@ public final class FrameParser {
         return new Frame(header, bodyBytes == 0 ? Unpooled.EMPTY_BUFFER : in.readRetainedSlice(bodyBytes));
     }
 
-    /** @param typeAndLength the four bytes after the length field */
-    public static int headerBytes(int typeAndLength) {
+    private static int headerBytes(int typeAndLength) {
         return typeAndLength & 0xFF_FFFF;
     }
 }

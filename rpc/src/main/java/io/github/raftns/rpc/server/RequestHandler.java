@@ -8,17 +8,6 @@ public interface RequestHandler {
      */
     void handle(Call call);
 
-    /**
-     * Like {@link #handle}, for a large request of whose body only the beginning has come.
-     *
-     * @param missingBytes that follow those of the request's body
-     * @return true when the call is taken, and the rest of its body is thrown away; false when nothing was done with it, and
-     *     the request is to be handled when it is there whole
-     */
-    default boolean handleBeginning(Call call, int missingBytes) {
-        return false;
-    }
-
     /** Called on the channel's event loop after a connection was accepted. */
     default void opened(Peer peer) {}
 

@@ -7,7 +7,6 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.Printable;
-import io.github.raftns.rpc.transport.FrameBeginning;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -308,31 +307,17 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
             outbound.answered(frame.header().opaque());
             return;
         }
-        serve(frame, 0);
-    }
-
-    private void begins(FrameBeginning beginning) {
-        Frame frame = beginning.frame();
-        if (phase == Phase.SERVING && !frame.header().isResponse() && serve(frame, beginning.missingBytes())) {
-            beginning.skipRest();
-        }
-    }
-
-    /** Returns whether the handler took the request. It always takes a complete one. */
-    private boolean serve(Frame frame, int missingBytes) {
         outbox.readingBegins();
         outbound.onPeerRequest();
         ServerCall call = new ServerCall(this, frame);
-        int answers = call.header().oneway() ? 0 : 1;
-        inFlight += answers;
-        boolean taken = dispatch(call, missingBytes);
+        if (!call.header().oneway()) {
+            inFlight++;
+        }
+        dispatch(call);
         call.releaseFrame();
-        if (!taken) {
-            inFlight -= answers;
-        } else if (inFlight >= limits.inFlightMax()) {
+        if (inFlight >= limits.inFlightMax()) {
             regulateReading();
         }
-        return taken;
     }
 
     @Override
@@ -343,11 +328,8 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     @SuppressWarnings(
             "IllegalCatch") // the edge of the event loop: a fault in one request is answered, not the channel's end
-    private boolean dispatch(ServerCall call, int missingBytes) {
+    private void dispatch(ServerCall call) {
         try {
-            if (missingBytes > 0) {
-                return handler.handleBeginning(call, missingBytes);
-            }
             handler.handle(call);
         } catch (RuntimeException fault) {
             LOG.error("the handler failed on {} from {}", call.header(), remoteAddress, fault);
@@ -355,7 +337,6 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
                 answer(call.header(), FrameworkReplies.failed(fault));
             }
         }
-        return true;
     }
 
     @SuppressWarnings("IllegalCatch") // the edge of the event loop: the handler's bookkeeping must not stop ours
@@ -403,9 +384,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof FrameBeginning beginning) {
-            begins(beginning);
-        } else if (event instanceof IdleStateEvent) {
+        if (event instanceof IdleStateEvent) {
             if (shouldLog(ClosingLog.Kind.IDLE)) {
                 LOG.info(
                         "closing connection from {}: {} for {}", remoteAddress, ClosingLog.Kind.IDLE, limits.idleMax());

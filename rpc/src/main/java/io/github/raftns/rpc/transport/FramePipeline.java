@@ -2,6 +2,7 @@ package io.github.raftns.rpc.transport;
 
 import io.github.raftns.rpc.codec.FrameLimits;
 import io.github.raftns.rpc.codec.FrameParser;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPipeline;
@@ -16,12 +17,21 @@ import java.util.concurrent.TimeUnit;
  * <p>The handler that an end puts behind it gets {@link io.github.raftns.rpc.codec.Frame}s to release, one
  * {@link io.github.raftns.rpc.codec.FrameException} at most, and an {@code IdleStateEvent} when nothing was read or
  * written for the idle time; on both of the latter it must close. While it has turned auto-read off it gets no frame,
- * not even one that was already received. It may ignore each {@link FrameBeginning}.
+ * not even one that was already received.
  */
 public final class FramePipeline {
+    /**
+     * An event loop turns to its other channels after this many reads of at most 64 KiB. The second read usually finds
+     * the socket empty, which saves epoll a further turn.
+     */
+    private static final int READS_PER_TURN = 2;
+
     private FramePipeline() {}
 
     public static void install(ChannelPipeline pipeline, FrameLimits limits, ReceiveBudget budget, Duration idleMax) {
+        pipeline.channel()
+                .config()
+                .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(READS_PER_TURN));
         pipeline.addLast(new IdleWatch(idleMax));
         pipeline.addLast(new FrameSplitter(new FrameParser(limits), budget));
     }

@@ -1,49 +1,84 @@
 package io.github.raftns.rpc.transport;
 
 import io.github.raftns.rpc.codec.FrameLimits;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 
 /**
- * Limits how much memory the unfinished frames of all channels of one server or client hold together, and decides
- * {@linkplain #turns() when} large ones are read. Counts the buffers of what has arrived and not what a length field
- * promises, so that a promise alone takes nothing from anybody. Any event loop.
+ * Limits the memory that the unfinished frames of all channels of one server or client hold together. A frame reserves
+ * its whole length at once, so frames that have memory can always finish. The others wait in arrival order.
+ * Thread-safe.
  */
 public final class ReceiveBudget {
     private final long bytesMax;
-    private final AtomicLong bytesHeld = new AtomicLong();
-    private final LargeFrameTurns turns = new LargeFrameTurns();
+    private final Set<Reservation> waiting = new LinkedHashSet<>(); // guarded by this
+    private long bytesHeld; // guarded by this
 
     public ReceiveBudget(FrameLimits limits) {
         bytesMax = limits.unfinishedBytesMax();
     }
 
-    LargeFrameTurns turns() {
-        return turns;
-    }
+    /** The memory of one frame, granted or still waited for. */
+    static final class Reservation {
+        private final int bytes;
+        private final Runnable onGrant;
+        private volatile boolean granted;
 
-    long bytesMax() {
-        return bytesMax;
-    }
-
-    long bytesHeld() {
-        return bytesHeld.get();
-    }
-
-    /** Whether more than half is free. */
-    boolean isPlenty() {
-        return bytesHeld.get() < bytesMax / 2;
-    }
-
-    /** Whether the bytes were there to take. */
-    boolean take(long bytes) {
-        if (bytesHeld.addAndGet(bytes) <= bytesMax) {
-            return true;
+        private Reservation(int bytes, Runnable onGrant) {
+            this.bytes = bytes;
+            this.onGrant = onGrant;
         }
-        bytesHeld.addAndGet(-bytes);
-        return false;
+
+        boolean isGranted() {
+            return granted;
+        }
     }
 
-    void give(long bytes) {
-        bytesHeld.addAndGet(-bytes);
+    /**
+     * Returns a reservation that the caller must {@link #release} once.
+     *
+     * @param onGrant runs on any thread when the memory is granted, unless that happens at once
+     */
+    synchronized Reservation reserve(int bytes, Runnable onGrant) {
+        Reservation reservation = new Reservation(bytes, onGrant);
+        if (!waiting.isEmpty() || !tryGrant(reservation)) {
+            waiting.add(reservation);
+        }
+        return reservation;
+    }
+
+    /** Gives the memory back, or stops waiting for it. */
+    void release(Reservation reservation) {
+        List<Runnable> notifications = new ArrayList<>(0);
+        synchronized (this) {
+            if (!waiting.remove(reservation)) {
+                bytesHeld -= reservation.bytes;
+            }
+            for (Iterator<Reservation> queue = waiting.iterator(); queue.hasNext(); ) {
+                Reservation next = queue.next();
+                if (!tryGrant(next)) {
+                    break;
+                }
+                queue.remove();
+                notifications.add(next.onGrant);
+            }
+        }
+        notifications.forEach(Runnable::run);
+    }
+
+    private boolean tryGrant(Reservation reservation) {
+        if (bytesHeld + reservation.bytes > bytesMax) {
+            return false;
+        }
+        bytesHeld += reservation.bytes;
+        reservation.granted = true;
+        return true;
+    }
+
+    synchronized long bytesHeld() {
+        return bytesHeld;
     }
 }

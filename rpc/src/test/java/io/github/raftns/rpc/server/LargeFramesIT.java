@@ -2,6 +2,7 @@ package io.github.raftns.rpc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.rpc.codec.FrameLimits;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.testing.RawFrame;
@@ -19,6 +20,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,7 +75,6 @@ class LargeFramesIT {
         }
     }
 
-    /** They take turns on each event loop. */
     @ParameterizedTest
     @EnumSource(TlsMode.class)
     void ofManyPeersAtOnceWaitForNoneThatStopsInTheMiddle(TlsMode mode) throws Exception {
@@ -99,20 +103,56 @@ class LargeFramesIT {
         }
     }
 
-    private static RpcServer server(TlsMode mode) throws Exception {
-        return server(mode, call -> call.reply(Response.ok(EncodedBody.utf8(sum(text(call))))), loops);
+    @ParameterizedTest
+    @EnumSource(names = {"DISABLED", "ENFORCING"})
+    void thatExceedTheBudgetTogetherWaitAndAreAllAnswered(TlsMode mode) throws Exception {
+        String body = "b".repeat(1_000_000);
+        byte[] frame = RawFrame.request(217, 1, 0, "{}", body).bytes();
+        int first = 20_000;
+        ServerLimits oneAtATime = ServerLimits.defaults().withFrame(new FrameLimits(1 << 20, 1 << 10, 16, 1 << 20));
+        List<RawPeer> peers = new ArrayList<>();
+        ExecutorService senders = Executors.newCachedThreadPool();
+        try (RpcServer server = server(mode, oneAtATime);
+                RawPeer lookups = peer(server, mode)) {
+            for (int i = 0; i < 8; i++) {
+                peers.add(peer(server, mode));
+                peers.get(i).send(Arrays.copyOf(frame, first));
+            }
+            lookups.send(RawFrame.request(217, 1, 0, "{}", "small").bytes());
+            assertThat(lookups.read().bodyText()).isEqualTo(sum("small"));
+
+            List<Callable<String>> rests = new ArrayList<>();
+            for (RawPeer peer : peers) {
+                rests.add(() -> {
+                    peer.send(Arrays.copyOfRange(frame, first, frame.length));
+                    return peer.read().bodyText();
+                });
+            }
+            for (Future<String> reply : senders.invokeAll(rests)) {
+                assertThat(reply.get()).isEqualTo(sum(body));
+            }
+        } finally {
+            senders.shutdown();
+            for (RawPeer peer : peers) {
+                peer.close();
+            }
+        }
     }
 
-    static RpcServer server(TlsMode mode, RequestHandler handler, EventLoops threads) throws Exception {
+    private static RpcServer server(TlsMode mode) throws Exception {
+        return server(mode, ServerLimits.defaults());
+    }
+
+    private static RpcServer server(TlsMode mode, ServerLimits limits) throws Exception {
         return RpcServer.bind(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                handler,
-                ServerLimits.defaults(),
-                threads,
+                call -> call.reply(Response.ok(EncodedBody.utf8(sum(text(call))))),
+                limits,
+                loops,
                 mode == TlsMode.DISABLED ? ServerTls.disabled() : ServerTls.load(TlsSettings.selfSigned(mode)));
     }
 
-    static RawPeer peer(RpcServer server, TlsMode mode) throws Exception {
+    private static RawPeer peer(RpcServer server, TlsMode mode) throws Exception {
         return mode == TlsMode.DISABLED ? RawPeer.connect(server.port()) : new RawPeer(TlsPeer.connect(server.port()));
     }
 

@@ -12,18 +12,19 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class FrameSplitterTest {
     private static final FrameLimits LIMITS = new FrameLimits(1 << 20, 1 << 10, 16, 1 << 20);
+    private static final int BEGUN_BYTES = 10_000;
 
     private final ReceiveBudget budget = new ReceiveBudget(LIMITS);
 
@@ -72,24 +73,72 @@ class FrameSplitterTest {
     }
 
     @Test
-    void unfinishedFramesOfAllChannelsShareOneBudgetAndGiveItBack() {
-        EmbeddedChannel one = channel();
-        EmbeddedChannel two = channel();
+    void aLargeFrameWaitsUntilOthersGiveTheirMemoryBack() {
         byte[] big = frame(1, 700_000);
-        one.writeInbound(Unpooled.copiedBuffer(big, 0, 600_000));
-        assertThat(budget.bytesHeld()).isEqualTo(600_000);
-        assertThatThrownBy(() -> two.writeInbound(Unpooled.copiedBuffer(big, 0, 600_000)))
-                .isInstanceOf(FrameException.class)
-                .hasMessageContaining("unfinished");
+        EmbeddedChannel first = begun(big);
+        EmbeddedChannel second = begun(big);
+        EmbeddedChannel gone = begun(big);
+        EmbeddedChannel last = begun(big);
+        assertThat(budget.bytesHeld()).isEqualTo(big.length - Integer.BYTES);
+        gone.close().syncUninterruptibly();
 
-        one.writeInbound(Unpooled.copiedBuffer(big, 600_000, big.length - 600_000));
-        one.<Frame>readInbound().release();
+        for (EmbeddedChannel channel : List.of(first, second)) {
+            channel.runPendingTasks();
+            assertThat(budget.bytesHeld()).isEqualTo(big.length - Integer.BYTES);
+            channel.writeInbound(Unpooled.copiedBuffer(big, BEGUN_BYTES, big.length - BEGUN_BYTES));
+            Frame frame = channel.readInbound();
+            assertThat(frame.body().readableBytes()).isEqualTo(700_000);
+            frame.release();
+        }
+        last.close().syncUninterruptibly();
         assertThat(budget.bytesHeld()).isZero();
+    }
 
-        EmbeddedChannel three = channel();
-        three.writeInbound(Unpooled.copiedBuffer(big, 0, 600_000));
-        three.close().syncUninterruptibly();
+    @Test
+    void aChannelIsNotReadWhileItWaitsForMemory() {
+        byte[] big = frame(1, 700_000);
+        EmbeddedChannel holder = begun(big);
+        EmbeddedChannel waiter = channel();
+        AtomicInteger reads = new AtomicInteger();
+        waiter.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
+            @Override
+            public void read(ChannelHandlerContext context) {
+                reads.incrementAndGet();
+            }
+        });
+
+        waiter.writeInbound(Unpooled.copiedBuffer(big, 0, BEGUN_BYTES));
+        waiter.read();
+        waiter.runPendingTasks();
+        assertThat(reads).hasValue(0);
+
+        holder.finish();
+        waiter.runPendingTasks();
+        assertThat(reads).hasPositiveValue();
+        waiter.finish();
+    }
+
+    @Test
+    void aWaitForMemoryEndsAtTheFrameTimeout() {
+        byte[] big = frame(1, 700_000);
+        EmbeddedChannel holder = begun(big);
+        EmbeddedChannel waiter = begun(big);
+
+        waiter.advanceTimeBy(FrameSplitter.FRAME_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        waiter.runScheduledPendingTasks();
+
+        assertThatThrownBy(waiter::checkException).hasMessageContaining("no memory");
+        holder.finish();
         assertThat(budget.bytesHeld()).isZero();
+    }
+
+    @Test
+    void aLengthFieldAloneReservesNothing() {
+        EmbeddedChannel channel = channel();
+        channel.writeInbound(Unpooled.copiedBuffer(frame(1, 700_000), 0, 100));
+
+        assertThat(budget.bytesHeld()).isZero();
+        channel.finish();
     }
 
     @Test
@@ -151,40 +200,10 @@ class FrameSplitterTest {
         channel.finish();
     }
 
-    @Test
-    void theBufferOfALargeFrameGrowsAFewTimesAndNeverFarAheadOfItsBytes() {
+    private EmbeddedChannel begun(byte[] frame) {
         EmbeddedChannel channel = channel();
-        byte[] large = frame(1, 1_000_000);
-        int step = 10_000;
-        Set<Long> sizes = new TreeSet<>();
-        for (int at = 0; at + step < large.length; at += step) {
-            channel.writeInbound(Unpooled.copiedBuffer(large, at, step));
-            assertThat(budget.bytesHeld()).isBetween((long) at + step, 4L * (at + step));
-            sizes.add(budget.bytesHeld());
-        }
-
-        assertThat(sizes).hasSizeLessThanOrEqualTo(5).contains((long) large.length);
-        channel.finish();
-        assertThat(budget.bytesHeld()).isZero();
-    }
-
-    /** As a broker does that has changed its table. */
-    @Test
-    void aChannelThatHasSentAsLargeAFrameGetsTheWholeBufferOnceItsBeginningWasDeclined() {
-        EmbeddedChannel channel = channel();
-        byte[] large = frame(1, 1_000_000);
-        channel.writeInbound(Unpooled.copiedBuffer(large));
-        assertThat(channel.releaseInbound()).isTrue();
-
-        channel.writeInbound(Unpooled.copiedBuffer(large, 0, 10_000));
-        assertThat(budget.bytesHeld()).isEqualTo(10_000);
-        channel.writeInbound(Unpooled.copiedBuffer(large, 10_000, 10_000));
-        assertThat(budget.bytesHeld()).isLessThanOrEqualTo(4 * 20_000);
-        channel.writeInbound(Unpooled.copiedBuffer(large, 20_000, 70_000));
-        assertThat(budget.bytesHeld()).isEqualTo(large.length);
-
-        channel.finish();
-        assertThat(budget.bytesHeld()).isZero();
+        channel.writeInbound(Unpooled.copiedBuffer(frame, 0, BEGUN_BYTES));
+        return channel;
     }
 
     private EmbeddedChannel channel() {
