@@ -158,6 +158,11 @@
             <groupId>org.openjdk.jmh</groupId>
             <artifactId>*</artifactId>
           </exclusion>
+          <!-- Only JRaft's segment log storage calls the C library, and a node does not use it. -->
+          <exclusion>
+            <groupId>net.java.dev.jna</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
           <exclusion>
             <groupId>org.ow2.asm</groupId>
             <artifactId>*</artifactId>
@@ -459,7 +464,7 @@
             <forkCount>${it.forks}</forkCount>
             <!-- Child JVMs get this class path, so it names the classes and not the jar. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-            <argLine>${test.jvm.flags} "@${maven.multiModuleProjectDirectory}/bin/lib/compiler.jvm"</argLine>
+            <argLine>${test.jvm.flags}</argLine>
             <reportFormat>plain</reportFormat>
             <consoleOutputReporter>
               <disable>true</disable>

@@ -58,13 +58,6 @@ ns_command() {
   )
 }
 
-# Whether this user's threads may have nice -5: root's may, and others' if their limit (20 - nice) is at least 25.
-may_be_urgent() {
-  local limit
-  limit=$(ulimit -e)
-  ((EUID == 0)) || [[ $limit == unlimited ]] || ((limit >= 25))
-}
-
 has_huge_pages() {
   local modes=/sys/kernel/mm/transparent_hugepage/enabled
   [[ -r $modes && $(< "$modes") != *'[never]'* ]]
@@ -87,16 +80,12 @@ node_command() {
       tuning+=("-XX:SharedArchiveFile=$archive" '-Xlog:cds*=off')
     fi
   fi
-  local collector=-XX:+UseG1GC # on a single core the JVM would take another, for which collector.jvm is wrong
+  local collector=-XX:+UseG1GC # on a single core the JVM would take one with long pauses
   for word in "${users[@]}"; do
     if [[ $word == -XX:+Use*GC ]]; then
       collector=''
     fi
   done
-  if may_be_urgent; then
-    # threads that answer lookups come first, those that compile last
-    tuning+=(-XX:ThreadPriorityPolicy=1 -XX:CompilerThreadPriority=4)
-  fi
   if ! has_huge_pages; then
     tuning+=(-XX:-UseTransparentHugePages) # collector.jvm asks for them, and newer JVMs warn if the kernel has none
   fi
@@ -109,7 +98,6 @@ node_command() {
     "${NODE_FLAGS[@]}"
     -XX:+ExitOnOutOfMemoryError
     "@$RAFTNS_HOME/bin/lib/collector.jvm"
-    "@$RAFTNS_HOME/bin/lib/compiler.jvm"
     "-Xms$heap" "-Xmx$heap"
     ${collector:+"$collector"}
     "${tuning[@]}"

@@ -453,7 +453,7 @@ class ArchitectureTest {
                 "bench.report");
         library("org.HdrHistogram..", "bench.load", "bench.scenario");
         library("org.openjdk.jmh..", "bench.micro");
-        library("com.sun.jna..", "namesrv.node", "bench.lab.network");
+        library("com.sun.jna..", "bench.lab.network");
         library("picocli..", "client.cli", "namesrv.node");
         library("io.micrometer..", "namesrv.metrics", "client.observe");
         library("io.prometheus..", "namesrv.metrics");
@@ -580,7 +580,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void noThreadHasItsPriorityByAccident() {
+    void threadsAreMadeAsNamedDaemons() {
         ArchRule rule = noClasses()
                 .that()
                 .haveNameNotMatching(

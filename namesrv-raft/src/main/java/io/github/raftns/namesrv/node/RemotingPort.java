@@ -67,16 +67,6 @@ final class RemotingPort {
             return;
         }
         opened.complete(null);
-        // Thread tuning comes last, so that it does not delay the first reply.
-        opened.thenRunAsync(() -> TimeSlice.shorten(parts.loops.threads()), parts.workers)
-                .exceptionally(failure -> {
-                    TimeSlice.logUnavailable(failure);
-                    return null;
-                });
-        opened.thenRunAsync(PauseThreads::raisePriority, parts.workers).exceptionally(failure -> {
-            PauseThreads.logUnavailable(failure);
-            return null;
-        });
     }
 
     /** Returns false when the port is already open or has been closed. */

@@ -220,7 +220,6 @@ public final class RaftReplication implements AutoCloseable {
         network.attach(config.historyId(), controller, queryHandler);
         live.open();
         toClose.push(live::close);
-        toClose.push(timers.every(config.timing().electionTimeout(), UrgentThreads::raise)::cancel);
         watchForStalls();
         keepConnections();
         watch.onChange(changed -> confirmLeadership());

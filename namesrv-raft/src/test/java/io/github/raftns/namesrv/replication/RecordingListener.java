@@ -23,11 +23,9 @@ public class RecordingListener implements StateListener {
     private final AtomicReference<AppliedPoint> applied = new AtomicReference<>(AppliedPoint.START);
     private final AtomicReference<String> failure = new AtomicReference<>();
     private final BlockingQueue<StoreSnapshot> marks = new LinkedBlockingQueue<>();
-    private volatile int priority;
 
     @Override
     public void applied(AppliedPoint point, List<RouteChange> changes) {
-        priority = Thread.currentThread().getPriority();
         changes.forEach(this::note);
         applied.set(point);
     }
@@ -63,11 +61,6 @@ public class RecordingListener implements StateListener {
 
     public Set<String> brokers() {
         return Set.copyOf(brokers);
-    }
-
-    /** Of the thread that told of the last batch. */
-    public int priority() {
-        return priority;
     }
 
     int resets() {

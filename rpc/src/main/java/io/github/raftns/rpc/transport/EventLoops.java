@@ -47,9 +47,7 @@ public final class EventLoops implements AutoCloseable {
      */
     public static EventLoops start(String name, int workers) {
         ThreadFactory accepting = new DefaultThreadFactory(name + "-accept", true);
-        // Lookups take microseconds and would wait for milliseconds behind other work. Heeded by a JVM that passes
-        // priorities on (-XX:ThreadPriorityPolicy=1).
-        ThreadFactory working = new DefaultThreadFactory(name + "-io", true, Thread.MAX_PRIORITY);
+        ThreadFactory working = new DefaultThreadFactory(name + "-io", true);
         if (Epoll.isAvailable()) {
             return new EventLoops(
                     new EpollEventLoopGroup(1, accepting),

@@ -22,7 +22,6 @@ import io.github.raftns.namesrv.metrics.WatchedSection;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
-import io.github.raftns.rpc.time.BulkWork;
 import io.github.raftns.store.StoreSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,9 +36,6 @@ import java.util.concurrent.atomic.LongAdder;
  * <p>Only JRaft calls it, on its apply thread, which owns the state.
  */
 public final class ApplyLoop extends StateMachineAdapter {
-    /** An entry of this size has hundreds of topics. */
-    private static final int BULK_BYTES = 8 << 10;
-
     private final ReplicatedState state;
     private final HistoryCheck history;
     private final Snapshots snapshots;
@@ -87,8 +83,7 @@ public final class ApplyLoop extends StateMachineAdapter {
         long first = entries.getIndex();
         BatchProgress progress = new BatchProgress();
         try {
-            boolean bulk = entries.getData().remaining() >= BULK_BYTES;
-            appliedBytes.add(bulk ? BulkWork.call(() -> applyBatch(entries, progress)) : applyBatch(entries, progress));
+            appliedBytes.add(applyBatch(entries, progress));
             if (entries.hasNext()) {
                 // Otherwise JRaft reports no progress before the end of a long backlog. Reads wait for that progress,
                 // and the leader needs it to confirm its leadership.

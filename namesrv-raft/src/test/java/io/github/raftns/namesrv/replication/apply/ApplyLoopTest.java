@@ -115,21 +115,6 @@ class ApplyLoopTest {
     }
 
     @Test
-    void onlyLargeTablesYieldToOtherThreads() {
-        int own = Thread.currentThread().getPriority();
-        Entries large = new Entries(1);
-        large.add(Brokers.registerWithTopics("large", 3_000), null);
-        Entries small = new Entries(2);
-        small.add(Brokers.registerWithTopics("small", 3), null);
-
-        loop.onApply(large);
-        assertThat(listener.priority()).isEqualTo(Thread.MIN_PRIORITY);
-
-        loop.onApply(small);
-        assertThat(listener.priority()).isEqualTo(own);
-    }
-
-    @Test
     void aMarkEndsItsBatchSoThatTheHandleIsTheStateAtTheMark() {
         Entries entries = new Entries(1);
         entries.add(Brokers.register("before"), null);
