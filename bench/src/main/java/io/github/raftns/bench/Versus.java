@@ -43,8 +43,7 @@ final class Versus {
 
     private static final Path ROOT = Path.of(System.getProperty("raftns.basedir", ""));
     /** As our start script has them. A server that leaves much garbage and keeps little fares better without. */
-    private static final List<Path> OUR_OPTIONS =
-            List.of(ROOT.resolve("bin/lib/collector.jvm"), ROOT.resolve("bin/lib/compiler.jvm"));
+    private static final List<Path> OUR_OPTIONS = List.of(ROOT.resolve("bin/lib/collector.jvm"));
     /** Likewise, once a start script has made it; the JVM passes over one that does not fit the class path. */
     private static final Path OUR_CLASSES = ROOT.resolve("namesrv-raft/target/classes.jsa");
 
