@@ -269,12 +269,7 @@ final class NodeAssembly {
     private WatchManager newWatchManager() {
         return new WatchManager(
                 views.view(),
-                new WatchManager.Ports(
-                        watchTime,
-                        time,
-                        isolation::isIsolated,
-                        new CommitNotifier(() -> leadership.current().isLeader(), replication.barrier())::routesChanged,
-                        metrics),
+                new WatchManager.Ports(watchTime, time, isolation::isIsolated, metrics),
                 WatchLimits.forHeap(Runtime.getRuntime().maxMemory()));
     }
 

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Makes a read wait until this node has applied a given index, or everything that was committed when the read arrived.
@@ -22,7 +21,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class RaftReadBarrier implements ReadBarrier {
     private static final byte[] NO_CONTEXT = new byte[0];
-    private static final Duration COMMIT_INDEX_TIMEOUT = Duration.ofSeconds(1);
     /** JRaft's own timer for these wakes a thread each millisecond for ever. */
     private static final int NO_TIMER = -1;
 
@@ -30,8 +28,6 @@ final class RaftReadBarrier implements ReadBarrier {
     private final AppliedIndexes applied;
     private final Executor completion;
     private final Timers timers;
-    /** The number of readers since the ReadIndex in flight was sent, including its sender; 0 if none is in flight. */
-    private final AtomicInteger waiting = new AtomicInteger();
 
     RaftReadBarrier(LiveNode node, AppliedIndexes applied, Executor completion, Timers timers) {
         this.node = node;
@@ -43,34 +39,9 @@ final class RaftReadBarrier implements ReadBarrier {
     @Override
     public CompletionStage<Void> await(ReadPolicy policy, Duration timeout) {
         if (policy instanceof ReadPolicy.AtLeast atLeast) {
-            CompletionStage<Void> passed = applied.await(new LogIndex(Math.max(0, atLeast.index())), timeout);
-            if (atLeast.index() > applied.applied().value()) {
-                refreshCommitIndex();
-            }
-            return passed;
+            return applied.await(new LogIndex(Math.max(0, atLeast.index())), timeout);
         }
         return policy instanceof ReadPolicy.Linearizable ? readIndex(timeout) : CompletableFuture.completedFuture(null);
-    }
-
-    /**
-     * Asks the leader for its commit index. Otherwise a follower learns that its last entry is committed only with the
-     * next entry or heartbeat (a tenth of the election timeout), and a single write through it would take that long.
-     */
-    private void refreshCommitIndex() {
-        if (waiting.getAndIncrement() == 0) {
-            requestCommitIndex();
-        }
-    }
-
-    private void requestCommitIndex() {
-        int askedFor = waiting.get();
-        readIndex(COMMIT_INDEX_TIMEOUT).whenComplete((none, unanswered) -> {
-            if (unanswered != null) {
-                waiting.set(0); // no leader answered: the next heartbeat brings the commit index
-            } else if (!waiting.compareAndSet(askedFor, 0)) {
-                requestCommitIndex(); // later readers may wait for an entry that was committed after that request
-            }
-        });
     }
 
     private CompletionStage<Void> readIndex(Duration timeout) {

@@ -84,6 +84,7 @@ public final class RaftReplication implements AutoCloseable {
     private final ExecutorService completion = ThreadPools.completing("replication-completion");
     private final ExecutorService snapshotWorker = ThreadPools.bounded("snapshot", 1, 1);
     private final ExecutorService stallWorker = ThreadPools.bounded("leader-stall", 1, 1);
+    private final ExecutorService commitWorker = ThreadPools.completing("commit-notifier");
     private final FaultReporter faults = new FaultReporter();
     private final DigestHistory digests = new DigestHistory();
     private final WatchedWork work = WatchedWork.begin();
@@ -93,6 +94,7 @@ public final class RaftReplication implements AutoCloseable {
     private final RaftMetrics raftMetrics;
     private final LiveNode live;
     private final AppliedIndexes indexes;
+    private final CommitNotifier commits;
     private final LogProposer proposer;
     private final Proposer timedProposer;
     private final RaftReadBarrier barrier;
@@ -126,6 +128,7 @@ public final class RaftReplication implements AutoCloseable {
         this.raftMetrics = new RaftMetrics(node);
         this.live = new LiveNode(node);
         this.indexes = new AppliedIndexes(completion, timers, config.limits().waitersMax());
+        this.commits = new CommitNotifier(indexes::applied, commitWorker);
         this.proposer = new LogProposer(live, config, timers, completion, this::leaderHint);
         this.timedProposer = new TimedProposer(proposer, commitDurations, clock);
         this.barrier = new RaftReadBarrier(live, indexes, completion, timers);
@@ -167,13 +170,14 @@ public final class RaftReplication implements AutoCloseable {
     private void begin(StateListener listener, ControllerApi controller, LivenessQueryHandler queryHandler)
             throws IOException, ReplicationNotStarted {
         toClose.push(this::stopCompletion);
+        toClose.push(commitWorker::shutdown);
         Files.createDirectories(config.logDirectory());
         Files.createDirectories(config.metaDirectory());
         Files.createDirectories(config.snapshotDirectory());
         state = ReplicatedState.open(config.stateDirectory(), stores);
         toClose.push(state::close);
         HistoryCheck history = new HistoryCheck(state.applied());
-        ApplyPublisher publisher = new ApplyPublisher(listener, digests, indexes, completion);
+        ApplyPublisher publisher = new ApplyPublisher(listener, digests, indexes, commits::batchApplied, completion);
         try (StoreSnapshot rows = state.snapshot()) {
             publisher.reset(state.applied(), rows);
         }
@@ -203,7 +207,7 @@ public final class RaftReplication implements AutoCloseable {
     private void startNode(ApplyLoop loop, ControllerApi controller, LivenessQueryHandler queryHandler)
             throws ReplicationNotStarted {
         PeerNodeOptions options = NodeOptionsWriter.write(
-                config, new WatchedApply(loop, work.applying()), network.newPeerClient(addresses));
+                config, new WatchedApply(loop, work.applying()), network.newPeerClient(addresses, commits));
         options.setServiceFactory(new WatchedStorages(work.logWrites(), fsyncDurations, clock));
         client.init(options);
         toClose.push(forwarder::close);

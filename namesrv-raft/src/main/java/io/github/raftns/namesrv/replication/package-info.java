@@ -4,7 +4,8 @@
  *
  * <p>{@link RaftReplication} starts and stops everything. A write enters through {@link LogProposer}, waits in the
  * {@link ProposalWindow}, and goes to JRaft through {@link LiveNode}. Once it is committed, the subpackage
- * {@code apply} applies it. {@link RaftReadBarrier} makes reads wait for an index or a ReadIndex. In the background,
+ * {@code apply} applies it, and {@link CommitNotifier} has the followers do the same at once.
+ * {@link RaftReadBarrier} makes reads wait for an index or a ReadIndex. In the background,
  * {@link LeaderStall} transfers the leadership away from a stuck disk and {@link ReplayBound} triggers snapshots. The
  * subpackage {@code peer} has the RPC between nodes, and {@code config} the settings.
  *

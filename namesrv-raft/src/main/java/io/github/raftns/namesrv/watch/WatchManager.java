@@ -66,14 +66,8 @@ public final class WatchManager {
     /**
      * @param thread a thread of its own
      * @param isolated whether this node has lost contact with the leader, so that its routes may be stale
-     * @param routesChanged run whenever some did; returns at once
      */
-    public record Ports(
-            Timers thread,
-            MonotonicClock clock,
-            BooleanSupplier isolated,
-            Runnable routesChanged,
-            NodeMetrics meters) {}
+    public record Ports(Timers thread, MonotonicClock clock, BooleanSupplier isolated, NodeMetrics meters) {}
 
     /** @param view the current view; later changes arrive through {@link #applied} */
     public WatchManager(RouteView view, Ports ports, WatchLimits limits) {
@@ -171,13 +165,10 @@ public final class WatchManager {
             return;
         }
         log.advance(index);
-        Set<TopicName> touched = TouchedTopics.between(taken.before(), taken.changes(), view);
-        if (!touched.isEmpty()) {
-            ports.routesChanged().run();
-        }
         if (log.isSuspended()) {
             return;
         }
+        Set<TopicName> touched = TouchedTopics.between(taken.before(), taken.changes(), view);
         for (TopicName topic : touched) {
             log.touch(topic, view.hasRoute(topic));
             registry.of(topic).forEach(watch -> touched(watch, before));

@@ -48,6 +48,7 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
     private final RaftReplication replication;
     private final List<LivenessQuery> queries = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> dials = new CompletableFuture<>();
+    private final CompletableFuture<Void> closing = new CompletableFuture<>();
 
     Replica(ReplicationConfig config, FailingStores stores, LinkFilter links) {
         this.config = config;
@@ -90,6 +91,11 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
 
     LeadershipWatch watch() {
         return watch;
+    }
+
+    /** Blocks the timer thread until the node is closed, and with it the periodic ReadIndex of a leader. */
+    void stopTimers() {
+        time.after(Duration.ZERO, closing::join);
     }
 
     /** Proposes and waits for the outcome. */
@@ -195,6 +201,7 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
 
     @Override
     public void close() {
+        closing.complete(null);
         replication.close();
         network.close();
         listener.closeMarks();

@@ -168,6 +168,13 @@ public final class ReplicaGroup implements AutoCloseable {
         }
     }
 
+    /** From now on a follower learns of a commit only if the leader sends a message for that purpose. */
+    void stopHeartbeats() {
+        Replica leader = leader();
+        elections.stopHeartbeats(leader.member(), members);
+        leader.stopTimers();
+    }
+
     int linkUses(Replica from, Replica to) {
         return links.uses(from.member(), to.member());
     }

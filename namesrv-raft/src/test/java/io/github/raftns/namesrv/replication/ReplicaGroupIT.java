@@ -80,6 +80,24 @@ class ReplicaGroupIT {
         }
     }
 
+    /** Of many writes, some reach the second follower only after the leader has applied them. */
+    @Test
+    void everyFollowerAppliesEachWriteWithoutAPeriodicHeartbeat() {
+        try (ReplicaGroup group = ReplicaGroup.started(directory)) {
+            Replica leader = group.leader();
+            List<Replica> followers = group.others(leader);
+            group.awaitEqualAt(leader.applied(Brokers.register("first")).index());
+            group.stopHeartbeats();
+
+            for (int i = 0; i < 100; i++) {
+                ReadPolicy written = new ReadPolicy.AtLeast(
+                        leader.applied(Brokers.register("b" + i)).index().value());
+
+                assertThat(followers).allMatch(follower -> follower.passes(written, SHORT.multipliedBy(15)));
+            }
+        }
+    }
+
     @Test
     void theViewShowsAnEntryBeforeItsOutcomeIsOut() {
         try (ReplicaGroup group = ReplicaGroup.started(directory)) {

@@ -347,9 +347,7 @@ final class SimulatedNode {
     private WatchManager nobodyWatches(NodeMetrics metrics) {
         ManualTime still = new ManualTime();
         return new WatchManager(
-                views.view(),
-                new WatchManager.Ports(still, still, () -> false, () -> {}, metrics),
-                WatchLimits.DEFAULT);
+                views.view(), new WatchManager.Ports(still, still, () -> false, metrics), WatchLimits.DEFAULT);
     }
 
     /** The process ends; its connections are reset by whoever keeps them. */

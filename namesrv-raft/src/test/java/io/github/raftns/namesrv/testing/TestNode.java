@@ -109,7 +109,7 @@ public final class TestNode {
         pauseDetector = new PauseDetector(time);
         WatchManager watches = new WatchManager(
                 log.window().view(),
-                new WatchManager.Ports(time, time, isolation::isIsolated, () -> {}, metrics),
+                new WatchManager.Ports(time, time, isolation::isIsolated, metrics),
                 WatchLimits.DEFAULT);
         DeletionHolds deletions = new DeletionHolds(time);
         log.follow((before, changes, after) -> {

@@ -35,7 +35,7 @@ final class WatchedNode {
     WatchedNode(WatchLimits limits) {
         watches = new WatchManager(
                 log.window().view(),
-                new WatchManager.Ports(time, time, () -> isolated, () -> {}, new NodeMetrics(registry)),
+                new WatchManager.Ports(time, time, () -> isolated, new NodeMetrics(registry)),
                 limits);
         log.follow(this::follow);
         watches.start();

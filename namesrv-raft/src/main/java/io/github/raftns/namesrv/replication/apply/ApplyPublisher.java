@@ -10,19 +10,27 @@ import java.util.concurrent.Executor;
 
 /**
  * Publishes an applied batch in the required order: to the listener (which builds the route view), the digest history,
- * the callers that wait for an index, and last the proposers. The apply thread calls it, and outcomes are completed on
- * the completion thread.
+ * the callers that wait for an index, the followers, and last the proposers. The apply thread calls it, and outcomes
+ * are completed on the completion thread.
  */
 public final class ApplyPublisher {
     private final StateListener listener;
     private final DigestHistory digests;
     private final AppliedIndexes indexes;
+    private final Runnable notifyFollowers;
     private final Executor completion;
 
-    public ApplyPublisher(StateListener listener, DigestHistory digests, AppliedIndexes indexes, Executor completion) {
+    /** @param notifyFollowers runs after each batch, and must not block */
+    public ApplyPublisher(
+            StateListener listener,
+            DigestHistory digests,
+            AppliedIndexes indexes,
+            Runnable notifyFollowers,
+            Executor completion) {
         this.listener = listener;
         this.digests = digests;
         this.indexes = indexes;
+        this.notifyFollowers = notifyFollowers;
         this.completion = completion;
     }
 
@@ -44,6 +52,7 @@ public final class ApplyPublisher {
         }
         digests.add(batch.digests());
         indexes.advance(batch.applied().index());
+        notifyFollowers.run();
     }
 
     void complete(List<ProposalResult> results) {

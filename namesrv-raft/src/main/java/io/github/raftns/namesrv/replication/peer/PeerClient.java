@@ -11,6 +11,7 @@ import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.rpc.model.HostPort;
@@ -32,17 +33,20 @@ final class PeerClient implements RpcClient {
     private final Function<Endpoint, Optional<HostPort>> addresses;
     private final AddressResolver resolver;
     private final LinkFilter links;
+    private final AppendListener appends;
 
     /** @param addresses gives the Raft address for an endpoint, which may be the name of a peer */
     PeerClient(
             com.alipay.remoting.rpc.RpcClient client,
             Function<Endpoint, Optional<HostPort>> addresses,
             AddressResolver resolver,
-            LinkFilter links) {
+            LinkFilter links,
+            AppendListener appends) {
         this.bolt = new BoltRpcClient(client);
         this.addresses = addresses;
         this.resolver = resolver;
         this.links = links;
+        this.appends = appends;
     }
 
     /** Ignores the options: bolt must not redial by itself, as it would go on dialling an address that a peer has left. */
@@ -98,9 +102,14 @@ final class PeerClient implements RpcClient {
         addresses.apply(peer).flatMap(resolver::now).ifPresent(bolt::closeConnection);
     }
 
-    /** Does nothing, as bolt's events name addresses and not peers. A leader retries its replicators by a timer too. */
+    /**
+     * Does not report connections to the replicators, as bolt's events name addresses and not peers. A leader retries
+     * its replicators by a timer too.
+     */
     @Override
-    public void registerConnectEventListener(ReplicatorGroup replicators) {}
+    public void registerConnectEventListener(ReplicatorGroup replicators) {
+        appends.started(replicators);
+    }
 
     @Override
     public Object invokeSync(Endpoint peer, Object request, InvokeContext context, long timeoutMs)
@@ -135,7 +144,8 @@ final class PeerClient implements RpcClient {
             Endpoint peer, Object request, InvokeContext context, InvokeCallback callback, long timeoutMs)
             throws InterruptedException, RemotingException {
         Endpoint socket = connection(peer, true).orElseThrow(() -> notConnected(peer));
-        bolt.invokeAsync(socket, request, context, new LinkedCallback(peer, callback), timeoutMs);
+        boolean hasEntries = request instanceof AppendEntriesRequest append && append.getEntriesCount() > 0;
+        bolt.invokeAsync(socket, request, context, new LinkedCallback(peer, callback, hasEntries), timeoutMs);
     }
 
     private static InvokeTimeoutException notConnected(Endpoint peer) {
@@ -146,10 +156,12 @@ final class PeerClient implements RpcClient {
     private final class LinkedCallback implements InvokeCallback {
         private final Endpoint peer;
         private final InvokeCallback callback;
+        private final boolean hasEntries;
 
-        LinkedCallback(Endpoint peer, InvokeCallback callback) {
+        LinkedCallback(Endpoint peer, InvokeCallback callback, boolean hasEntries) {
             this.peer = peer;
             this.callback = callback;
+            this.hasEntries = hasEntries;
         }
 
         @Override
@@ -160,6 +172,9 @@ final class PeerClient implements RpcClient {
                 callback.complete(null, refused);
             } else {
                 callback.complete(result, failure);
+            }
+            if (hasEntries) {
+                appends.appendAnswered();
             }
         }
 

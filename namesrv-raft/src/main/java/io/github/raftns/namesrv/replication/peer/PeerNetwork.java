@@ -70,12 +70,13 @@ public final class PeerNetwork implements AutoCloseable {
                 newBoltClient(),
                 endpoint -> Optional.of(new HostPort(endpoint.getIp(), endpoint.getPort())),
                 resolver,
-                links);
+                links,
+                AppendListener.NONE);
     }
 
     /** Returns a new client for JRaft, whose endpoints are the names of peers. */
-    public RpcClient newPeerClient(PeerAddresses addresses) {
-        return new PeerClient(newBoltClient(), addresses::locate, resolver, links);
+    public RpcClient newPeerClient(PeerAddresses addresses, AppendListener appends) {
+        return new PeerClient(newBoltClient(), addresses::locate, resolver, links, appends);
     }
 
     private com.alipay.remoting.rpc.RpcClient newBoltClient() {

@@ -67,7 +67,11 @@ class ApplyLoopTest {
                 history,
                 new Snapshots(state, history, Runnable::run, System::nanoTime),
                 new ApplyPublisher(
-                        listener, digests, new AppliedIndexes(completions::add, timers, 10), completions::add),
+                        listener,
+                        digests,
+                        new AppliedIndexes(completions::add, timers, 10),
+                        () -> {},
+                        completions::add),
                 new LeadershipEvents(new LeadershipWatch(), new PeerAddresses(), self),
                 faults,
                 new ReplicationLimits(1 << 20, 2 << 20, 8, 1 << 20, 8, 8, 4, 1 << 20, 1 << 20, 1_024, 1_000),
@@ -221,7 +225,8 @@ class ApplyLoopTest {
                 state,
                 history,
                 new Snapshots(state, history, Runnable::run, System::nanoTime),
-                new ApplyPublisher(broken, digests, new AppliedIndexes(completions::add, timers, 10), completions::add),
+                new ApplyPublisher(
+                        broken, digests, new AppliedIndexes(completions::add, timers, 10), () -> {}, completions::add),
                 null,
                 faults,
                 ReplicationLimits.DEFAULT,

@@ -38,7 +38,8 @@ class PeerClientIT {
             bolt,
             endpoint -> Optional.of(new HostPort(endpoint.getIp(), endpoint.getPort())),
             resolver,
-            LinkFilter.OPEN);
+            LinkFilter.OPEN,
+            AppendListener.NONE);
     private ServerSocket listening;
     private Endpoint peer;
 

@@ -1,0 +1,15 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import com.alipay.sofa.jraft.ReplicatorGroup;
+
+/** Learns from JRaft's RPC client how replication proceeds. Called on JRaft's threads; must not block. */
+public interface AppendListener {
+    /** For a client that does not replicate. */
+    AppendListener NONE = new AppendListener() {};
+
+    /** Passes the node's replicators, once, while the node starts. */
+    default void started(ReplicatorGroup group) {}
+
+    /** Called after JRaft has processed the reply to a request that carried log entries. */
+    default void appendAnswered() {}
+}
