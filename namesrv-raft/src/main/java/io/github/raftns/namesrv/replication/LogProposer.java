@@ -17,21 +17,15 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
-/**
- * Proposes commands to this node's Raft log. It counts the proposals that JRaft holds and rejects any beyond the limit
- * at once. Thread-safe; never blocks.
- */
+/** Proposes commands to this node's Raft log through a {@link ProposalWindow}. Thread-safe; never blocks. */
 final class LogProposer implements Proposer {
     private static final long ANY_TERM = -1;
 
     private final LiveNode node;
     private final int entryBytesMax;
-    private final Semaphore free;
     private final ProposalWindow window;
-    private final int capacity;
     private final Duration deadline;
     private final Timers timers;
     private final Executor completion;
@@ -40,9 +34,8 @@ final class LogProposer implements Proposer {
     LogProposer(LiveNode node, ReplicationConfig config, Timers timers, Executor completion, Supplier<String> leader) {
         this.node = node;
         this.entryBytesMax = config.limits().entryBytesMax();
-        this.capacity = config.limits().proposalsInFlightMax();
-        this.free = new Semaphore(capacity);
-        this.window = new ProposalWindow(config.limits().unappliedBytesMax());
+        this.window = new ProposalWindow(
+                config.limits().proposalsInFlightMax(), config.limits().unappliedBytesMax());
         this.deadline = config.timing().proposalTimeout();
         this.timers = timers;
         this.completion = completion;
@@ -61,7 +54,7 @@ final class LogProposer implements Proposer {
 
     /** How many commands JRaft holds, or will. */
     int inFlight() {
-        return capacity - free.availablePermits();
+        return window.size();
     }
 
     private CompletionStage<Outcome> propose(Command command, Origin origin, long expectedTerm) {
@@ -76,24 +69,18 @@ final class LogProposer implements Proposer {
         if (!node.isLeader()) {
             return CompletableFuture.completedFuture(new Outcome.NotLeader(leader.get()));
         }
-        if (!free.tryAcquire()) {
-            return CompletableFuture.completedFuture(new Outcome.Overloaded("proposals in flight"));
-        }
-        Proposal proposal = new Proposal(completion, () -> ended(entry.length), leader);
-        Timers.Timer timer = timers.after(deadline, proposal::expire);
-        CompletionStage<Outcome> outcome = proposal.outcome().whenComplete((result, never) -> timer.cancel());
+        Proposal proposal = new Proposal(completion, () -> window.leave(entry.length), leader);
         Task task = new Task(ByteBuffer.wrap(entry), proposal, expectedTerm);
-        window.enter(entry.length, () -> {
+        boolean entered = window.enter(entry.length, () -> {
             // A proposal that timed out while it waited must not take effect after its caller's later writes.
             if (proposal.outcome().isDone() || !node.call(open -> open.apply(task))) {
                 proposal.reject();
             }
         });
-        return outcome;
-    }
-
-    private void ended(int entryBytes) {
-        free.release();
-        window.leave(entryBytes);
+        if (!entered) {
+            return CompletableFuture.completedFuture(new Outcome.Overloaded("proposals in flight"));
+        }
+        Timers.Timer timer = timers.after(deadline, proposal::expire);
+        return proposal.outcome().whenComplete((result, never) -> timer.cancel());
     }
 }

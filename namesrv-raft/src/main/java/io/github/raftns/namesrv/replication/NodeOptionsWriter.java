@@ -16,6 +16,9 @@ import java.util.Set;
 /** Translates a {@link ReplicationConfig} into JRaft's mutable options. No other class sets them. */
 final class NodeOptionsWriter {
     private static final int APPLY_BATCH = 64;
+    /** Requests of about 512 KiB each. JRaft's 256 would queue a whole flood ahead of a slow follower's heartbeats. */
+    private static final int APPENDS_IN_FLIGHT_MAX = 32;
+
     private static final int SNAPSHOT_CHUNK_BYTES = 1 << 20;
     private static final int READ_INDEX_LAG_MAX = 5_000;
     /** How many entries a new voter may lack when it begins to count; commits may have to wait until it has them. */
@@ -56,6 +59,7 @@ final class NodeOptionsWriter {
         options.setEnableLogEntryChecksum(true);
         options.setMaxElectionDelayMs(millis(config.timing().electionDelayMax()));
         options.setApplyBatch(APPLY_BATCH);
+        options.setMaxReplicatorInflightMsgs(APPENDS_IN_FLIGHT_MAX);
         options.setDisruptorBufferSize(config.limits().ringEntriesMax());
         options.setMaxLogsInMemoryBytes(config.limits().logBytesInMemoryMax());
         options.setMaxByteCountPerRpc(SNAPSHOT_CHUNK_BYTES);

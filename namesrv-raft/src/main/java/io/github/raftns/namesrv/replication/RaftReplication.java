@@ -198,6 +198,7 @@ public final class RaftReplication implements AutoCloseable {
         startNode(loop, controller, queryHandler);
         ReplayBound replay = new ReplayBound(
                 indexes::applied,
+                loop::appliedBytes,
                 snapshots::latest,
                 this::snapshotNow,
                 config.limits().replayEntriesMax());

@@ -4,37 +4,47 @@ import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Triggers a snapshot when many entries have been applied since the last one. JRaft replays all of those at a restart,
- * and although each is skipped, a node with many of them would be away for minutes.
+ * Triggers a snapshot when many entries or bytes have been applied since the last one. JRaft reads and verifies all of
+ * those at a restart, and although each is skipped, a node with many of them would be away for minutes.
  *
  * <p>The timer thread polls and owns the state, except that the end of a snapshot clears a flag.
  */
 final class ReplayBound {
     private static final Logger LOG = LoggerFactory.getLogger(ReplayBound.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+    /** About a second of replay. */
+    static final long BYTES_MAX = 256L << 20;
 
     private final Supplier<LogIndex> applied;
+    private final LongSupplier appliedBytes;
     private final Supplier<LogIndex> snapshot;
     private final Supplier<CompletionStage<Void>> take;
     private final int entriesMax;
     private volatile boolean taking;
+    private LogIndex seenSnapshot;
+    private long bytesAtSnapshot; // as of the poll that first saw it
 
     /**
+     * @param appliedBytes of all entries since the node started
      * @param snapshot index of the last one
      * @param take takes another one
      */
     ReplayBound(
             Supplier<LogIndex> applied,
+            LongSupplier appliedBytes,
             Supplier<LogIndex> snapshot,
             Supplier<CompletionStage<Void>> take,
             int entriesMax) {
         this.applied = applied;
+        this.appliedBytes = appliedBytes;
         this.snapshot = snapshot;
+        this.seenSnapshot = snapshot.get();
         this.take = take;
         this.entriesMax = entriesMax;
     }
@@ -44,8 +54,13 @@ final class ReplayBound {
     }
 
     private void poll() {
-        long entries = applied.get().value() - snapshot.get().value();
-        if (taking || entries < entriesMax) {
+        LogIndex latest = snapshot.get();
+        if (!latest.equals(seenSnapshot)) {
+            seenSnapshot = latest;
+            bytesAtSnapshot = appliedBytes.getAsLong();
+        }
+        long entries = applied.get().value() - latest.value();
+        if (taking || (entries < entriesMax && appliedBytes.getAsLong() - bytesAtSnapshot < BYTES_MAX)) {
             return;
         }
         taking = true;

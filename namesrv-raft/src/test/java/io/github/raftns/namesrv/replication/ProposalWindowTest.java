@@ -7,11 +7,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ProposalWindowTest {
-    private final ProposalWindow line = new ProposalWindow(100);
+    private final ProposalWindow window = new ProposalWindow(4, 100);
     private final List<String> proposed = new ArrayList<>();
 
     private void enter(String name, int bytes) {
-        line.enter(bytes, () -> proposed.add(name));
+        assertThat(window.enter(bytes, () -> proposed.add(name))).isTrue();
     }
 
     @Test
@@ -22,10 +22,22 @@ class ProposalWindowTest {
         enter("small", 1);
         assertThat(proposed).as("the small one overtakes nobody").containsExactly("a", "b");
 
-        line.leave(40);
+        window.leave(40);
         assertThat(proposed).containsExactly("a", "b");
-        line.leave(60);
+        window.leave(60);
         assertThat(proposed).containsExactly("a", "b", "c", "small");
+    }
+
+    @Test
+    void aFullWindowRefusesUntilOneLeaves() {
+        List.of("a", "b", "c", "d").forEach(name -> enter(name, 60));
+
+        assertThat(window.enter(1, () -> proposed.add("refused"))).isFalse();
+        window.leave(60);
+        enter("e", 1);
+
+        assertThat(window.size()).isEqualTo(4);
+        assertThat(proposed).containsExactly("a", "b");
     }
 
     @Test
@@ -35,9 +47,9 @@ class ProposalWindowTest {
         enter("next", 1);
         assertThat(proposed).containsExactly("small");
 
-        line.leave(1);
+        window.leave(1);
         assertThat(proposed).containsExactly("small", "huge");
-        line.leave(1_000);
+        window.leave(1_000);
         assertThat(proposed).containsExactly("small", "huge", "next");
     }
 }

@@ -3,15 +3,15 @@ package io.github.raftns.namesrv.replication.config;
 /**
  * Holds the limits that bound the memory of replication.
  *
- * @param entryBytesMax of one proposed command; a larger one must be split by its proposer
+ * @param entryBytesMax of one proposed command, such as the first registration of a broker; a larger one is refused
  * @param frameBytesMax of one message between nodes; above all a forwarded registration or a batch of entries
  * @param proposalsInFlightMax proposed and not yet applied or given back
  * @param unappliedBytesMax of proposals that JRaft holds at once, see {@code ProposalWindow}
  * @param forwardsInFlightMax sent to the leader and not yet answered
  * @param waitersMax reads waiting for an index
  * @param batchEntriesMax entries applied as one write to the store
- * @param batchBytesMax the same in bytes of entries; one larger entry is a batch of its own. A few large registrations:
- *     an entry becomes visible, and is answered, only when its batch ends
+ * @param batchBytesMax the same in bytes of entries; one larger entry is a batch of its own. It is small,
+ *     because an entry becomes visible, and is answered, only when its batch ends
  * @param logBytesInMemoryMax of entries not yet replicated to all or not yet applied
  * @param ringEntriesMax slots of each of JRaft's queues, a power of two
  * @param replayEntriesMax since the last snapshot; with more another one is taken, whatever the clock says
@@ -29,7 +29,7 @@ public record ReplicationLimits(
         int ringEntriesMax,
         int replayEntriesMax) {
     public static final ReplicationLimits DEFAULT = new ReplicationLimits(
-            4 << 20, 32 << 20, 4_096, 1 << 20, 4_096, 16_384, 512, 64 << 10, 256L << 20, 8_192, 50_000);
+            16 << 20, 32 << 20, 4_096, 4 << 20, 4_096, 16_384, 512, 64 << 10, 256L << 20, 8_192, 50_000);
 
     /** @throws IllegalArgumentException naming the first limit that makes no sense */
     public ReplicationLimits {

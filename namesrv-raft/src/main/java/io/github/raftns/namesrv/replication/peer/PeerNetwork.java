@@ -80,7 +80,7 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     private com.alipay.remoting.rpc.RpcClient newBoltClient() {
-        com.alipay.remoting.rpc.RpcClient client = new com.alipay.remoting.rpc.RpcClient();
+        com.alipay.remoting.rpc.RpcClient client = new BoltClient();
         client.option(BoltClientOption.EXTENDED_NETTY_CHANNEL_HANDLER, new FrameLimits(frameBytesMax));
         return client;
     }
@@ -97,5 +97,19 @@ public final class PeerNetwork implements AutoCloseable {
         }
         calls.close();
         resolver.close();
+    }
+
+    /**
+     * Bolt fails every call on a connection, Raft heartbeats too, while more than the high water mark is unsent. JRaft
+     * sets that to 512 KiB, which two registrations exceed.
+     */
+    private static final class BoltClient extends com.alipay.remoting.rpc.RpcClient {
+        private static final int UNSENT_BYTES_LOW = 96 << 20;
+        private static final int UNSENT_BYTES_HIGH = 128 << 20;
+
+        @Override
+        public void initWriteBufferWaterMark(int low, int high) {
+            super.initWriteBufferWaterMark(UNSENT_BYTES_LOW, UNSENT_BYTES_HIGH);
+        }
     }
 }

@@ -1,0 +1,41 @@
+package io.github.raftns.namesrv.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.rpc.model.LogIndex;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+class ReplayBoundTest {
+    private final ManualTimers timers = new ManualTimers();
+    private long index;
+    private long bytes;
+    private LogIndex snapshot = LogIndex.NONE;
+
+    @Test
+    void aFewLargeEntriesTriggerASnapshotAndAreCountedOnce() {
+        new ReplayBound(() -> new LogIndex(index), () -> bytes, () -> snapshot, this::take, 1_000).watch(timers);
+
+        apply(ReplayBound.BYTES_MAX - 1);
+        assertThat(snapshot).isEqualTo(LogIndex.NONE);
+        apply(1);
+        assertThat(snapshot).isEqualTo(new LogIndex(2));
+        apply(ReplayBound.BYTES_MAX - 1);
+        assertThat(snapshot).isEqualTo(new LogIndex(2));
+        apply(1);
+        assertThat(snapshot).isEqualTo(new LogIndex(4));
+    }
+
+    private void apply(long entryBytes) {
+        index++;
+        bytes += entryBytes;
+        timers.advance(Duration.ofSeconds(10));
+    }
+
+    private CompletionStage<Void> take() {
+        snapshot = new LogIndex(index);
+        return CompletableFuture.completedFuture(null);
+    }
+}
