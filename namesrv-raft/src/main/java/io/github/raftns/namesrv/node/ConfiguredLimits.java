@@ -43,9 +43,7 @@ final class ConfiguredLimits {
                 .withBacklog(sockets.backlog())
                 .withWriteBuffer(low, high)
                 .withUnreadBytesMax(quarter)
-                .withFrame(defaults.frame()
-                        .withFrameBytesMax(config.frameBytesMax())
-                        .withUnfinishedBytesMax(quarter));
+                .withFrame(defaults.frame().withFrameBytesMax(config.frameBytesMax()));
     }
 
     static LivenessLimits liveness(NodeConfig config) {

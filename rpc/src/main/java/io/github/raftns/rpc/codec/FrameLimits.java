@@ -14,11 +14,15 @@ public record FrameLimits(int frameBytesMax, int headerBytesMax, int extFieldsMa
     /** The length field counts the type byte and the 24-bit header length, so no frame is shorter. */
     static final int FRAME_BYTES_MIN = 4;
 
-    /** Direct memory, where frames arrive, is as large as the heap by default. */
-    private static final long UNFINISHED_SHARE = Runtime.getRuntime().maxMemory() / 4;
+    /**
+     * Enough for 75 tables of 10,000 topics; reading more at once only delays lookups. A small heap lowers it, since
+     * direct memory, where frames arrive, is as large as the heap by default.
+     */
+    private static final long UNFINISHED_BYTES =
+            Math.min(128L << 20, Runtime.getRuntime().maxMemory() / 4);
 
-    private static final FrameLimits DEFAULTS = new FrameLimits(16 << 20, 64 << 10, 256, 16 << 20)
-            .withUnfinishedBytesMax(Math.min(512L << 20, UNFINISHED_SHARE));
+    private static final FrameLimits DEFAULTS =
+            new FrameLimits(16 << 20, 64 << 10, 256, 16 << 20).withUnfinishedBytesMax(UNFINISHED_BYTES);
 
     /** @throws IllegalArgumentException when a limit is too small to let any request in */
     public FrameLimits {
