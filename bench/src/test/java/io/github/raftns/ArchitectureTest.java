@@ -379,7 +379,7 @@ class ArchitectureTest {
         ALLOWED.put("bench.load", product);
         ALLOWED.put(
                 "bench.micro",
-                with(product, "bench.cluster", "bench.lab.process", "bench.load", "bench.scenario", "testkit"));
+                with(product, "bench.cluster", "bench.lab.rocketmq", "bench.load", "bench.scenario", "testkit"));
         allow("testkit");
         allow("bench.lab.process", "testkit");
         allow("bench.lab.network", "bench.lab.process");
@@ -403,6 +403,7 @@ class ArchitectureTest {
                 "bench.lab.process",
                 "bench.lab.rocketmq",
                 "bench.lab.traffic",
+                "rpc.message",
                 "rpc.model",
                 "store");
         allow("bench.scenario", "bench.cluster", "bench.load", "rpc.message", "rpc.model");

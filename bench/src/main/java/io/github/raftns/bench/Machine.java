@@ -20,14 +20,11 @@ final class Machine {
     /** This machine, this moment, and the given commit. */
     static SortedMap<String, String> describe(String commit) throws IOException {
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        SortedMap<String, String> words = new TreeMap<>();
+        SortedMap<String, String> words = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         words.put("cores", system.getAvailableProcessors() + " (" + processor() + ")");
         words.put("memory", "%.1f GiB".formatted(system.getTotalMemorySize() / GIBIBYTE));
         words.put("kernel", system.getName() + " " + system.getVersion());
         words.put("JDK", System.getProperty("java.vm.name") + " " + System.getProperty("java.vm.version"));
-        words.put(
-                "as root, who may raise the priority of threads",
-                "root".equals(System.getProperty("user.name")) ? "yes" : "no");
         words.put("commit", commit);
         words.put("begun", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
         return words;

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Checks the usage errors and help that {@code bin/bench} prints before it builds or starts anything. */
 @Timeout(60)
 final class BenchScriptIT {
-    private static final String CHOICES = "Usage: bench versus ";
+    private static final String CHOICES = "Usage: bench [all ";
 
     @TempDir
     private Path scratch;
@@ -22,19 +22,19 @@ final class BenchScriptIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "''                     | which benchmark?",
+                "--rounds 0             | --rounds wants a number from 1 to 99",
                 "speed                  | there is no benchmark 'speed'",
                 "versus micro           | one benchmark at a time, not also 'micro'",
                 "versus --stock 5.0.0   | --stock wants 5.5.0 or 4.9.7",
                 "versus --nodes 2       | --nodes wants 1, 3 or 5",
-                "micro --check          | --check goes with all but micro",
-                "--check versus         | name the benchmark before --check",
+                "micro --check          | --check does not go with micro",
+                "failover --nodes 5     | --nodes goes with all, versus, scale and growth",
                 "micro Lookup Header    | there is no benchmark 'Header'",
                 "versus --fast          | unknown option --fast"
             })
     void whatIsWrongIsNamedBeforeTheChoices(String arguments, String complaint)
             throws IOException, InterruptedException {
-        String[] words = arguments.isEmpty() ? new String[0] : arguments.split(" ");
+        String[] words = arguments.split(" ");
         Scripts.Result result = new Scripts(scratch).run("bench", words);
 
         assertThat(result.code()).isEqualTo(2);

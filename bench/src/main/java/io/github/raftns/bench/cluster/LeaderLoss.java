@@ -4,9 +4,6 @@ import io.github.raftns.rpc.model.HostPort;
 
 /** A way to lose the leader of a cluster, and to have it back. Main thread, save for {@link #strike}. */
 public interface LeaderLoss {
-    /** As tables call it. */
-    String name();
-
     /** A node that will stay, while the present leader leads. */
     HostPort survivor() throws InterruptedException;
 

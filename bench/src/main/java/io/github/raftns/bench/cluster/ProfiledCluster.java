@@ -2,38 +2,20 @@ package io.github.raftns.bench.cluster;
 
 import io.github.raftns.bench.lab.node.RaftnsCluster;
 import io.github.raftns.bench.lab.node.RaftnsNode;
-import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /** Runs three raftns nodes with one of the shipped timing profiles, and can kill, pause or shut down their leader. */
-public final class ProfiledCluster {
-    private static final int NODES = 3;
-    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+public final class ProfiledCluster implements AutoCloseable {
+    private static final Duration READY_TIMEOUT = Server.READY_TIMEOUT;
 
+    private final RaftnsServer server;
     private final RaftnsCluster cluster;
-    private final String profile;
 
-    private ProfiledCluster(RaftnsCluster cluster, String profile) {
-        this.cluster = cluster;
-        this.profile = profile;
-    }
-
-    /**
-     * Started, and ready.
-     *
-     * @param profile as {@code raft.profile} has it
-     */
-    public static ProfiledCluster start(Lab lab, String profile, List<String> flags) throws InterruptedException {
-        RaftnsCluster cluster = RaftnsServer.readyCluster(lab, NODES, Map.of("raft.profile", profile), flags);
-        return new ProfiledCluster(cluster, profile);
-    }
-
-    /** As {@code raft.profile} has it. */
-    public String profile() {
-        return profile;
+    ProfiledCluster(RaftnsServer server) {
+        this.server = server;
+        this.cluster = server.cluster();
     }
 
     /** Where its nodes are asked. */
@@ -48,7 +30,7 @@ public final class ProfiledCluster {
 
     /** SIGTERM, as services are ended, and a new start. */
     public LeaderLoss shutdowns() {
-        return new Loss("leader shut down") {
+        return new Loss() {
             @Override
             void lose(RaftnsNode node) {
                 node.process().askToEnd();
@@ -70,7 +52,7 @@ public final class ProfiledCluster {
 
     /** SIGKILL, and a new start. */
     public LeaderLoss kills() {
-        return new Loss("leader killed") {
+        return new Loss() {
             @Override
             void lose(RaftnsNode node) throws InterruptedException {
                 node.process().kill();
@@ -85,7 +67,7 @@ public final class ProfiledCluster {
 
     /** SIGSTOP and SIGCONT: its connections stay up meanwhile. */
     public LeaderLoss pauses() {
-        return new Loss("leader stopped") {
+        return new Loss() {
             @Override
             void lose(RaftnsNode node) {
                 node.process().pause();
@@ -98,22 +80,17 @@ public final class ProfiledCluster {
         };
     }
 
-    private abstract class Loss implements LeaderLoss {
-        private final String name;
-        volatile RaftnsNode leader; // struck from another thread than the one that looked
+    @Override
+    public void close() {
+        server.close();
+    }
 
-        Loss(String name) {
-            this.name = name;
-        }
+    private abstract class Loss implements LeaderLoss {
+        volatile RaftnsNode leader; // struck from another thread than the one that looked
 
         abstract void lose(RaftnsNode node) throws InterruptedException;
 
         abstract void bringBack(RaftnsNode node) throws InterruptedException;
-
-        @Override
-        public String name() {
-            return name + ", profile " + profile;
-        }
 
         @Override
         public HostPort survivor() {

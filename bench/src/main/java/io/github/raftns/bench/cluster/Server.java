@@ -1,59 +1,101 @@
 package io.github.raftns.bench.cluster;
 
+import io.github.raftns.bench.lab.process.Lab;
+import io.github.raftns.bench.lab.process.RestartableProcess;
+import io.github.raftns.bench.lab.traffic.RawClient;
+import io.github.raftns.bench.lab.traffic.RawResponse;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.store.Disk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 
-/** One side of a comparison: a server, or a cluster that is asked through one of its nodes. Main thread. */
-public interface Server extends AutoCloseable {
-    /** As tables call it. */
-    String name();
-
-    /** Where it is asked. */
-    HostPort address();
-
-    /** Where brokers register: each with all of these. */
-    default List<HostPort> addresses() {
-        return List.of(address());
-    }
-
-    /** What all of its processes have spent so far. They are asked for it, which is work that the next answer counts. */
-    Spent spent();
-
-    /** CPU time of each of them so far, always in the same order. The kernel tells it, in steps of 10 ms; they do nothing for it. */
-    List<Duration> cpuByEach();
-
-    /** Brokers that were fenced or expired so far; 0 for a server that does not report it. */
-    default long removals() throws InterruptedException {
-        return 0;
-    }
-
-    /** How many topics the asked process has; empty when it does not tell. */
-    default OptionalLong topics() throws InterruptedException {
-        return OptionalLong.empty();
-    }
-
-    /** @throws AssertionError when its processes do not have the same state */
-    default void verify() throws InterruptedException {
-        // one process agrees with itself
-    }
-
-    /** Bytes on the heap of the asked process that are in use after a full collection. */
-    long liveHeapBytes();
-
-    /** Bytes of memory that the asked process has, on its heap and off it. */
-    long residentBytes();
+/** Runs one side of a comparison: several stock servers, or the nodes of a raftns cluster. Main thread. */
+public abstract sealed class Server implements AutoCloseable permits RaftnsServer, StockServer {
+    static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
     /**
-     * SIGKILL to one of its processes, and a new start of it. Of a cluster that is one that does not lead.
+     * Holds what a raftns cluster has counted since its start.
      *
-     * @param topic one that it knew
-     * @return from the new start to the first answer to a lookup of that topic
+     * @param term the newest that a node knows; each election begins a new one
+     * @param fences brokers that were fenced or removed
+     * @param logBytes of all applied log entries
      */
-    Duration restart(String topic) throws InterruptedException;
+    public record Counters(long term, long fences, long logBytes) {}
 
-    /** Asks it no more; its processes end with their lab. */
+    private final Lab lab;
+
+    Server(Lab lab) {
+        this.lab = lab;
+    }
+
+    /** Returns the address of each process. That of the leader comes first. */
+    public abstract List<HostPort> addresses();
+
+    /** Returns the processes in the order of their addresses. */
+    abstract List<RestartableProcess> processes();
+
+    /** Returns the directories in which the processes keep their files. */
+    abstract List<Path> homes();
+
+    /** Returns the counters, which stock does not have. */
+    public abstract Optional<Counters> counters() throws InterruptedException;
+
+    /** Tells whether a process still has its routes after a restart. */
+    public abstract boolean keepsRoutes();
+
+    /** Kills the last process, starts it again, and returns the time until it answers a lookup as well as it can. */
+    public abstract Duration restart(String topic) throws InterruptedException;
+
+    /** Returns the user and system time of all processes so far, which the kernel counts in steps of 10 ms. Any thread. */
+    public final Duration cpu() {
+        return processes().stream()
+                .map(RestartableProcess::current)
+                .map(child -> ProcessHandle.of(child.pid())
+                        .flatMap(process -> process.info().totalCpuDuration())
+                        .orElseThrow(() -> new IllegalStateException("a server has ended: " + child)))
+                .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /**
+     * Returns the body of the reply that a process gives to a lookup.
+     *
+     * @throws IllegalStateException if it gives no route
+     */
+    public static String route(HostPort address, String topic) {
+        try {
+            RawResponse answer = RawClient.route(address, topic, READY_TIMEOUT);
+            if (answer.code() != ResponseCode.SUCCESS) {
+                throw new IllegalStateException(address + " has no route for " + topic + ": " + answer.header());
+            }
+            return answer.body();
+        } catch (IOException failure) {
+            throw new IllegalStateException(address + " did not answer a lookup of " + topic, failure);
+        }
+    }
+
+    /** Returns the bytes that the first process has on its heap after a full collection. */
+    public final long liveHeapBytes() {
+        return LiveHeap.of(processes().get(0).current().pid());
+    }
+
+    /** Kills the processes and deletes their files, except for their output. */
     @Override
-    void close();
+    public void close() {
+        close(lab);
+        homes().stream().filter(Files::exists).forEach(Disk::deleteTree);
+    }
+
+    static void close(Lab lab) {
+        try {
+            lab.close();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
 }

@@ -1,74 +1,55 @@
 package io.github.raftns.bench.cluster;
 
 import io.github.raftns.bench.lab.process.Lab;
-import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.bench.lab.process.RestartableProcess;
 import io.github.raftns.bench.lab.rocketmq.StockNameServer;
 import io.github.raftns.bench.lab.traffic.FirstAnswer;
 import io.github.raftns.rpc.model.HostPort;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
-/** The unmodified NameServer of a release. */
-public final class StockServer implements Server {
-    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+/** Runs several unmodified NameServers of one release, which know nothing of each other. */
+final class StockServer extends Server {
+    private final List<StockNameServer> servers;
 
-    private final RocketmqVersion version;
-    private final StockNameServer process;
-    private final ProcessMeters meters;
-
-    private StockServer(RocketmqVersion version, StockNameServer process) {
-        this.version = version;
-        this.process = process;
-        this.meters = new ProcessMeters(process::pid);
-    }
-
-    /** Started, and ready. */
-    public static StockServer start(Lab lab, RocketmqVersion version, List<String> flags) throws InterruptedException {
-        StockNameServer process = StockNameServer.start(lab, version, flags);
-        process.awaitReady();
-        return new StockServer(version, process);
+    StockServer(Lab lab, List<StockNameServer> servers) {
+        super(lab);
+        this.servers = servers;
     }
 
     @Override
-    public String name() {
-        return "stock " + version.number();
+    public List<HostPort> addresses() {
+        return servers.stream().map(StockNameServer::address).toList();
     }
 
     @Override
-    public HostPort address() {
-        return process.address();
+    List<RestartableProcess> processes() {
+        return servers.stream().map(StockNameServer::process).toList();
     }
 
     @Override
-    public Spent spent() {
-        return meters.current().spent();
+    List<Path> homes() {
+        return servers.stream().map(StockNameServer::home).toList();
     }
 
     @Override
-    public List<Duration> cpuByEach() {
-        return List.of(meters.cpu());
+    public Optional<Counters> counters() {
+        return Optional.empty();
     }
 
     @Override
-    public long residentBytes() {
-        return meters.residentBytes();
+    public boolean keepsRoutes() {
+        return false;
     }
 
-    @Override
-    public long liveHeapBytes() {
-        return meters.current().liveHeapBytes();
-    }
-
+    /** Any answer counts, because stock has forgotten its brokers. */
     @Override
     public Duration restart(String topic) throws InterruptedException {
-        meters.close();
-        process.process().kill();
-        process.process().restart();
-        return FirstAnswer.of(process.address(), topic, false, READY_TIMEOUT); // it forgot its brokers
-    }
-
-    @Override
-    public void close() {
-        meters.close();
+        StockNameServer last = servers.get(servers.size() - 1);
+        last.process().kill();
+        last.process().restart();
+        return FirstAnswer.of(last.address(), topic, answer -> true, READY_TIMEOUT);
     }
 }

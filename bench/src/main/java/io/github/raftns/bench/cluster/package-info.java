@@ -1,7 +1,7 @@
 /**
- * Runs the servers that the benchmarks compare. {@code StockServer} and {@code RaftnsServer} implement {@code Server}
- * with processes of the lab, and report the CPU time and memory that those have used. {@code ProfiledCluster} serves
- * the failover benchmarks.
+ * Runs the servers that the benchmarks compare. {@code Launcher} starts the processes of either side as a {@code
+ * Server}, which reports the CPU time and memory that they use. {@code ProfiledCluster} serves the benchmarks of lost
+ * and undisturbed leaders.
  *
  * <p>The objects belong to the main thread.
  */

@@ -22,8 +22,11 @@ import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicTable;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -35,10 +38,7 @@ import java.util.zip.CRC32;
  */
 public final class BrokerTable {
     /** Longer than a benchmark: nobody needs to repeat a registration to stay alive. */
-    public static final Duration LONG_LEASE = Duration.ofHours(1);
-
-    /** What a stock broker gets. */
-    public static final Duration STOCK_LEASE = Duration.ofMinutes(2);
+    private static final Duration LONG_LEASE = Duration.ofHours(1);
 
     private static final long STAMP = 1_796_072_919_020L;
     private static final String CLUSTER = "bench";
@@ -53,46 +53,58 @@ public final class BrokerTable {
     /** What follows the first topic in the body of a registration with others. */
     private static final String TABLE_END = "},\"topicQueueMappingDetailMap\"";
 
+    private static final int TOPIC_DIGITS = 6;
+
     private final int number;
     private final HostPort address;
     private final String prefix;
     private final int topics;
-    private final Duration lease;
+    private final boolean realistic;
     private final int changes;
     private final EncodedBody afterFirstTopic;
 
+    /** @param afterFirstTopic the rest of the body, or null to encode it */
     private BrokerTable(
             int number,
             HostPort address,
             String prefix,
             int topics,
-            Duration lease,
+            boolean realistic,
             int changes,
             EncodedBody afterFirstTopic) {
         this.number = number;
         this.address = address;
         this.prefix = prefix;
         this.topics = topics;
-        this.lease = lease;
+        this.realistic = realistic;
         this.changes = changes;
-        this.afterFirstTopic = afterFirstTopic;
+        this.afterFirstTopic = afterFirstTopic == null ? encodeAfterFirstTopic() : afterFirstTopic;
     }
 
     /**
+     * Returns a broker that has just these topics, cannot be dialled, and need not repeat its registration.
+     *
      * @param number tells brokers apart, from 0
      * @param prefix of the names of its topics
      * @param topics at least one
      */
     public static BrokerTable of(int number, String prefix, int topics) {
-        HostPort address = new HostPort(HOST, 10_000 + number);
-        BrokerTable bare = new BrokerTable(number, address, prefix, topics, LONG_LEASE, 0, EncodedBody.EMPTY);
-        String all = bare.text(topics);
-        String rest = all.substring(bare.text(1).indexOf(TABLE_END));
-        return new BrokerTable(number, address, prefix, topics, LONG_LEASE, 0, EncodedBody.utf8(rest));
+        return new BrokerTable(number, new HostPort(HOST, 10_000 + number), prefix, topics, false, 0, null);
+    }
+
+    /** Returns a broker that, like a real one, also has a topic of its own name and gets the server's default lease. */
+    public static BrokerTable realistic(int number, String prefix, int topics, HostPort address) {
+        return new BrokerTable(number, address, prefix, topics, true, 0, null);
+    }
+
+    /** Returns the name of a broker. */
+    public static String name(int number) {
+        return "broker-" + number;
     }
 
     public static String topic(String prefix, int number) {
-        return "%s-%06d".formatted(prefix, number);
+        String digits = Integer.toString(number);
+        return prefix + "-" + "0".repeat(Math.max(0, TOPIC_DIGITS - digits.length())) + digits;
     }
 
     /** Returns a {@code LOOKUP_ROUTE} (code 105) request. */
@@ -102,41 +114,26 @@ public final class BrokerTable {
 
     /** The same after another change of its first topic, which its version counts. */
     public BrokerTable changed() {
-        return new BrokerTable(number, address, prefix, topics, lease, changes + 1, afterFirstTopic);
+        return new BrokerTable(number, address, prefix, topics, realistic, changes + 1, afterFirstTopic);
     }
 
-    /** The same, asking for another lease than {@link #LONG_LEASE}. */
-    public BrokerTable withLease(Duration other) {
-        return new BrokerTable(number, address, prefix, topics, other, changes, afterFirstTopic);
-    }
-
-    /** The same at an address of the caller's, where somebody may answer. */
-    public BrokerTable at(HostPort other) {
-        return new BrokerTable(number, other, prefix, topics, lease, changes, afterFirstTopic);
+    /** The same broker with its next version and topics of another prefix. */
+    public BrokerTable withPrefix(String other) {
+        return new BrokerTable(number, address, other, topics, realistic, changes + 1, null);
     }
 
     /** Returns a {@code REGISTER_BROKER} (code 103) request with the whole table. */
     public OutgoingRequest registration() {
-        String first = text(1);
-        return registration(EncodedBody.joined(
-                List.of(EncodedBody.utf8(first.substring(0, first.indexOf(TABLE_END))), afterFirstTopic)));
-    }
-
-    /** The table in parts of so many topics, as a broker sends it that splits its registration. */
-    public List<OutgoingRequest> parts(int topicsOfEach) {
-        return IntStream.range(0, (topics + topicsOfEach - 1) / topicsOfEach)
-                .map(part -> part * topicsOfEach)
-                .mapToObj(from -> table(from, Math.min(topics, from + topicsOfEach)))
-                .map(part -> registration(RegistrationBodyEncoder.encode(part)))
-                .toList();
-    }
-
-    private OutgoingRequest registration(EncodedBody body) {
+        String first = bodyOfFirstTopic();
+        EncodedBody body = EncodedBody.joined(
+                List.of(EncodedBody.utf8(first.substring(0, first.indexOf(TABLE_END))), afterFirstTopic));
         CRC32 crc = new CRC32();
         crc.update(body.buffer());
         SortedMap<String, String> fields = identity();
         fields.put("haServerAddr", haAddress());
-        fields.put("heartbeatTimeoutMillis", Long.toString(lease.toMillis()));
+        if (!realistic) {
+            fields.put("heartbeatTimeoutMillis", Long.toString(LONG_LEASE.toMillis()));
+        }
         fields.put("enableActingMaster", "false");
         fields.put("compressed", "false");
         fields.put("bodyCrc32", Long.toString(crc.getValue() & CRC_MASK));
@@ -147,10 +144,11 @@ public final class BrokerTable {
     public Registration said() {
         BrokerIdentity broker = new BrokerIdentity(
                 new ClusterName(CLUSTER),
-                new BrokerName(name()),
+                new BrokerName(name(number)),
                 new BrokerId(0),
                 new BrokerAddress(address.toString()));
-        return new Registration(broker, haAddress(), lease.toMillis(), ActingMaster.DISABLED, null, table(0, topics));
+        long lease = realistic ? 0 : LONG_LEASE.toMillis();
+        return new Registration(broker, haAddress(), lease, ActingMaster.DISABLED, null, table(otherTopics()));
     }
 
     /** Returns a {@code QUERY_DATA_VERSION} (code 322) request. */
@@ -158,29 +156,13 @@ public final class BrokerTable {
         return OutgoingRequest.of(RequestCode.QUERY_DATA_VERSION, identity(), DataVersionBody.encode(version()));
     }
 
-    /** Returns an {@code UNREGISTER_BROKER} (code 104) request. */
-    public OutgoingRequest unregistration() {
-        return OutgoingRequest.of(RequestCode.UNREGISTER_BROKER, identity());
-    }
-
-    /** Returns a oneway {@code HEARTBEAT} (code 904) request. */
-    public OutgoingRequest heartbeat() {
-        SortedMap<String, String> fields = identity();
-        fields.remove("brokerId");
-        return new OutgoingRequest(RequestCode.HEARTBEAT, fields, EncodedBody.EMPTY, true);
-    }
-
     private SortedMap<String, String> identity() {
         SortedMap<String, String> fields = new TreeMap<>();
         fields.put("clusterName", CLUSTER);
-        fields.put("brokerName", name());
+        fields.put("brokerName", name(number));
         fields.put("brokerId", "0");
         fields.put("brokerAddr", address.toString());
         return fields;
-    }
-
-    private String name() {
-        return "broker-" + number;
     }
 
     private String haAddress() {
@@ -191,20 +173,43 @@ public final class BrokerTable {
         return new DataVersion(0, STAMP, changes);
     }
 
-    /** The body with the first so many topics. */
-    private String text(int count) {
-        return new String(RegistrationBodyEncoder.encode(table(0, count)).toByteArray(), StandardCharsets.UTF_8);
+    private String bodyOfFirstTopic() {
+        return new String(RegistrationBodyEncoder.encode(table(Set.of())).toByteArray(), StandardCharsets.UTF_8);
     }
 
-    private TopicTable table(int from, int to) {
-        List<ReportedTopic> reported =
-                IntStream.range(from, to).mapToObj(this::reported).toList();
+    /** Copies the entry of the first topic for each other one, which keeps their order and is cheap for millions. */
+    private EncodedBody encodeAfterFirstTopic() {
+        String first = topic(prefix, 0);
+        String body = bodyOfFirstTopic();
+        int end = body.indexOf(TABLE_END);
+        String entry = body.substring(body.indexOf('"' + first + "\":"), end)
+                .replace("QueueNums\":" + queuesOfFirstTopic(), "QueueNums\":" + QUEUES);
+        StringBuilder rest = new StringBuilder();
+        otherTopics().forEach(other -> rest.append(',').append(entry.replace(first, other)));
+        return EncodedBody.utf8(rest.append(body, end, body.length()).toString());
+    }
+
+    /** In the order of a hash table, as a broker sends them. */
+    private Set<String> otherTopics() {
+        Set<String> names = new HashSet<>();
+        IntStream.range(1, topics).forEach(index -> names.add(topic(prefix, index)));
+        if (realistic) {
+            names.add(name(number));
+        }
+        return names;
+    }
+
+    private int queuesOfFirstTopic() {
+        return QUEUES + changes % STATES;
+    }
+
+    private TopicTable table(Set<String> afterFirst) {
+        List<ReportedTopic> reported = new ArrayList<>(List.of(reported(topic(prefix, 0), queuesOfFirstTopic())));
+        afterFirst.forEach(name -> reported.add(reported(name, QUEUES)));
         return new TopicTable(version(), reported, FilterServers.of(List.of()));
     }
 
-    private ReportedTopic reported(int index) {
-        int queues = index == 0 ? QUEUES + changes % STATES : QUEUES;
-        return ReportedTopic.of(
-                new TopicConfig(new TopicName(topic(prefix, index)), queues, queues, Permission.of(6), 0));
+    private static ReportedTopic reported(String name, int queues) {
+        return ReportedTopic.of(new TopicConfig(new TopicName(name), queues, queues, Permission.of(6), 0));
     }
 }

@@ -62,6 +62,11 @@ public final class Frames {
                 requests.stream().map(request -> new Template(form, request)).toList());
     }
 
+    /** Encodes one request with a JSON header. */
+    public static Frames of(OutgoingRequest request) {
+        return of(HeaderForm.JSON, List.of(request));
+    }
+
     private static int opaqueAt(HeaderForm form, byte[] frame) {
         if (form == HeaderForm.BINARY) {
             return Header.PREFIX_BYTES + Header.BINARY_OPAQUE_AT;

@@ -5,7 +5,9 @@ import io.github.raftns.rpc.message.FrameworkReplies;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
+import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
@@ -17,6 +19,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 final class LoadConnection extends ChannelInboundHandlerAdapter {
     private static final int HEADER_LENGTH_MASK = 0xFF_FFFF;
 
+    private final Bootstrap bootstrap;
     private ChannelHandlerContext context;
     private LoadRun run;
     private RequestSource source;
@@ -29,6 +32,23 @@ final class LoadConnection extends ChannelInboundHandlerAdapter {
     private int opaque;
     private int code;
     private int answered;
+
+    /** @param bootstrap has the server's address */
+    LoadConnection(Bootstrap bootstrap) {
+        this.bootstrap = bootstrap;
+    }
+
+    /** Call it once. Any thread. */
+    ChannelFuture connect() {
+        return bootstrap.clone().handler(this).connect();
+    }
+
+    /** Returns a connection to the same server with the same run and source, not yet connected. */
+    LoadConnection successor() {
+        LoadConnection next = new LoadConnection(bootstrap);
+        next.begin(run, source);
+        return next;
+    }
 
     void begin(LoadRun other, RequestSource own) {
         run = other;
@@ -140,7 +160,7 @@ final class LoadConnection extends ChannelInboundHandlerAdapter {
 
     private void lost(String reason) {
         if (run != null) {
-            run.lost(reason);
+            run.lost(this, reason);
         }
     }
 }

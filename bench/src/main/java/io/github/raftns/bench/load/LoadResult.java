@@ -7,7 +7,7 @@ import org.HdrHistogram.Histogram;
  * What one run saw.
  *
  * @param answers that came, each read to its last byte
- * @param failures how many of them had a code other than 0
+ * @param failures requests that got a code other than 0, or no answer
  * @param elapsed from the first request to the last answer
  * @param micros from the time at which each request was due to the last byte of its answer
  * @param late micros from the time at which a request was due at a fixed rate to the time at which it was sent. The
@@ -18,8 +18,21 @@ public record LoadResult(long answers, long failures, Duration elapsed, Histogra
         return answers * 1e9 / elapsed.toNanos();
     }
 
+    /**
+     * Returns this result.
+     *
+     * @param requests what they were, for the message
+     * @throws IllegalStateException if a request failed
+     */
+    public LoadResult requireSuccess(String requests) {
+        if (failures > 0) {
+            throw new IllegalStateException(failures + " " + requests + " failed");
+        }
+        return this;
+    }
+
     /** Whether not one request was answered with success. */
     public boolean isFruitless() {
-        return failures == answers;
+        return failures >= answers;
     }
 }

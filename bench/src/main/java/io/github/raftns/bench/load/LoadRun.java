@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /** One run over some connections: sends, and records what comes back. Lives on the event loop, save for its result. */
-abstract sealed class LoadRun permits ClosedLoop, OpenLoop, UntilAccepted {
+abstract sealed class LoadRun permits ClosedLoop, FloodRun, OpenLoop, UntilAccepted {
     private static final int DIGITS = 3;
 
     private final EventLoop loop;
@@ -125,11 +125,14 @@ abstract sealed class LoadRun permits ClosedLoop, OpenLoop, UntilAccepted {
         }
     }
 
+    /** Requests that are still unanswered count as failures. */
     final void complete() {
-        result.complete(new LoadResult(answers, failures, Duration.ofNanos(now()), micros, late));
+        result.complete(
+                new LoadResult(answers, failures + sent - answers, Duration.ofNanos(now()), micros.copy(), late));
     }
 
-    final void lost(String reason) {
+    /** Fails the run. */
+    void lost(LoadConnection connection, String reason) {
         result.completeExceptionally(new IllegalStateException(reason));
     }
 }

@@ -6,12 +6,10 @@ import java.util.List;
 
 /**
  * Sends requests at a fixed rate, whatever the server does. Latency counts from the time at which a request was due, so
- * a server that stalls pays for all that would have come meanwhile (no coordinated omission). Where no answers are
- * wanted, it ends with the last request.
+ * a server that stalls pays for all that would have come meanwhile (no coordinated omission).
  */
 final class OpenLoop extends LoadRun {
     private final double nanosEach;
-    private final boolean oneway;
     private long count;
 
     OpenLoop(
@@ -19,11 +17,9 @@ final class OpenLoop extends LoadRun {
             List<LoadConnection> connections,
             List<RequestSource> sources,
             double perSecond,
-            boolean oneway,
             Duration time) {
         super(loop, connections, sources, time);
         this.nanosEach = 1e9 / perSecond;
-        this.oneway = oneway;
     }
 
     @Override
@@ -34,11 +30,7 @@ final class OpenLoop extends LoadRun {
             count++;
         }
         if (isOver(due())) {
-            if (oneway) {
-                complete();
-            } else {
-                endIfAllIsAnswered();
-            }
+            endIfAllIsAnswered();
         } else {
             later(due() - now(), this::begin);
         }

@@ -6,10 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * One request on each connection, which is repeated at a fixed rate until it is accepted, and then every half minute until
- * all are: as brokers register.
- */
+/** Sends one request on each connection, and repeats it at a fixed rate until it is accepted. */
 final class UntilAccepted extends LoadRun {
 
     private final Duration retry;
@@ -31,9 +28,7 @@ final class UntilAccepted extends LoadRun {
     }
 
     private void ask(LoadConnection connection) {
-        if (accepted.size() < connections().size()) {
-            send(connection, 1, 0);
-        }
+        send(connection, 1, 0);
     }
 
     @Override
@@ -44,7 +39,6 @@ final class UntilAccepted extends LoadRun {
     @Override
     void accepted(LoadConnection connection) {
         accepted.add(connection);
-        later(Load.BROKER_PERIOD.toNanos(), () -> ask(connection));
     }
 
     @Override

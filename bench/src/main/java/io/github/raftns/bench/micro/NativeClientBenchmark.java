@@ -1,14 +1,15 @@
 package io.github.raftns.bench.micro;
 
-import io.github.raftns.bench.cluster.RaftnsServer;
-import io.github.raftns.bench.lab.process.Lab;
+import io.github.raftns.bench.cluster.Installation;
+import io.github.raftns.bench.cluster.Launcher;
+import io.github.raftns.bench.cluster.Server;
+import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.bench.load.BrokerTable;
 import io.github.raftns.bench.scenario.LiveBrokers;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.Route;
-import java.io.IOException;
+import io.github.raftns.rpc.model.HostPort;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -30,20 +31,16 @@ public class NativeClientBenchmark {
     private static final String PREFIX = "orders";
     private static final String TOPIC = BrokerTable.topic(PREFIX, 0);
 
-    /** The lab starts its nodes with the quick one alone. */
-    private static final String BOTH_COMPILERS = "-XX:TieredStopAtLevel=4";
-
-    private Lab lab;
-    private RaftnsServer server;
+    private Server server;
     private LiveBrokers broker;
     private NameServerClient client;
 
     @Setup
     public void connect() throws InterruptedException {
-        lab = Lab.open("native-client");
-        server = RaftnsServer.start(lab, 1, Map.of(), List.of(BOTH_COMPILERS));
-        broker = LiveBrokers.register(server, List.of(BrokerTable.of(0, PREFIX, 2)));
-        client = NameServerClient.connect(server.address().toString());
+        server = new Launcher(Installation.ofThisJvm(), RocketmqVersion.V5_5_0, 1).raftns("native-client", "384m");
+        HostPort address = server.addresses().get(0);
+        broker = LiveBrokers.register(address, List.of(BrokerTable.of(0, PREFIX, 2)));
+        client = NameServerClient.connect(address.toString());
     }
 
     @Benchmark
@@ -52,10 +49,9 @@ public class NativeClientBenchmark {
     }
 
     @TearDown
-    public void close() throws IOException {
+    public void close() {
         client.close();
         broker.close();
         server.close();
-        lab.close();
     }
 }

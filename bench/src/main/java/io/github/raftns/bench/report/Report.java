@@ -1,88 +1,89 @@
 package io.github.raftns.bench.report;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** Writes what a comparison found to where people and programs look for it. */
-public final class Report {
-    private Report() {}
+/**
+ * Presents a run as Markdown that also reads well on a terminal.
+ *
+ * @param failures the benchmarks that could not be completed, each with its reason
+ * @param settings what somebody must know to repeat the run, by name
+ */
+public record Report(List<Row> rows, List<String> failures, SortedMap<String, String> settings) {
+    private static final String BEGIN = "<!-- bin/bench: begin -->\n";
+    private static final String END = "<!-- bin/bench: end -->\n";
 
-    /** The table, and what was missed. */
-    public static String text(Comparison comparison) {
-        int repetitions = comparison.rows().stream()
-                .mapToInt(row -> row.allOfOurs().size())
-                .max()
-                .orElseThrow();
-        return "Two figures in a cell are those of " + comparison.stock() + " / " + comparison.ours()
-                + ". A ratio above 1 is in our favour. Memory is that of one process. "
-                + (repetitions == 1 ? "Measured once" : "Medians of " + repetitions) + ".\n\n"
-                + TableText.of(comparison)
-                + missed(comparison.missed());
+    public boolean missesAMust() {
+        return rows.stream().anyMatch(Row::missesMust);
     }
 
-    /** @param missed bounds that do not hold, in words */
-    public static String missed(List<String> missed) {
-        return missed.isEmpty()
-                ? "\nAll bounds hold.\n"
-                : missed.stream()
-                        .map(line -> "- " + line + "\n")
-                        .collect(Collectors.joining("", "\nNot as it must be:\n\n", ""));
+    public String text() {
+        return table(Row.COLUMNS, rows.stream().map(Row::cells).toList())
+                + "\n"
+                + tally("Musts", Row::must)
+                + tally("Aims", Row::aim)
+                + failures.stream()
+                        .map(failure -> "- **Failed:** " + failure + "\n")
+                        .collect(Collectors.joining())
+                + "\n"
+                + settings.entrySet().stream()
+                        .map(setting -> "| " + setting.getKey() + " | " + setting.getValue() + " |\n")
+                        .collect(Collectors.joining("", "| run | |\n|---|---|\n", ""));
     }
 
-    /** JSON as {@code name.json}, and when there are curves a chart as {@code name.svg}. */
-    public static void writeResults(Comparison comparison, Path directory, String name) {
-        try {
-            Files.createDirectories(directory);
-            JsonResult.write(comparison, directory.resolve(name + ".json"));
-            if (!comparison.curves().isEmpty()) {
-                Files.writeString(directory.resolve(name + ".svg"), LatencyChart.of(comparison.curves()));
+    private String tally(String kind, Function<Row, Bound> bound) {
+        List<Bound.Outcome> outcomes = rows.stream()
+                .filter(row -> !bound.apply(row).equals(Bound.NONE))
+                .map(row -> bound.apply(row).check(row.stock(), row.ours()))
+                .toList();
+        int unknown = Collections.frequency(outcomes, Bound.Outcome.UNKNOWN);
+        return "- " + kind + ": " + Collections.frequency(outcomes, Bound.Outcome.MET) + " met, "
+                + Collections.frequency(outcomes, Bound.Outcome.MISSED) + " missed"
+                + (unknown == 0 ? "" : ", " + unknown + " not measured") + ".\n";
+    }
+
+    private static String table(List<String> head, List<List<String>> body) {
+        List<List<String>> lines = new ArrayList<>(body);
+        lines.add(0, head);
+        List<Integer> widths = IntStream.range(0, head.size())
+                .mapToObj(column -> lines.stream()
+                        .mapToInt(line -> line.get(column).length())
+                        .max()
+                        .orElseThrow())
+                .toList();
+        lines.add(1, widths.stream().map("-"::repeat).toList());
+        StringBuilder text = new StringBuilder();
+        for (List<String> line : lines) {
+            for (int column = 0; column < head.size(); column++) {
+                String cell = line.get(column);
+                text.append("| ").append(cell).append(" ".repeat(widths.get(column) - cell.length() + 1));
             }
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+            text.append("|\n");
         }
+        return text.toString();
     }
 
     /**
-     * Puts the tables in the place of the former ones in a Markdown file.
+     * Replaces the text between the markers of a Markdown file.
      *
-     * @param chart relative to the document
+     * @throws IllegalStateException if the file has no markers
      */
-    public static void writeInto(Path document, String name, Comparison comparison, String chart) {
-        String drawn = comparison.curves().isEmpty() ? "" : "![Latency against load](" + chart + ")\n";
-        writeInto(document, name, text(comparison) + settings(comparison.settings()) + drawn);
-    }
-
-    /** What a run depends on, as a Markdown table. */
-    public static String settings(SortedMap<String, String> settings) {
-        return settings.entrySet().stream()
-                .map(setting -> "| " + setting.getKey() + " | " + setting.getValue() + " |\n")
-                .collect(Collectors.joining("", "\n| | |\n|---|---|\n", "\n"));
-    }
-
-    /**
-     * Puts a text in the place of the former one.
-     *
-     * @param name in the marks around it
-     * @throws IllegalStateException when the document has no such marks
-     */
-    public static void writeInto(Path document, String name, String section) {
-        String beginMark = "<!-- bin/bench " + name + ": begin -->\n";
-        String endMark = "<!-- bin/bench " + name + ": end -->\n";
-        try {
-            String text = Files.readString(document);
-            int begin = text.indexOf(beginMark);
-            int end = text.indexOf(endMark);
-            if (begin < 0 || end < begin) {
-                throw new IllegalStateException(document + " lacks the marks between which the section goes");
-            }
-            Files.writeString(document, text.substring(0, begin + beginMark.length()) + section + text.substring(end));
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+    public void writeInto(Path document) throws IOException {
+        String former = Files.readString(document);
+        int begin = former.indexOf(BEGIN);
+        int end = former.indexOf(END);
+        if (begin < 0 || end < begin) {
+            throw new IllegalStateException(
+                    document + " has no place for the table; add the lines " + BEGIN.strip() + " and " + END.strip());
         }
+        Files.writeString(document, former.substring(0, begin + BEGIN.length()) + text() + former.substring(end));
     }
 }

@@ -1,73 +1,50 @@
 package io.github.raftns.bench.report;
 
-import io.github.raftns.bench.scenario.Bound;
-import io.github.raftns.bench.scenario.Figure;
-import io.github.raftns.bench.scenario.Figures;
-import io.github.raftns.bench.scenario.Scenario;
+import io.github.raftns.bench.scenario.Value;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /**
- * What one scenario found on both servers.
+ * Holds one line of the table. A figure is empty if it was not measured or does not apply.
  *
- * @param allOfStock every repetition, in the order of their measurement
- * @param allOfOurs likewise, as many
+ * @param must the bound that {@code --check} enforces
+ * @param aim the bound to tune towards
  */
-public record Row(Scenario scenario, List<Figures> allOfStock, List<Figures> allOfOurs) {
-    public Row {
-        allOfStock = List.copyOf(allOfStock);
-        allOfOurs = List.copyOf(allOfOurs);
+public record Row(String title, Optional<Value> stock, Optional<Value> ours, Bound must, Bound aim) {
+    static final List<String> COLUMNS = List.of("what", "stock", "raftns", "raftns / stock", "must", "aim");
+
+    boolean missesMust() {
+        return must.check(stock, ours) == Bound.Outcome.MISSED;
     }
 
-    Figures stock() {
-        return Figures.median(allOfStock);
+    List<String> cells() {
+        return List.of(title, text(stock), text(ours), ratio(), cell(must), cell(aim));
     }
 
-    Figures ours() {
-        return Figures.median(allOfOurs);
+    private static String text(Optional<Value> value) {
+        return value.map(Value::toString).orElse("");
     }
 
-    /** Whether it is about requests, of which each costs something. */
-    boolean isLoad() {
-        return main() == Figure.CPU;
+    private String ratio() {
+        if (stock.isEmpty() || ours.isEmpty() || stock.get().amount() == 0) {
+            return "";
+        }
+        String ratio = Value.text(ours.get().amount() / stock.get().amount());
+        if (stock.get().cutShort()) {
+            return ours.get().cutShort() ? "" : "< " + ratio;
+        }
+        return ours.get().cutShort() ? "> " + ratio : ratio;
     }
 
-    /** The figure that matters most: how long it took, or the CPU time that each request costs, or the memory. */
-    Figure main() {
-        return Stream.of(Figure.UNTIL_REGISTERED, Figure.CPU, Figure.CORE_SHARE, Figure.LIVE_HEAP, Figure.FIRST_ANSWER)
-                .filter(figure -> ours().of(figure).isPresent())
-                .findFirst()
-                .orElseThrow();
-    }
-
-    /** How many times as much of it stock needs. */
-    double ratio() {
-        return ratio(main());
-    }
-
-    /** Above 1 where ours is better. */
-    double ratio(Figure figure) {
-        double ofStock = stock().of(figure).orElseThrow();
-        double ofOurs = ours().of(figure).orElseThrow();
-        return figure.moreIsBetter() ? ofOurs / ofStock : ofStock / ofOurs;
-    }
-
-    /** One line, to be shown as soon as it is known. */
-    public String summary() {
-        return "%s %s / %s %s, ratio %.1f"
-                .formatted(
-                        main().title(),
-                        Figure.text(stock().of(main()).orElseThrow()),
-                        Figure.text(ours().of(main()).orElseThrow()),
-                        main().unit(),
-                        ratio());
-    }
-
-    /** The bounds that do not hold, in words. */
-    public List<String> missed() {
-        return scenario.bounds().stream()
-                .filter(bound -> !bound.holds(stock(), bound.among(allOfOurs)))
-                .map((Bound bound) -> scenario.name() + ": " + bound.describe(stock(), bound.among(allOfOurs)))
-                .toList();
+    private String cell(Bound bound) {
+        if (bound.equals(Bound.NONE)) {
+            return "";
+        }
+        return bound
+                + switch (bound.check(stock, ours)) {
+                    case MET -> ": met";
+                    case MISSED -> ": **missed**";
+                    case UNKNOWN -> ": not measured";
+                };
     }
 }

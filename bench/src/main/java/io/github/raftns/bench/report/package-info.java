@@ -1,5 +1,5 @@
 /**
- * Writes out the results of a {@code Comparison}. {@code Report} prints Markdown tables ({@code TableText}) and writes
- * them into the docs, with JSON ({@code JsonResult}) and a chart ({@code LatencyChart}). It runs on the main thread.
+ * Rates and presents the results of a run. A {@code Row} compares one figure with its {@code Bound}s, {@code Report}
+ * prints the rows and writes them into the docs, and {@code JsonResult} keeps every round. It runs on the main thread.
  */
 package io.github.raftns.bench.report;

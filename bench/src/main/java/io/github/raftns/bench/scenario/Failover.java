@@ -1,39 +1,56 @@
 package io.github.raftns.bench.scenario;
 
 import io.github.raftns.bench.cluster.LeaderLoss;
+import io.github.raftns.bench.cluster.ProfiledCluster;
 import io.github.raftns.bench.load.BrokerTable;
 import io.github.raftns.bench.load.ChangingBroker;
 import io.github.raftns.bench.load.Frames;
 import io.github.raftns.bench.load.Load;
 import io.github.raftns.bench.load.LoadResult;
-import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 
 /**
- * What a broker and clients of another node notice when the leader is lost, over many losses. Lookups, and the changes
- * of a second broker, go on from before each loss until its end.
+ * Measures what a broker and clients of another node notice when the leader is lost, again and again. Lookups, and the
+ * changes of a second broker, go on from before each loss until its end. The wait counts from the loss to the first
+ * accepted change that was sent after it. For a leader that shuts down, it is the longest wait until the leader is gone.
  *
- * @param name of the kind of loss
- * @param writeMicros from each loss to the first accepted change of a topic that was asked for after it; of a leader that
- *     goes in order, the longest wait of a change until it is gone
- * @param worstLookupMicros of each loss, the longest wait of a lookup until then
+ * @param profile a value of {@code raft.profile}
  */
-public record Failover(String name, Histogram writeMicros, Histogram worstLookupMicros) {
-    /** The first two lines of a table of these. */
-    public static final String HEAD =
-            "| | times | wait for a change, ms: p50 / p90 / max | worst lookup, ms: p50 / p90 / max |\n|---|---|---|---|";
+public record Failover(Kind kind, String profile) implements Scenario {
+    /** Says how the leader is lost, and how often in each round. */
+    public enum Kind {
+        KILLED(ProfiledCluster::kills, 5),
+        PAUSED(ProfiledCluster::pauses, 1),
+        TERMINATED(ProfiledCluster::shutdowns, 1);
 
+        @SuppressWarnings("ImmutableEnumChecker") // a method reference without state
+        private final Function<ProfiledCluster, LeaderLoss> loss;
+
+        private final int times;
+
+        Kind(Function<ProfiledCluster, LeaderLoss> loss, int times) {
+            this.loss = loss;
+            this.times = times;
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private static final String HEAP = "1g";
     private static final int DIGITS = 3;
     private static final int CONNECTIONS = 4;
     private static final int LOOKUPS_PER_SECOND = 1_000;
@@ -45,11 +62,30 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
     private static final String PREFIX = "failover";
     private static final int TOPICS = 100;
 
+    @Override
+    public String name() {
+        return "failover-" + kind + "-" + profile;
+    }
+
+    @Override
+    public String title() {
+        return "leader " + kind + ", " + profile + " profile";
+    }
+
+    @Override
+    public Rounds run(Setup setup) throws InterruptedException {
+        try (ProfiledCluster cluster = setup.launcher().profiled(name(), HEAP, profile)) {
+            int times = Math.max(
+                    1, kind.times * setup.pace().rounds() / setup.pace().shrink());
+            return new Rounds(List.of(), List.of(measure(kind.loss.apply(cluster), times, setup.progress())));
+        }
+    }
+
     /**
      * @param times how often the leader is lost
      * @param progress hears of each loss
      */
-    public static Failover of(LeaderLoss loss, int times, PrintStream progress) throws InterruptedException {
+    static Figures measure(LeaderLoss loss, int times, PrintStream progress) throws InterruptedException {
         Histogram writes = new Histogram(DIGITS);
         Histogram lookups = new Histogram(DIGITS);
         ChangingBroker broker = new ChangingBroker(BrokerTable.of(0, PREFIX, TOPICS));
@@ -57,17 +93,20 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
         for (int i = 0; i < times; i++) {
             long micros = once(loss, broker, bystander, lookups);
             writes.recordValue(micros);
-            progress.printf(
-                    "%s, %d of %d: a change waited for %s ms%n", loss.name(), i + 1, times, Figure.text(micros / 1e3));
+            progress.println(
+                    "  loss " + (i + 1) + " of " + times + ": a write waited " + Value.text(micros / 1e6) + " s");
             loss.heal();
         }
-        return new Failover(loss.name(), writes, lookups);
+        return Figures.NONE
+                .with(Figure.MEDIAN_WAIT, writes.getValueAtPercentile(50) / 1e6)
+                .with(Figure.LONGEST_WAIT, writes.getMaxValue() / 1e6)
+                .with(Figure.SLOWEST_LOOKUP, lookups.getMaxValue() / 1e3);
     }
 
     /** Returns the wait of a change, in microseconds. */
     private static long once(LeaderLoss loss, ChangingBroker broker, ChangingBroker bystander, Histogram lookups)
             throws InterruptedException {
-        Frames lookup = Frames.of(HeaderForm.JSON, List.of(BrokerTable.lookup(BrokerTable.topic(PREFIX, 0))));
+        Frames lookup = Frames.of(BrokerTable.lookup(BrokerTable.topic(PREFIX, 0)));
         HostPort survivor = loss.survivor();
         ExecutorService threads = Executors.newFixedThreadPool(2);
         try (Load registering = Load.connect(survivor, 1);
@@ -84,9 +123,7 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
             if (changed.join().isFruitless()) { // some are refused while there is no leader
                 throw new IllegalStateException("the leader was idle: no change of the second broker was accepted");
             }
-            if (meanwhile.failures() > 0) {
-                throw new IllegalStateException(meanwhile.failures() + " lookups failed while the leader was lost");
-            }
+            meanwhile.requireSuccess("lookups without a leader");
             lookups.recordValue(meanwhile.micros().getMaxValue());
             return waited;
         } finally {
@@ -108,35 +145,5 @@ public record Failover(String name, Histogram writeMicros, Histogram worstLookup
             begun = now;
         } while (!over);
         return longest / 1_000;
-    }
-
-    /** In words, which waits for a change were longer than they may be. */
-    public List<String> missed(Duration median, Duration longest) {
-        return Stream.of(
-                        late("the median wait for a change", writeMicros.getValueAtPercentile(50), median),
-                        late("the longest wait for a change", writeMicros.getMaxValue(), longest))
-                .flatMap(Optional::stream)
-                .toList();
-    }
-
-    private Optional<String> late(String what, long micros, Duration limit) {
-        return micros <= limit.toNanos() / 1_000
-                ? Optional.empty()
-                : Optional.of("%s: %s took %s ms, must be at most %d"
-                        .formatted(name, what, Figure.text(micros / 1e3), limit.toMillis()));
-    }
-
-    /** Its row under {@link #HEAD}. */
-    public String row() {
-        return "| %s | %d | %s | %s |"
-                .formatted(name, writeMicros.getTotalCount(), spread(writeMicros), spread(worstLookupMicros));
-    }
-
-    private static String spread(Histogram micros) {
-        return "%s / %s / %s"
-                .formatted(
-                        Figure.text(micros.getValueAtPercentile(50) / 1e3),
-                        Figure.text(micros.getValueAtPercentile(90) / 1e3),
-                        Figure.text(micros.getMaxValue() / 1e3));
     }
 }

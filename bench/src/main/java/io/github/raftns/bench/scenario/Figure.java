@@ -1,36 +1,26 @@
 package io.github.raftns.bench.scenario;
 
-import java.util.Locale;
-
-/** What is measured of a server in one scenario. */
+/** Names what a benchmark measures. Less is better, except for the rate of lookups. */
 public enum Figure {
-    CPU("server CPU", "µs/op"),
-    RATE("rate", "op/s"),
-    ALLOCATED("allocated", "B/op"),
-    P50("p50", "µs"),
-    P99("p99", "µs"),
-    P999("p99.9", "µs"),
-    /** From the time at which a request was due until the generator sent it; a part of the latencies. */
-    LATE("sent late, p99", "µs"),
-    LOG_ENTRIES("log entries", "per op"),
-    LOG_BYTES("log", "B/op"),
-    /** Of the machine that both share; more where answers come in smaller pieces. */
-    GENERATOR_CPU("generator CPU", "µs/op"),
-    /** Of the process that needs most, while there is next to nothing to do. */
-    CORE_SHARE("share of a core", "%"),
+    FLOOD_TIME("until all are on all servers", "s"),
+    FLOOD_CPU("CPU until then", "s"),
+    REFUSALS("refusals", ""),
+    TIMEOUTS("timeouts", ""),
+    ELECTIONS("elections", ""),
+    FENCES("fences", ""),
+    LOOKUP_P99("lookup p99", "ms"),
+    /** The part of the latency for which the load generator waited for a core. */
+    SENT_LATE_P99("lookups sent late, p99", "ms"),
     LIVE_HEAP("live heap", "MiB"),
-    /** Of one process; all of its heap is, since that is touched at the start. */
-    RESIDENT("resident", "MiB"),
-    UNTIL_REGISTERED("until all are registered", "s"),
-    CPU_OF_ALL("server CPU until then", "s"),
-    REMOVALS("brokers fenced or removed until then", ""),
-    REFUSALS("registrations told \"busy\" until then", ""),
-    LOOKUP_P50("lookups until then, p50", "ms"),
-    LOOKUP_P99("lookups until then, p99", "ms"),
-    LOOKUP_P999("lookups until then, p99.9", "ms"),
-    /** From the time at which a lookup was due until it was sent: for want of a core, whatever the server does. */
-    LOOKUP_LATE("lookups until then, sent late, p99", "ms"),
-    FIRST_ANSWER("first answer", "s");
+    RESTART("restart to the first right answer", "s"),
+    CPU("CPU", "µs"),
+    LOG_BYTES("log", "bytes"),
+    VISIBLE_P50("p50", "ms"),
+    VISIBLE_P90("p90", "ms"),
+    MEDIAN_WAIT("next write, median", "s"),
+    LONGEST_WAIT("next write, longest", "s"),
+    SLOWEST_LOOKUP("slowest lookup", "ms"),
+    LOOKUP_RATE("lookups", "per second");
 
     private final String title;
     private final String unit;
@@ -44,22 +34,13 @@ public enum Figure {
         return title;
     }
 
+    /** Empty for a count. */
     public String unit() {
         return unit;
     }
 
-    /** Of all others the smaller value is the better one. */
-    public boolean moreIsBetter() {
-        return this == RATE;
-    }
-
-    /** Of these one too many matters, so the most of all repetitions stands for them, and not the middle one. */
+    /** Tells whether it counts faults. One of those matters, so rounds are added up instead of taking their median. */
     boolean isCount() {
-        return this == LOG_ENTRIES || this == REMOVALS;
-    }
-
-    /** A value as people read it, without its unit. */
-    public static String text(double value) {
-        return String.format(Locale.ROOT, Math.abs(value) < 100 ? "%.1f" : "%,.0f", value);
+        return unit.isEmpty();
     }
 }

@@ -1,44 +1,34 @@
 package io.github.raftns.bench.scenario;
 
 import java.util.Collections;
-import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/** What one server did in one scenario; a figure that was not measured is absent. */
-public record Figures(Map<Figure, Double> values) {
+/** Holds what one side did in one round. A figure that was not measured is absent. */
+public record Figures(Map<Figure, Value> values) {
+    public static final Figures NONE = new Figures(Map.of());
+
     public Figures {
-        EnumMap<Figure, Double> copy = new EnumMap<>(Figure.class);
-        copy.putAll(values);
-        values = Collections.unmodifiableMap(copy);
+        values = Collections.unmodifiableMap(new TreeMap<>(values));
     }
 
-    public OptionalDouble of(Figure figure) {
-        Double value = values.get(figure);
-        return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
+    public Figures with(Figure figure, double amount) {
+        return with(figure, Value.of(amount));
     }
 
-    Figures with(Figure figure, double value) {
-        Map<Figure, Double> more = new EnumMap<>(values);
+    public Figures with(Figure figure, Value value) {
+        Map<Figure, Value> more = new TreeMap<>(values);
         more.put(figure, value);
         return new Figures(more);
     }
 
-    /**
-     * What counts of several measurements, for each figure by itself: the middle one, or the most of a count.
-     *
-     * @param repetitions an odd number of them, with the same figures
-     */
-    public static Figures median(List<Figures> repetitions) {
-        Map<Figure, Double> chosen = new EnumMap<>(Figure.class);
-        for (Figure figure : repetitions.get(0).values().keySet()) {
-            List<Double> sorted = repetitions.stream()
-                    .map(repetition -> repetition.values().get(figure))
-                    .sorted()
-                    .toList();
-            chosen.put(figure, sorted.get(figure.isCount() ? sorted.size() - 1 : sorted.size() / 2));
-        }
-        return new Figures(chosen);
+    @Override
+    public String toString() {
+        return values.entrySet().stream()
+                .map(each -> (each.getKey().title() + " " + each.getValue() + " "
+                                + each.getKey().unit())
+                        .strip())
+                .collect(Collectors.joining("; "));
     }
 }

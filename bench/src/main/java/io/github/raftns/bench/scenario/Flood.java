@@ -1,185 +1,165 @@
 package io.github.raftns.bench.scenario;
 
 import io.github.raftns.bench.cluster.Server;
-import io.github.raftns.bench.cluster.Spent;
+import io.github.raftns.bench.load.BrokerPorts;
 import io.github.raftns.bench.load.BrokerTable;
+import io.github.raftns.bench.load.FloodResult;
+import io.github.raftns.bench.load.FloodTiming;
 import io.github.raftns.bench.load.Frames;
 import io.github.raftns.bench.load.Load;
 import io.github.raftns.bench.load.LoadResult;
 import io.github.raftns.bench.load.RequestSource;
 import io.github.raftns.rpc.message.HeaderForm;
+import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.HdrHistogram.Histogram;
 
 /**
- * Brokers that all come at once, each to every node, as after an outage; and what lookups notice of it. A registration
- * counts once every node has accepted it, which it does when it shows the broker. Afterwards every node is checked for
- * what it was told.
+ * Measures brokers that all come at once, each to every server, as after an outage. Meanwhile clients look up the topics
+ * of a few other brokers. Each round has new servers, and one side runs at a time, because the heaps are large.
  *
- * @param topics of each broker, which no other has
- * @param atOnce of them in one registration
- * @param lease of each broker; none is renewed once all are registered
+ * @param heap of each server, as the JVM's flags want it
+ * @param restart whether a server is killed and started again afterwards
  */
-public record Flood(int brokers, int topics, int atOnce, Duration lease, List<Bound> bounds) implements Scenario {
-    private static final int FIRST_BROKER = 1_000;
-    private static final int LOOKUP_CONNECTIONS = 16;
+public record Flood(String name, Topics topics, String heap, boolean restart) implements Scenario {
+    private static final int RESIDENT_BROKERS = 4;
+    private static final int RESIDENT_TOPICS = 1_000;
+    private static final String RESIDENT_PREFIX = "resident";
+    private static final int LOOKUP_CONNECTIONS = 5;
     private static final double LOOKUPS_PER_SECOND = 1_000;
-    private static final double NANOS_PER_SECOND = 1e9;
-    private static final double MICROS_PER_MILLI = 1e3;
     private static final double MEBIBYTE = 1 << 20;
 
-    /** Each broker registers all its topics with one request. */
-    Flood(int brokers, int topics, Duration lease, List<Bound> bounds) {
-        this(brokers, topics, topics, lease, bounds);
+    /** Stands once for each broker in a route. */
+    private static final Pattern QUEUES = Pattern.compile("readQueueNums");
+
+    @Override
+    public String title() {
+        return "flood, " + topics;
     }
 
     @Override
-    public String name() {
-        return "%d broker%s x %,d topics at once".formatted(brokers, brokers == 1 ? "" : "s", topics)
-                + (atOnce < topics ? ", in parts of " + atOnce : "");
+    public Rounds run(Setup setup) throws InterruptedException {
+        List<Figures> stock = new ArrayList<>();
+        List<Figures> ours = new ArrayList<>();
+        try (BrokerPorts ports = new BrokerPorts()) {
+            List<Frames> registrations = IntStream.range(0, topics.brokers())
+                    .mapToObj(broker -> Frames.of(topics.table(broker, ports).registration()))
+                    .toList();
+            List<BrokerTable> residents = IntStream.range(topics.brokers(), topics.brokers() + RESIDENT_BROKERS)
+                    .mapToObj(broker -> BrokerTable.realistic(broker, RESIDENT_PREFIX, RESIDENT_TOPICS, ports.open()))
+                    .toList();
+            for (int round = 1; round <= setup.pace().rounds(); round++) {
+                if (setup.withStock()) {
+                    try (Server server = setup.launcher().stock(name, heap)) {
+                        stock.add(setup.show(Setup.STOCK, round, round(server, registrations, residents, setup)));
+                    }
+                }
+                try (Server server = setup.launcher().raftns(name, heap)) {
+                    ours.add(setup.show(Setup.OURS, round, round(server, registrations, residents, setup)));
+                }
+            }
+        }
+        return new Rounds(stock, ours);
     }
 
-    @Override
-    public Trial on(Server server) throws InterruptedException {
-        List<List<Frames>> registrations = IntStream.range(0, brokers)
-                .mapToObj(
-                        i -> BrokerTable.of(FIRST_BROKER + i, prefix(i), topics).withLease(lease))
-                .map(broker -> broker.parts(atOnce).stream()
-                        .map(part -> Frames.of(HeaderForm.JSON, List.of(part)))
-                        .toList())
+    private Figures round(Server server, List<Frames> registrations, List<BrokerTable> residents, Setup setup)
+            throws InterruptedException {
+        List<HostPort> addresses = server.addresses();
+        List<RequestSource> registering = registrations.stream()
+                .flatMap(broker -> broker.sources(addresses.size()).stream())
                 .toList();
-        return new FloodTrial(
-                server,
-                registrations,
-                new EveryNode(server.addresses(), brokers),
-                Load.connect(server.address(), LOOKUP_CONNECTIONS));
+        List<OutgoingRequest> lookups = IntStream.range(0, RESIDENT_TOPICS)
+                .mapToObj(number -> BrokerTable.lookup(BrokerTable.topic(RESIDENT_PREFIX, number)))
+                .toList();
+        List<RequestSource> asking = Frames.of(HeaderForm.JSON, lookups).sources(LOOKUP_CONNECTIONS * addresses.size());
+        try (Resources resources = new Resources()) {
+            resources.add(LiveBrokers.register(addresses, residents), LiveBrokers::close);
+            Load clients = resources.add(Load.connect(addresses, LOOKUP_CONNECTIONS), Load::close);
+            Load brokers = resources.add(Load.connect(addresses, topics.brokers()), Load::close);
+            ExecutorService thread = resources.add(Executors.newSingleThreadExecutor(), ExecutorService::shutdownNow);
+            Optional<Server.Counters> counted = server.counters();
+            clients.open(asking, LOOKUPS_PER_SECOND, setup.pace().each()).requireSuccess("lookups before the flood");
+
+            CompletableFuture<Void> over = new CompletableFuture<>();
+            Duration before = server.cpu();
+            CompletableFuture<Duration> cpu =
+                    over.thenApply(done -> server.cpu().minus(before));
+            CompletableFuture<LoadResult> asked =
+                    Blocking.on(thread, () -> clients.openUntil(over, asking, LOOKUPS_PER_SECOND));
+            FloodResult flood = brokers.flood(registering, FloodTiming.STOCK, over);
+
+            Figures figures = Figures.NONE
+                    .with(Figure.FLOOD_TIME, new Value(seconds(flood.elapsed()), !flood.finished()))
+                    .with(Figure.FLOOD_CPU, new Value(seconds(cpu.join()), !flood.finished()))
+                    .with(Figure.TIMEOUTS, (double) flood.timeouts());
+            figures = withLookups(figures, flood.refusals(), asked, setup);
+            if (counted.isPresent()) {
+                Server.Counters now = server.counters().orElseThrow();
+                figures = figures.with(Figure.ELECTIONS, (double)
+                                (now.term() - counted.get().term()))
+                        .with(Figure.FENCES, (double)
+                                (now.fences() - counted.get().fences()));
+            }
+            return flood.finished() ? withAftermath(figures, server, flood.elapsed()) : figures;
+        }
     }
 
-    /** Of all brokers together. */
-    public long allTopics() {
-        return (long) brokers * topics;
+    /** Adds the latency, and the refusals of brokers and clients together. A client's lost connection is one of those. */
+    private static Figures withLookups(
+            Figures figures, long refusals, CompletableFuture<LoadResult> asked, Setup setup) {
+        try {
+            LoadResult lookups = asked.join();
+            return figures.with(Figure.REFUSALS, (double) (refusals + lookups.failures()))
+                    .with(
+                            Figure.LOOKUP_P99,
+                            new Value(lookups.micros().getValueAtPercentile(99) / 1e3, lookups.failures() > 0))
+                    .with(Figure.SENT_LATE_P99, lookups.late().getValueAtPercentile(99) / 1e3);
+        } catch (CompletionException lost) {
+            setup.progress().println("  the lookups ended early: " + lost.getCause());
+            return figures.with(Figure.REFUSALS, (double) (refusals + 1));
+        }
     }
 
-    /** The last one of the last broker. */
-    String lastTopic() {
-        return lastTopic(brokers - 1);
+    /** Adds the heap and the restart. A server that forgets its routes needs the flood again after its start. */
+    private Figures withAftermath(Figures figures, Server server, Duration flood) throws InterruptedException {
+        for (HostPort address : server.addresses()) {
+            requireAllBrokers(address);
+        }
+        Figures withHeap = figures.with(Figure.LIVE_HEAP, server.liveHeapBytes() / MEBIBYTE);
+        if (!restart) {
+            return withHeap;
+        }
+        Duration start = server.restart(lastTopic(topics.brokers() - 1));
+        return withHeap.with(Figure.RESTART, seconds(server.keepsRoutes() ? start : start.plus(flood)));
+    }
+
+    /** Checks that a server shows what it has accepted, by the last topic of each broker. */
+    private void requireAllBrokers(HostPort address) {
+        long shown = IntStream.range(0, topics.brokers())
+                .mapToObj(this::lastTopic)
+                .distinct()
+                .mapToLong(topic ->
+                        QUEUES.matcher(Server.route(address, topic)).results().count())
+                .sum();
+        if (shown != topics.brokers()) {
+            throw new IllegalStateException(address + " accepted " + topics.brokers() + " brokers, but shows " + shown);
+        }
     }
 
     private String lastTopic(int broker) {
-        return BrokerTable.topic(prefix(broker), topics - 1);
+        return topics.topic(broker, topics.each() - 1);
     }
 
-    private String prefix(int broker) {
-        return "flood-%d-%d".formatted(topics, broker);
-    }
-
-    private final class FloodTrial implements Trial {
-        private final Server server;
-        /** Of each broker, one after another. */
-        private final List<List<Frames>> registrations;
-
-        private final EveryNode connections;
-        private final Load lookups;
-        private final LongAdder refusals = new LongAdder();
-        private final List<RequestSource> asked =
-                Frames.of(HeaderForm.JSON, BrokerFleet.lookups(4)).sources(LOOKUP_CONNECTIONS);
-
-        FloodTrial(Server server, List<List<Frames>> registrations, EveryNode connections, Load lookups) {
-            this.server = server;
-            this.registrations = registrations;
-            this.connections = connections;
-            this.lookups = lookups;
-        }
-
-        @Override
-        public void warmUp(Pace pace) throws InterruptedException {
-            lookups.open(asked, LOOKUPS_PER_SECOND, pace.warmUp());
-        }
-
-        @Override
-        public Figures measure(Pace pace) throws InterruptedException {
-            OptionalLong topicsBefore = server.topics();
-            long removalsBefore = server.removals();
-            Spent before = server.spent();
-            long begun = System.nanoTime();
-            CompletableFuture<Void> registered = connections.say(this::register);
-            CompletableFuture<Double> seconds =
-                    registered.thenApply(all -> (System.nanoTime() - begun) / NANOS_PER_SECOND);
-            LoadResult meanwhile = lookups.openUntil(registered, asked, LOOKUPS_PER_SECOND);
-            double took = seconds.join();
-            if (meanwhile.failures() > 0) {
-                throw new IllegalStateException(meanwhile.failures() + " lookups failed meanwhile at " + server.name());
-            }
-            Spent spent = server.spent().since(before);
-
-            Map<Figure, Double> values = new EnumMap<>(Figure.class);
-            values.put(Figure.UNTIL_REGISTERED, took);
-            values.put(Figure.CPU_OF_ALL, spent.cpuNanos() / NANOS_PER_SECOND);
-            values.put(Figure.REMOVALS, (double) server.removals() - removalsBefore);
-            values.put(Figure.REFUSALS, (double) refusals.sumThenReset());
-            values.put(Figure.LOOKUP_P50, millis(meanwhile.micros(), 50));
-            values.put(Figure.LOOKUP_P99, millis(meanwhile.micros(), 99));
-            values.put(Figure.LOOKUP_P999, millis(meanwhile.micros(), 99.9));
-            values.put(Figure.LOOKUP_LATE, millis(meanwhile.late(), 99));
-            values.put(Figure.LIVE_HEAP, server.liveHeapBytes() / MEBIBYTE);
-            check(topicsBefore);
-            return new Figures(values);
-        }
-
-        /** All nodes have the same state, it has grown by just these topics, and each node has a route to each broker. */
-        private void check(OptionalLong topicsBefore) throws InterruptedException {
-            server.verify();
-            if (topicsBefore.isPresent()) {
-                long added = server.topics().orElseThrow() - topicsBefore.getAsLong();
-                if (added != allTopics()) {
-                    throw new IllegalStateException(
-                            server.name() + " has " + added + " topics more, expected " + allTopics());
-                }
-            }
-            Frames lastOfEach = Frames.of(
-                    HeaderForm.JSON,
-                    IntStream.range(0, brokers)
-                            .mapToObj(i -> BrokerTable.lookup(lastTopic(i)))
-                            .toList());
-            for (HostPort address : server.addresses()) {
-                try (Load node = Load.connect(address, 1)) {
-                    long missing = node.closed(lastOfEach.sources(1), brokers, Duration.ZERO)
-                            .failures();
-                    if (missing > 0) {
-                        throw new IllegalStateException(address + " lacks the last topic of " + missing + " brokers");
-                    }
-                }
-            }
-        }
-
-        private static double millis(Histogram micros, double percentile) {
-            return micros.getValueAtPercentile(percentile) / MICROS_PER_MILLI;
-        }
-
-        private void register(Load node) throws InterruptedException {
-            for (int i = 0; i < registrations.get(0).size(); i++) {
-                int part = i;
-                LoadResult tries = node.untilAccepted(
-                        registrations.stream()
-                                .map(parts -> parts.get(part).sources(1).get(0))
-                                .toList(),
-                        Load.BROKER_PERIOD);
-                refusals.add(tries.failures());
-            }
-        }
-
-        @Override
-        public void close() {
-            lookups.close();
-            connections.close();
-        }
+    private static double seconds(Duration time) {
+        return time.toNanos() / 1e9;
     }
 }

@@ -1,11 +1,9 @@
 package io.github.raftns.bench.scenario;
 
-import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.bench.load.BrokerTable;
 import io.github.raftns.bench.load.Frames;
 import io.github.raftns.bench.load.Load;
 import io.github.raftns.bench.load.RequestSource;
-import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.HostPort;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -29,22 +27,24 @@ public final class LiveBrokers implements AutoCloseable {
 
     private final Load connections;
     private final List<BrokerTable> brokers;
+    private final int servers;
     private final ScheduledExecutorService beats =
             Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("live-brokers", true));
 
-    private LiveBrokers(Load connections, List<BrokerTable> brokers) {
+    private LiveBrokers(Load connections, List<BrokerTable> brokers, int servers) {
+        this.servers = servers;
         this.connections = connections;
         this.brokers = brokers;
     }
 
-    /** Registers them all, and waits for it. */
-    public static LiveBrokers register(Server server, List<BrokerTable> brokers) throws InterruptedException {
-        return register(server.address(), brokers);
-    }
-
     /** Registers them all at this address, and waits for it. */
     public static LiveBrokers register(HostPort server, List<BrokerTable> brokers) throws InterruptedException {
-        LiveBrokers live = new LiveBrokers(Load.connect(server, brokers.size()), brokers);
+        return register(List.of(server), brokers);
+    }
+
+    /** Registers each with every server, and waits for it. */
+    static LiveBrokers register(List<HostPort> servers, List<BrokerTable> brokers) throws InterruptedException {
+        LiveBrokers live = new LiveBrokers(Load.connect(servers, brokers.size()), brokers, servers.size());
         boolean registered = false;
         try {
             live.say(BrokerTable::registration);
@@ -73,25 +73,11 @@ public final class LiveBrokers implements AutoCloseable {
                 TimeUnit.SECONDS);
     }
 
-    private synchronized void say(Function<BrokerTable, OutgoingRequest> request) throws InterruptedException {
+    private void say(Function<BrokerTable, OutgoingRequest> request) throws InterruptedException {
         List<RequestSource> sources = brokers.stream()
-                .map(broker -> Frames.of(HeaderForm.JSON, List.of(request.apply(broker)))
-                        .sources(1)
-                        .get(0))
+                .flatMap(broker -> Frames.of(request.apply(broker)).sources(servers).stream())
                 .toList();
         connections.untilAccepted(sources, AFTER_REFUSAL);
-    }
-
-    /** Unregisters each broker and closes, so that the server does not probe them while something else is measured. */
-    void leave() {
-        try {
-            beats.shutdown();
-            say(BrokerTable::unregistration);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        } finally {
-            close();
-        }
     }
 
     @Override

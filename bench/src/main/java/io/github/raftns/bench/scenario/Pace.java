@@ -3,24 +3,27 @@ package io.github.raftns.bench.scenario;
 import java.time.Duration;
 
 /**
- * Sets the durations and repetitions of a benchmark run.
+ * Sets the sizes and durations of a run.
  *
- * @param repetitions of each measurement, an odd number; medians count
- * @param rehearsal the longest for which everything is asked before anything is measured, but once at least; none when
- *     zero
- * @param warmUp before the first, on each server
- * @param each duration of one measurement
+ * @param rounds of each measurement
+ * @param warmUp of each side, before requests are measured
+ * @param each the duration of one round of requests
+ * @param shrink the number by which the topics of each broker and the losses of a leader are divided
+ * @param calm for how long an undisturbed leader is watched
  */
-public record Pace(int repetitions, Duration rehearsal, Duration warmUp, Duration each) {
+public record Pace(int rounds, Duration warmUp, Duration each, int shrink, Duration calm) {
     /** For figures to be kept. */
-    public static final Pace FULL = new Pace(5, Duration.ofMinutes(8), Duration.ofSeconds(5), Duration.ofSeconds(3));
+    public static final Pace FULL = new Pace(3, Duration.ofSeconds(20), Duration.ofSeconds(4), 1, Duration.ofHours(1));
 
-    /** For what takes too long to be repeated. */
-    public static final Pace ONCE = new Pace(1, Duration.ZERO, Duration.ofSeconds(5), Duration.ofSeconds(3));
-
-    /** For a quick run, in less than three minutes altogether. */
-    public static final Pace QUICK = new Pace(3, Duration.ZERO, Duration.ofMillis(600), Duration.ofMillis(300));
+    /** For a first impression. */
+    public static final Pace QUICK =
+            new Pace(1, Duration.ofSeconds(2), Duration.ofSeconds(1), 10, Duration.ofMinutes(1));
 
     /** For a test that everything works; its figures say nothing. */
-    public static final Pace MOMENT = new Pace(1, Duration.ofNanos(1), Duration.ofMillis(10), Duration.ofMillis(50));
+    public static final Pace MOMENT =
+            new Pace(1, Duration.ofMillis(10), Duration.ofMillis(50), 100, Duration.ofSeconds(3));
+
+    public Pace withRounds(int other) {
+        return new Pace(other, warmUp, each, shrink, calm);
+    }
 }

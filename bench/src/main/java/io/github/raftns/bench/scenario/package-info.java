@@ -1,7 +1,7 @@
 /**
- * Defines what the benchmarks measure. A {@code Scenario} runs alike on every server and yields {@code Figures}, which
- * are checked against its {@code Bound}s; {@code Scenarios} lists those of the comparison with stock. {@code Failover},
- * {@code Calm}, {@code Growth} and {@code Upkeep} measure raftns alone.
+ * Defines what the benchmarks measure. A {@code Scenario} starts its own servers and yields {@code Rounds} of {@code
+ * Figures}. {@code Flood}, {@code Lookups} and {@code Registrations} run alike on stock and on raftns. {@code
+ * WriteVisibility}, {@code Failover} and {@code Calm} measure raftns alone.
  *
  * <p>Scenarios run on the main thread and keep nothing beyond a run.
  */

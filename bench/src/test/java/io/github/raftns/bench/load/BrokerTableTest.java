@@ -2,6 +2,10 @@ package io.github.raftns.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.rpc.model.HostPort;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -13,5 +17,24 @@ final class BrokerTableTest {
 
         assertThat(tables.limit(500).map(table -> table.said().table().topics()))
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aRealisticBrokerSendsItsTopicsUnsortedWithOneOfItsOwnName() {
+        BrokerTable table = BrokerTable.realistic(7, "t", 100, new HostPort("127.0.0.1", 1));
+        String body = new String(table.registration().body().toByteArray(), StandardCharsets.UTF_8);
+
+        List<String> names = Pattern.compile("\"topicName\":\"([^\"]+)")
+                .matcher(body)
+                .results()
+                .map(name -> name.group(1))
+                .toList();
+
+        assertThat(names).hasSize(101).doesNotHaveDuplicates().contains("broker-7", "t-000000", "t-000099");
+        assertThat(names.stream().filter(name -> name.startsWith("t-")).toList())
+                .isNotEqualTo(names.stream()
+                        .filter(name -> name.startsWith("t-"))
+                        .sorted()
+                        .toList());
     }
 }

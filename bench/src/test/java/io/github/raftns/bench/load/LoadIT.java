@@ -174,6 +174,44 @@ final class LoadIT {
     }
 
     @Test
+    void aFloodCountsRefusalsAndClosedConnectionsAndEndsWhenAllAreAccepted() throws Exception {
+        AtomicInteger count = new AtomicInteger();
+        Load load = connect(3, call -> {
+            switch (count.incrementAndGet()) {
+                case 1 -> call.reply(Response.error(ResponseCode.SYSTEM_BUSY, "later"));
+                case 2 -> call.closeInstead();
+                default -> call.reply(Response.ok());
+            }
+        });
+        try (load) {
+            FloodResult result = flood(load, 3, Duration.ofSeconds(30), Duration.ofSeconds(40));
+
+            assertThat(result.finished()).isTrue();
+            assertThat(result.refusals()).isEqualTo(2);
+            assertThat(result.timeouts()).isZero();
+        }
+    }
+
+    @Test
+    void aFloodThatGetsNoAnswersCountsTimeoutsAndIsGivenUp() throws Exception {
+        Load load = connect(2, asked::add);
+        try (load) {
+            FloodResult result = flood(load, 2, MOMENT.dividedBy(2), MOMENT.multipliedBy(3));
+
+            assertThat(result.finished()).isFalse();
+            assertThat(result.timeouts()).isGreaterThanOrEqualTo(2);
+        }
+    }
+
+    private static FloodResult flood(Load load, int brokers, Duration timeout, Duration limit)
+            throws InterruptedException {
+        return load.flood(
+                Frames.of(BrokerTable.lookup("a")).sources(brokers),
+                new FloodTiming(MOMENT, timeout, limit),
+                new CompletableFuture<>());
+    }
+
+    @Test
     void aRateIsKeptUntilSomethingElseEnds() throws Exception {
         CompletableFuture<Void> end = new CompletableFuture<>();
         AtomicInteger count = new AtomicInteger();

@@ -71,31 +71,24 @@ final class FailoverIT {
         bystanderIsRefused = true;
 
         assertThatIllegalStateException()
-                .isThrownBy(() -> Failover.of(new Pretended(), 1, System.out))
+                .isThrownBy(() -> Failover.measure(new Pretended(), 1, System.out))
                 .withMessageContaining("the leader was idle");
     }
 
     @Test
     void eachLossIsMeasuredUntilAChangeIsAcceptedAgain() throws Exception {
-        Failover found = Failover.of(new Pretended(), 2, System.out);
+        Figures found = Failover.measure(new Pretended(), 2, System.out);
 
         assertThat(told)
                 .containsExactly(
                         "look", "strike", "over?", "over?", "heal", "look", "strike", "over?", "over?", "heal");
         assertThat(toRefuse).hasValue(0);
-        assertThat(found.writeMicros().getTotalCount()).isEqualTo(2);
         // it was refused that often, and each time there was a pause of 20 ms; three digits are kept
-        assertThat(found.writeMicros().getMinValue()).isGreaterThanOrEqualTo(REFUSED * 20_000 - 100);
-        assertThat(found.worstLookupMicros().getTotalCount()).isEqualTo(2);
-        assertThat(found.row()).startsWith("| pretended | 2 | ");
+        assertThat(found.values().get(Figure.MEDIAN_WAIT).amount()).isGreaterThanOrEqualTo(REFUSED * 0.02 - 0.0001);
+        assertThat(found.values()).containsKeys(Figure.LONGEST_WAIT, Figure.SLOWEST_LOOKUP);
     }
 
     private final class Pretended implements LeaderLoss {
-        @Override
-        public String name() {
-            return "pretended";
-        }
-
         @Override
         public HostPort survivor() {
             told.add("look");

@@ -59,7 +59,8 @@ public final class RaftnsCluster {
         return start(lab, Collections.nCopies(size, NodePlace.LOOPBACK), sight, properties, List.of(), classPath);
     }
 
-    private static RaftnsCluster start(
+    /** Starts a node at each of these places, with the classes of this class path; does not wait. */
+    public static RaftnsCluster start(
             Lab lab,
             List<NodePlace> places,
             LeaderLookup sight,

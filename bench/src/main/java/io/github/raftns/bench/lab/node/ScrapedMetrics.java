@@ -1,6 +1,5 @@
 package io.github.raftns.bench.lab.node;
 
-import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -48,15 +47,6 @@ public record ScrapedMetrics(Map<String, Double> values) {
     /** Last entry in the last snapshot taken since the start; 0 before any. */
     public long snapshotIndex() {
         return of("raftns_snapshot_index");
-    }
-
-    public long snapshotBytes() {
-        return of("raftns_snapshot_bytes");
-    }
-
-    /** How long it took. */
-    public Duration snapshotTook() {
-        return Duration.ofMillis(of("raftns_snapshot_millis"));
     }
 
     /** Broker names whose write permission is wiped. */

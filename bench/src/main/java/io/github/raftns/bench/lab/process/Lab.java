@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Gives one test a directory and a block of ports for its child processes, and kills them all when it is closed. Log
- * files stay in the build directory, everything else goes.
+ * files and flight recordings stay in the build directory, everything else goes.
  *
  * <p>Owned by the test thread.
  */
@@ -31,6 +32,9 @@ public final class Lab implements AutoCloseable {
     private final Duration lifetimeMax;
     private final Deque<ChildProcess> children = new ArrayDeque<>();
     private int childrenStarted;
+
+    /** Null while the directories belong to the user of this JVM. */
+    private UserPrincipal owner;
 
     private Lab(Path directory, Path lifeGuardJar, PortBlock ports, Duration lifetimeMax) {
         this.lifetimeMax = lifetimeMax;
@@ -46,10 +50,27 @@ public final class Lab implements AutoCloseable {
 
     /** @param lifetimeMax after which its children are killed whatever they do */
     public static Lab open(String name, Duration lifetimeMax) {
+        return open(TestJvm.buildDirectory(), name, lifetimeMax);
+    }
+
+    private static Lab open(Path parent, String name, Duration lifetimeMax) {
         try {
-            Path all = Files.createDirectories(TestJvm.buildDirectory().resolve("lab"));
+            Path all = Files.createDirectories(parent.resolve("lab"));
             Path directory = Files.createTempDirectory(all, name + "-");
             return new Lab(directory, ChildMainJar.writeInto(directory), PortBlock.claim(), lifetimeMax);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** Opens a lab below {@code parent} whose directories belong to its owner, so that children can run as that user. */
+    public static Lab openIn(Path parent, String name, Duration lifetimeMax) {
+        try {
+            UserPrincipal owner = Files.getOwner(parent);
+            Lab lab = open(parent, name, lifetimeMax);
+            lab.owner = owner;
+            Files.setOwner(lab.directory, owner);
+            return lab;
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -58,7 +79,8 @@ public final class Lab implements AutoCloseable {
     /** A directory of this lab, made when first asked for. */
     public Path directory(String name) {
         try {
-            return Files.createDirectories(directory.resolve(name));
+            Path made = Files.createDirectories(directory.resolve(name));
+            return owner == null ? made : Files.setOwner(made, owner);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -154,7 +176,9 @@ public final class Lab implements AutoCloseable {
         }
         try (Stream<Path> all = Files.walk(directory)) {
             for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                boolean kept = path.toString().endsWith(".log") || (Files.isDirectory(path) && !isEmpty(path));
+                boolean kept = path.toString().endsWith(".log")
+                        || path.toString().endsWith(".jfr")
+                        || (Files.isDirectory(path) && !isEmpty(path));
                 if (!kept) {
                     Files.delete(path);
                 }

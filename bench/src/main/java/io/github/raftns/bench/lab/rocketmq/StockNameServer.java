@@ -33,6 +33,15 @@ public final class StockNameServer {
     /** @param moreFlags of its JVM, which outdo the lab's own */
     public static StockNameServer start(Lab lab, RocketmqVersion version, List<String> moreFlags)
             throws InterruptedException {
+        return start(lab, version, moreFlags, version.classPath(), List.of());
+    }
+
+    /**
+     * @param classPath the jars of that release
+     * @param wrapper the command that runs its JVM
+     */
+    public static StockNameServer start(
+            Lab lab, RocketmqVersion version, List<String> moreFlags, String classPath, List<String> wrapper) {
         HostPort address = new HostPort("127.0.0.1", lab.freePort());
         String name = "namesrv-" + version.number() + "-" + address.port();
         Path home = lab.directory(name);
@@ -50,7 +59,8 @@ public final class StockNameServer {
         List<String> flags = new ArrayList<>(StockHome.serverFlags(version, home, "128m"));
         flags.addAll(moreFlags);
         JavaProgram program = new JavaProgram(
-                version.classPath(),
+                wrapper,
+                classPath,
                 flags,
                 "org.apache.rocketmq.namesrv.NamesrvStartup",
                 List.of("-c", config.toString()));
@@ -67,6 +77,10 @@ public final class StockNameServer {
     /** Where it keeps its key-value configuration. */
     public Path kvConfig() {
         return home.resolve("namesrv/kvConfig.json");
+    }
+
+    public Path home() {
+        return home;
     }
 
     public HostPort address() {

@@ -2,10 +2,10 @@ package io.github.raftns.bench.lab.traffic;
 
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.Predicate;
 
 /** Measures how long a server that was just started takes to answer its first lookup. Any thread. */
 public final class FirstAnswer {
@@ -15,22 +15,18 @@ public final class FirstAnswer {
     private FirstAnswer() {}
 
     /**
-     * Asks for a topic until there is an answer.
+     * Asks for a topic until there is an answer of the wanted kind.
      *
-     * @param remembers whether the server still knows the topic; else "no such topic" is an answer as well
-     * @return since this call
+     * @return the time since this call
      */
-    public static Duration of(HostPort server, String topic, boolean remembers, Duration timeout) {
+    public static Duration of(HostPort server, String topic, Predicate<RawResponse> wanted, Duration timeout) {
         long begun = System.nanoTime();
         await("an answer of " + server)
                 .atMost(timeout)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(POLL)
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .until(() -> {
-                    int code = RawClient.route(server, topic, ASK_TIMEOUT).code();
-                    return code == ResponseCode.SUCCESS || (!remembers && code == ResponseCode.TOPIC_NOT_EXIST);
-                });
+                .until(() -> wanted.test(RawClient.route(server, topic, ASK_TIMEOUT)));
         return Duration.ofNanos(System.nanoTime() - begun);
     }
 }

@@ -1,0 +1,96 @@
+package io.github.raftns.bench;
+
+import io.github.raftns.bench.cluster.Installation;
+import io.github.raftns.bench.cluster.Launcher;
+import io.github.raftns.bench.lab.process.TestJvm;
+import io.github.raftns.bench.report.JsonResult;
+import io.github.raftns.bench.report.Report;
+import io.github.raftns.bench.scenario.Scenario;
+import io.github.raftns.bench.scenario.Setup;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Runs the benchmarks that {@code bin/bench} was asked for, prints their table, and writes the performance page. */
+public final class BenchMain {
+    private static final int FAILED = 1;
+    private static final int WRONG_USAGE = 2;
+
+    private BenchMain() {}
+
+    /** @param arguments see {@link Options#parse} */
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+        PrintStream progress = new PrintStream(System.err, true, StandardCharsets.UTF_8);
+        System.exit(run(Options.parse(arguments), out, progress));
+    }
+
+    private static int run(Options options, PrintStream out, PrintStream progress)
+            throws IOException, InterruptedException {
+        Catalog catalog = new Catalog(options.pace());
+        List<Scenario> scenarios;
+        try {
+            scenarios = matching(catalog.selection(options.subcommand()), options.pattern());
+        } catch (IllegalArgumentException wrong) {
+            progress.println("bench: " + wrong.getMessage());
+            return WRONG_USAGE;
+        }
+        Installation installation = Installation.read(options.installation());
+        SortedMap<String, String> settings = settings(options, installation);
+        Launcher launcher = new Launcher(installation, options.stock(), options.nodes());
+        Run run = Run.of(scenarios, new Setup(launcher, options.pace(), options.withStock(), progress));
+        settings.put("took", Run.minutes(run.took()));
+
+        Report report = new Report(catalog.rows(run.results()), run.failures(), settings);
+        out.print(report.text());
+        Path root = TestJvm.projectDirectory();
+        if (options.resultFile().isPresent()) {
+            JsonResult.write(
+                    settings,
+                    run.results(),
+                    root.resolve("bench/results").resolve(options.resultFile().get()));
+        }
+        if (options.writesPage()) {
+            report.writeInto(root.resolve("docs/performance.md"));
+        }
+        return !run.failures().isEmpty() || (options.check() && report.missesAMust()) ? FAILED : 0;
+    }
+
+    /** @throws IllegalArgumentException if the pattern is no regular expression, or is found in no name or title */
+    static List<Scenario> matching(List<Scenario> scenarios, String pattern) {
+        Predicate<String> wanted = Pattern.compile(pattern).asPredicate();
+        List<Scenario> chosen = scenarios.stream()
+                .filter(scenario -> wanted.test(scenario.name()) || wanted.test(scenario.title()))
+                .toList();
+        if (chosen.isEmpty()) {
+            throw new IllegalArgumentException("no benchmark matches '" + pattern + "'; there are\n  "
+                    + scenarios.stream().map(Scenario::name).collect(Collectors.joining("\n  ")));
+        }
+        return chosen;
+    }
+
+    private static SortedMap<String, String> settings(Options options, Installation installation) throws IOException {
+        SortedMap<String, String> settings = Machine.describe(options.commit());
+        settings.put(
+                "servers",
+                options.nodes() + " raftns"
+                        + (options.withStock()
+                                ? " against " + options.nodes() + " stock "
+                                        + options.stock().number()
+                                : "")
+                        + ", as user "
+                        + Files.getOwner(installation.directory()).getName());
+        settings.put("rounds", options.pace().rounds() + (options.quick() ? ", quick" : ""));
+        if (!options.nodeFlags().isEmpty()) {
+            settings.put("added node flags", "`" + options.nodeFlags() + "`");
+        }
+        return settings;
+    }
+}

@@ -1,0 +1,164 @@
+package io.github.raftns.bench;
+
+import static io.github.raftns.bench.report.Bound.NONE;
+import static io.github.raftns.bench.report.Bound.atMost;
+import static io.github.raftns.bench.report.Bound.timesStock;
+
+import io.github.raftns.bench.report.Bound;
+import io.github.raftns.bench.report.Row;
+import io.github.raftns.bench.scenario.Calm;
+import io.github.raftns.bench.scenario.Failover;
+import io.github.raftns.bench.scenario.Figure;
+import io.github.raftns.bench.scenario.Flood;
+import io.github.raftns.bench.scenario.Lookups;
+import io.github.raftns.bench.scenario.Pace;
+import io.github.raftns.bench.scenario.Registrations;
+import io.github.raftns.bench.scenario.Rounds;
+import io.github.raftns.bench.scenario.Scenario;
+import io.github.raftns.bench.scenario.Topics;
+import io.github.raftns.bench.scenario.Value;
+import io.github.raftns.bench.scenario.WriteVisibility;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Lists the benchmarks, and the rows and bounds of the table that each one fills. */
+final class Catalog {
+    private static final Bound ZERO = atMost(0);
+    private static final Bound STOCK = timesStock(1);
+
+    /** Ten times the brokers or topics may cost this many times the time and memory. */
+    private static final Bound GROWTH = atMost(12);
+
+    /** Makes a row from the results by the name of the benchmark, or none if a benchmark that it needs has not run. */
+    private interface Line {
+        Optional<Row> from(Map<String, Rounds> results);
+    }
+
+    private final List<Scenario> scenarios = new ArrayList<>();
+    private final List<Line> lines = new ArrayList<>();
+    private final Map<String, List<Scenario>> selections = new HashMap<>();
+    private final int shrink;
+
+    Catalog(Pace pace) {
+        shrink = pace.shrink();
+        addFloods();
+        addRequests();
+        addFailovers("steady", 2, 3.5);
+        addFailovers("fast", 0.75, 1.5);
+        selections.put("all", List.copyOf(scenarios));
+        for (String profile : List.of("steady", "fast")) {
+            Calm calm = add(new Calm(profile), "calm");
+            row(calm, Figure.ELECTIONS, ZERO, NONE);
+            row(calm, Figure.REFUSALS, NONE, NONE);
+            row(calm, Figure.LOOKUP_RATE, NONE, NONE);
+        }
+    }
+
+    /** Returns the benchmarks that a subcommand of {@code bin/bench} runs. */
+    List<Scenario> selection(String subcommand) {
+        return List.copyOf(selections.get(subcommand));
+    }
+
+    /** @param results by the name of the benchmark */
+    List<Row> rows(Map<String, Rounds> results) {
+        return lines.stream().flatMap(line -> line.from(results).stream()).toList();
+    }
+
+    private void addFloods() {
+        floodRows(add(flood(100, 3_000, true, false), "scale"));
+        floodRows(add(flood(100, 3_000, false, false), "scale"));
+        Flood large = add(flood(300, 10_000, true, true), "scale", "growth");
+        floodRows(large);
+        row(large, Figure.LIVE_HEAP, timesStock(1 / 5.0), timesStock(1 / 20.0));
+        row(large, Figure.RESTART, STOCK, atMost(5));
+        Flood unshared = add(flood(300, 10_000, false, false), "scale");
+        floodRows(unshared);
+        row(unshared, Figure.LIVE_HEAP, NONE, NONE);
+        for (Flood small : List.of(flood(30, 10_000, true, false), flood(300, 1_000, true, false))) {
+            add(small, "growth");
+            growthRow(small, large, Figure.FLOOD_TIME, "time");
+            growthRow(small, large, Figure.LIVE_HEAP, "live heap");
+        }
+    }
+
+    private Flood flood(int brokers, int topics, boolean shared, boolean restart) {
+        String name = "flood-" + brokers + "x" + topics + (shared ? "-shared" : "-unshared");
+        return new Flood(name, new Topics(brokers, topics / shrink, shared), shrink == 1 ? "4g" : "1g", restart);
+    }
+
+    private void floodRows(Flood flood) {
+        for (Figure cost : List.of(Figure.FLOOD_TIME, Figure.FLOOD_CPU)) {
+            if (flood.topics().shared()) {
+                row(flood, cost, STOCK, timesStock(1 / 2.0));
+            } else {
+                row(flood, cost, timesStock(1.5), STOCK);
+            }
+        }
+        row(flood, Figure.LOOKUP_P99, timesStock(1 / 10.0), NONE);
+        for (Figure fault : List.of(Figure.REFUSALS, Figure.TIMEOUTS, Figure.ELECTIONS, Figure.FENCES)) {
+            row(flood, fault, ZERO, NONE);
+        }
+    }
+
+    private void addRequests() {
+        int topics = 1_000 / shrink;
+        for (Lookups lookups : List.of(
+                new Lookups("lookup-4-shared", new Topics(4, topics, true), false),
+                new Lookups("lookup-300-shared", new Topics(300, topics, true), true),
+                new Lookups("lookup-300-unshared", new Topics(300, topics, false), true))) {
+            row(add(lookups, "versus"), Figure.CPU, timesStock(1 / 5.0), timesStock(1 / 20.0));
+        }
+        row(add(new Registrations(10_000 / shrink, false), "versus"), Figure.CPU, timesStock(1 / 15.0), NONE);
+        Registrations changed = add(new Registrations(10_000 / shrink, true), "versus");
+        row(changed, Figure.CPU, STOCK, timesStock(1 / 4.0));
+        row(changed, Figure.LOG_BYTES, atMost(1_000), NONE);
+        row(add(new WriteVisibility(), "versus"), Figure.VISIBLE_P90, atMost(20), atMost(5));
+    }
+
+    private void addFailovers(String profile, double medianSeconds, double longestSeconds) {
+        Failover killed = add(new Failover(Failover.Kind.KILLED, profile), "failover");
+        row(killed, Figure.MEDIAN_WAIT, atMost(medianSeconds), NONE);
+        row(killed, Figure.LONGEST_WAIT, atMost(longestSeconds), NONE);
+        row(add(new Failover(Failover.Kind.PAUSED, profile), "failover"), Figure.MEDIAN_WAIT, NONE, NONE);
+        row(add(new Failover(Failover.Kind.TERMINATED, profile), "failover"), Figure.LONGEST_WAIT, atMost(0.3), NONE);
+    }
+
+    private <S extends Scenario> S add(S scenario, String... subcommands) {
+        scenarios.add(scenario);
+        for (String subcommand : subcommands) {
+            selections.computeIfAbsent(subcommand, name -> new ArrayList<>()).add(scenario);
+        }
+        return scenario;
+    }
+
+    private void row(Scenario scenario, Figure figure, Bound must, Bound aim) {
+        String title = scenario.title() + ": " + figure.title() + (figure.unit().isEmpty() ? "" : ", " + figure.unit());
+        lines.add(results -> Optional.ofNullable(results.get(scenario.name()))
+                .map(rounds -> new Row(title, rounds.stock(figure), rounds.ours(figure), must, aim)));
+    }
+
+    private void growthRow(Flood small, Flood large, Figure figure, String what) {
+        String title = "from " + small.topics() + " to " + large.topics() + ": times the " + what;
+        lines.add(results -> {
+            Rounds from = results.get(small.name());
+            Rounds to = results.get(large.name());
+            if (from == null || to == null) {
+                return Optional.empty();
+            }
+            return Optional.of(new Row(
+                    title,
+                    factor(from.stock(figure), to.stock(figure)),
+                    factor(from.ours(figure), to.ours(figure)),
+                    GROWTH,
+                    NONE));
+        });
+    }
+
+    private static Optional<Value> factor(Optional<Value> from, Optional<Value> to) {
+        return from.filter(small -> !small.cutShort())
+                .flatMap(small -> to.map(large -> new Value(large.amount() / small.amount(), large.cutShort())));
+    }
+}

@@ -1,0 +1,77 @@
+package io.github.raftns.bench;
+
+import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.bench.scenario.Pace;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Holds the command line of {@code bin/bench}, which has checked it.
+ *
+ * @param subcommand such as {@code all}
+ * @param pattern selects benchmarks by name; empty for all of the subcommand
+ * @param rounds empty for those of the pace
+ * @param nodeFlags what the user has added to the shipped flags of the nodes
+ * @param installation the directory that the script has prepared for the servers
+ */
+record Options(
+        String subcommand,
+        String pattern,
+        boolean quick,
+        boolean check,
+        OptionalInt rounds,
+        boolean withStock,
+        RocketmqVersion stock,
+        int nodes,
+        String nodeFlags,
+        String commit,
+        Path installation) {
+    private static final int USUAL_NODES = 3;
+
+    /** @param arguments one {@code name=value} for each component */
+    static Options parse(String... arguments) {
+        Map<String, String> given = Stream.of(arguments)
+                .map(argument -> argument.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+        return new Options(
+                given.get("subcommand"),
+                given.get("pattern"),
+                Boolean.parseBoolean(given.get("quick")),
+                Boolean.parseBoolean(given.get("check")),
+                given.get("rounds").isEmpty()
+                        ? OptionalInt.empty()
+                        : OptionalInt.of(Integer.parseInt(given.get("rounds"))),
+                Boolean.parseBoolean(given.get("withStock")),
+                Stream.of(RocketmqVersion.values())
+                        .filter(release -> release.number().equals(given.get("stock")))
+                        .findFirst()
+                        .orElseThrow(),
+                Integer.parseInt(given.get("nodes")),
+                given.get("nodeFlags").strip(),
+                given.get("commit"),
+                Path.of(given.get("installation")));
+    }
+
+    Pace pace() {
+        Pace pace = quick ? Pace.QUICK : Pace.FULL;
+        return pace.withRounds(rounds.orElse(pace.rounds()));
+    }
+
+    /** Returns the name of the file in {@code bench/results}. A partial or altered run has none. */
+    Optional<String> resultFile() {
+        if (!pattern.isEmpty() || rounds.isPresent() || !withStock || !nodeFlags.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(subcommand + "-" + stock.number() + (nodes == USUAL_NODES ? "" : "-nodes-" + nodes)
+                + (quick ? "-quick" : "") + ".json");
+    }
+
+    /** Tells whether this is the run that the performance page describes. */
+    boolean writesPage() {
+        return resultFile().equals(Optional.of("all-5.5.0.json"));
+    }
+}

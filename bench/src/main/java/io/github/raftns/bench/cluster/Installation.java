@@ -1,0 +1,62 @@
+package io.github.raftns.bench.cluster;
+
+import io.github.raftns.bench.lab.process.TestJvm;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.StringJoiner;
+
+/**
+ * Says how the benchmarks run a server: where, as which user, and with which jars and flags for a node.
+ *
+ * @param directory takes the servers' files, and belongs to their user
+ * @param wrapper the command that runs a JVM as that user; empty for the user of this JVM
+ * @param nodeFlags the JVM flags of a node, without the size of its heap
+ */
+public record Installation(Path directory, List<String> wrapper, String nodeClassPath, List<String> nodeFlags) {
+    /** Reads what {@code bin/bench} has prepared in this directory. Its files have one word on each line. */
+    public static Installation read(Path directory) throws IOException {
+        List<String> command = Files.readAllLines(directory.resolve("node-command"));
+        int classPathOption = command.lastIndexOf("-cp");
+        return new Installation(
+                directory,
+                Files.readAllLines(directory.resolve("wrapper")),
+                command.get(classPathOption + 1),
+                command.subList(1, classPathOption).stream()
+                        .filter(flag -> !flag.startsWith("-Xms") && !flag.startsWith("-Xmx"))
+                        .toList());
+    }
+
+    /** Runs nodes from the class path of this JVM, where the logging rules of the tests may hide those of the node. */
+    public static Installation ofThisJvm() {
+        return new Installation(
+                TestJvm.buildDirectory(),
+                List.of(),
+                TestJvm.classPath(),
+                List.of("-XX:+UseG1GC", "-Dlogback.configurationFile=logback.xml"));
+    }
+
+    /** Returns a class path with these jars that the servers' user can read, unlike root's Maven repository. */
+    String readable(String classPath) {
+        if (wrapper.isEmpty()) {
+            return classPath;
+        }
+        try {
+            Path copies = Files.createDirectories(directory.resolve("jars"));
+            StringJoiner copied = new StringJoiner(File.pathSeparator);
+            for (String jar : classPath.split(File.pathSeparator, -1)) {
+                Path copy = copies.resolve(Path.of(jar).getFileName());
+                if (Files.notExists(copy)) {
+                    Files.write(copy, Files.readAllBytes(Path.of(jar))); // a plain copy would keep the permissions
+                }
+                copied.add(copy.toString());
+            }
+            return copied.toString();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package io.github.raftns.bench.cluster;
+
+import io.github.raftns.bench.lab.node.NodePlace;
+import io.github.raftns.bench.lab.node.RaftnsCluster;
+import io.github.raftns.bench.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.bench.lab.process.Lab;
+import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.bench.lab.rocketmq.StockNameServer;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Starts the servers of either side with their shipped JVM flags and default settings, and waits until they are ready.
+ * The name that each method takes is that of the directory with the servers' output. Main thread.
+ *
+ * @param size how many servers each side has
+ */
+public record Launcher(Installation installation, RocketmqVersion stockVersion, int size) {
+    private static final Duration LIFETIME_MAX = Duration.ofHours(2);
+
+    /** The flags of RocketMQ's {@code runserver.sh}, without the size of the heap and the log of the collector. */
+    private static final List<String> STOCK_FLAGS = List.of(
+            "-XX:MetaspaceSize=128m",
+            "-XX:MaxMetaspaceSize=320m",
+            "-XX:+UseG1GC",
+            "-XX:G1HeapRegionSize=16m",
+            "-XX:G1ReservePercent=25",
+            "-XX:InitiatingHeapOccupancyPercent=30",
+            "-XX:SoftRefLRUPolicyMSPerMB=0",
+            "-XX:-OmitStackTraceInFastThrow",
+            "-XX:-UseLargePages");
+
+    public Server stock(String name, String heap) throws InterruptedException {
+        String classPath = installation.readable(stockVersion.classPath());
+        List<String> flags = flags(heap, STOCK_FLAGS);
+        return start(name + "-stock", lab -> {
+            List<StockNameServer> servers = Stream.generate(
+                            () -> StockNameServer.start(lab, stockVersion, flags, classPath, installation.wrapper()))
+                    .limit(size)
+                    .toList();
+            for (StockNameServer server : servers) {
+                server.awaitReady();
+            }
+            return new StockServer(lab, servers);
+        });
+    }
+
+    public Server raftns(String name, String heap) throws InterruptedException {
+        return raftns(name, heap, size, Map.of());
+    }
+
+    /**
+     * Starts three nodes, whatever the size.
+     *
+     * @param profile a value of {@code raft.profile}
+     */
+    public ProfiledCluster profiled(String name, String heap, String profile) throws InterruptedException {
+        return new ProfiledCluster(raftns(name, heap, 3, Map.of("raft.profile", profile)));
+    }
+
+    private RaftnsServer raftns(String name, String heap, int nodes, Map<String, String> settings)
+            throws InterruptedException {
+        NodePlace place = new NodePlace(
+                NodePlace.LOOPBACK.host(), NodePlace.LOOPBACK.name(), installation.wrapper(), Optional.empty());
+        List<String> flags = flags(heap, installation.nodeFlags());
+        boolean recording = flags.stream().anyMatch(flag -> flag.startsWith("-XX:StartFlightRecording"));
+        return start(name, lab -> {
+            RaftnsCluster cluster = RaftnsCluster.start(
+                    lab,
+                    Collections.nCopies(nodes, place),
+                    new ReadyzLeaderLookup(),
+                    settings,
+                    flags,
+                    installation.nodeClassPath());
+            cluster.awaitReady(Server.READY_TIMEOUT);
+            return new RaftnsServer(lab, cluster, recording);
+        });
+    }
+
+    /** The first three restore the JVM's defaults, which the lab changes for its small test processes. */
+    private static List<String> flags(String heap, List<String> shipped) {
+        Stream<String> common = Stream.of(
+                "-XX:TieredStopAtLevel=4",
+                "-XX:-UseSerialGC",
+                "-XX:MaxDirectMemorySize=" + heap,
+                "-Xms" + heap,
+                "-Xmx" + heap);
+        return Stream.concat(common, shipped.stream()).toList();
+    }
+
+    private interface Start<S> {
+        S in(Lab lab) throws InterruptedException;
+    }
+
+    /** Closes the lab if the start fails. Otherwise the server closes it. */
+    private <S> S start(String name, Start<S> start) throws InterruptedException {
+        Lab lab = Lab.openIn(installation.directory(), name, LIFETIME_MAX);
+        S server = null;
+        try {
+            server = start.in(lab);
+            return server;
+        } finally {
+            if (server == null) {
+                Server.close(lab);
+            }
+        }
+    }
+}

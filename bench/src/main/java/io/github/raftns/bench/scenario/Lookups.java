@@ -1,0 +1,86 @@
+package io.github.raftns.bench.scenario;
+
+import io.github.raftns.bench.cluster.Server;
+import io.github.raftns.bench.load.BrokerPorts;
+import io.github.raftns.bench.load.BrokerTable;
+import io.github.raftns.bench.load.ChangingBroker;
+import io.github.raftns.bench.load.Frames;
+import io.github.raftns.bench.load.Load;
+import io.github.raftns.bench.load.LoadResult;
+import io.github.raftns.bench.load.RequestSource;
+import io.github.raftns.rpc.message.HeaderForm;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+
+/** Measures the CPU time of pipelined lookups. They go to one server, and the time of all servers counts. */
+public final class Lookups extends RequestScenario {
+    private static final int CONNECTIONS = 16;
+    private static final int PIPELINED = 32;
+
+    private final String name;
+    private final Topics topics;
+    private final boolean changing;
+
+    /** @param changing whether the first broker changes one topic each second meanwhile */
+    public Lookups(String name, Topics topics, boolean changing) {
+        this.name = name;
+        this.topics = topics;
+        this.changing = changing;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public String title() {
+        return "lookup, " + topics + (changing ? ", a change each second" : "");
+    }
+
+    @Override
+    Trial prepare(Server server, Resources resources) throws InterruptedException {
+        BrokerPorts ports = resources.add(new BrokerPorts(), BrokerPorts::close);
+        List<BrokerTable> tables = IntStream.range(0, topics.brokers())
+                .mapToObj(broker -> topics.table(broker, ports))
+                .toList();
+        List<BrokerTable> steady = tables.subList(changing ? 1 : 0, tables.size());
+        resources.add(LiveBrokers.register(server.addresses(), steady), LiveBrokers::close);
+        CompletableFuture<LoadResult> changes =
+                changing ? keepChanging(tables.get(0), server, resources) : new CompletableFuture<>();
+        Load load = resources.add(Load.connect(server.addresses().get(0), CONNECTIONS), Load::close);
+        List<OutgoingRequest> lookups = IntStream.range(0, topics.each())
+                .mapToObj(number -> BrokerTable.lookup(topics.topic(number % topics.brokers(), number)))
+                .toList();
+        List<RequestSource> sources = Frames.of(HeaderForm.JSON, lookups).sources(CONNECTIONS);
+        return time -> {
+            Duration before = server.cpu();
+            LoadResult result = load.closed(sources, PIPELINED, time).requireSuccess("lookups");
+            if (changes.isDone()) {
+                throw new IllegalStateException("the changes have ended too early: " + changes.join());
+            }
+            return cpuSince(before, server, result.answers()).with(Figure.LOOKUP_RATE, result.perSecond());
+        };
+    }
+
+    /** Registers the broker, which then tells each server of a change once a second until the resources are closed. */
+    private static CompletableFuture<LoadResult> keepChanging(BrokerTable table, Server server, Resources resources)
+            throws InterruptedException {
+        Load load = resources.add(Load.connect(server.addresses(), 1), Load::close);
+        List<RequestSource> sources = server.addresses().stream()
+                .<RequestSource>map(address -> new ChangingBroker(table))
+                .toList();
+        load.untilAccepted(sources, LiveBrokers.AFTER_REFUSAL);
+        ExecutorService thread = resources.add(Executors.newSingleThreadExecutor(), ExecutorService::shutdownNow);
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        return resources.add(Blocking.on(thread, () -> load.openUntil(end, sources, sources.size())), changes -> {
+            end.complete(null);
+            changes.join().requireSuccess("changes beside the lookups");
+        });
+    }
+}

@@ -1,0 +1,64 @@
+package io.github.raftns.bench.scenario;
+
+import io.github.raftns.bench.cluster.Server;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Measures requests on warm servers. Both sides run at once, each with a node's default heap, and are measured in turn,
+ * so that both meet the same conditions on the machine.
+ */
+abstract class RequestScenario implements Scenario {
+    private static final String HEAP = "1g";
+
+    /** Sends requests to one side. */
+    interface Trial {
+        Figures measure(Duration time) throws InterruptedException;
+    }
+
+    private record Side(String name, Trial trial, List<Figures> rounds) {}
+
+    /** Registers the brokers and connects. */
+    abstract Trial prepare(Server server, Resources resources) throws InterruptedException;
+
+    boolean appliesToStock() {
+        return true;
+    }
+
+    @Override
+    public final Rounds run(Setup setup) throws InterruptedException {
+        List<Figures> stock = new ArrayList<>();
+        List<Figures> ours = new ArrayList<>();
+        try (Resources resources = new Resources()) {
+            List<Side> sides = new ArrayList<>();
+            if (setup.withStock() && appliesToStock()) {
+                Server server = resources.add(setup.launcher().stock(name(), HEAP), Server::close);
+                sides.add(new Side(Setup.STOCK, prepare(server, resources), stock));
+            }
+            Server server = resources.add(setup.launcher().raftns(name(), HEAP), Server::close);
+            sides.add(new Side(Setup.OURS, prepare(server, resources), ours));
+            for (Side side : sides) {
+                setup.progress().println("  warming up " + side.name() + " ...");
+                side.trial().measure(setup.pace().warmUp());
+            }
+            for (int round = 1; round <= setup.pace().rounds(); round++) {
+                for (Side side : sides) {
+                    side.rounds()
+                            .add(setup.show(
+                                    side.name(),
+                                    round,
+                                    side.trial().measure(setup.pace().each())));
+                }
+                Collections.reverse(sides);
+            }
+        }
+        return new Rounds(stock, ours);
+    }
+
+    /** Returns the CPU time that all servers of a side have used since an earlier reading, for each of so many requests. */
+    static Figures cpuSince(Duration before, Server server, long requests) {
+        return Figures.NONE.with(Figure.CPU, server.cpu().minus(before).toNanos() / 1e3 / requests);
+    }
+}

@@ -1,0 +1,21 @@
+package io.github.raftns.bench.scenario;
+
+import io.github.raftns.bench.cluster.Launcher;
+import java.io.PrintStream;
+import java.util.Locale;
+
+/**
+ * Holds what all benchmarks of a run share.
+ *
+ * @param withStock whether stock is measured as well
+ */
+public record Setup(Launcher launcher, Pace pace, boolean withStock, PrintStream progress) {
+    static final String STOCK = "stock";
+    static final String OURS = "raftns";
+
+    /** Prints the figures of a round, and returns them. */
+    Figures show(String side, int round, Figures figures) {
+        progress.printf(Locale.ROOT, "  %-6s round %d of %d: %s%n", side, round, pace.rounds(), figures);
+        return figures;
+    }
+}

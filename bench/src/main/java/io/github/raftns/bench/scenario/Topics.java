@@ -1,0 +1,30 @@
+package io.github.raftns.bench.scenario;
+
+import io.github.raftns.bench.load.BrokerPorts;
+import io.github.raftns.bench.load.BrokerTable;
+import java.util.Locale;
+
+/**
+ * Describes the topics of a set of brokers.
+ *
+ * @param each how many topics a broker has, besides the one of its own name
+ * @param shared whether all brokers have the same ones; otherwise no two have one in common
+ */
+public record Topics(int brokers, int each, boolean shared) {
+    BrokerTable table(int broker, BrokerPorts ports) {
+        return BrokerTable.realistic(broker, prefix(broker), each, ports.open());
+    }
+
+    String topic(int broker, int number) {
+        return BrokerTable.topic(prefix(broker), number);
+    }
+
+    private String prefix(int broker) {
+        return shared ? "topic" : "topic-of-" + broker;
+    }
+
+    @Override
+    public String toString() {
+        return String.format(Locale.ROOT, "%d x %,d %s", brokers, each, shared ? "shared" : "unshared");
+    }
+}

@@ -1,0 +1,29 @@
+package io.github.raftns.bench.scenario;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Locale;
+
+/**
+ * Holds the amount of one figure.
+ *
+ * @param cutShort whether the measurement was given up, so that the true amount is larger
+ */
+public record Value(double amount, boolean cutShort) {
+    public static Value of(double amount) {
+        return new Value(amount, false);
+    }
+
+    /** Writes a number with about three digits, and a whole one without a fraction. */
+    public static String text(double number) {
+        if (number >= 100 || number == Math.rint(number)) {
+            return String.format(Locale.ROOT, "%,.0f", number);
+        }
+        return new BigDecimal(number).round(new MathContext(number < 1 ? 2 : 3)).toPlainString();
+    }
+
+    @Override
+    public String toString() {
+        return (cutShort ? "> " : "") + text(amount);
+    }
+}

@@ -1,0 +1,98 @@
+package io.github.raftns.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.github.raftns.bench.report.Row;
+import io.github.raftns.bench.scenario.Figure;
+import io.github.raftns.bench.scenario.Figures;
+import io.github.raftns.bench.scenario.Pace;
+import io.github.raftns.bench.scenario.Rounds;
+import io.github.raftns.bench.scenario.Scenario;
+import io.github.raftns.bench.scenario.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks which benchmarks a command line selects, and what it writes. */
+final class CatalogTest {
+    private final Catalog catalog = new Catalog(Pace.FULL);
+
+    private static Options options(String... changes) {
+        Map<String, String> given = new TreeMap<>();
+        Stream.concat(
+                        Stream.of(
+                                "subcommand=all",
+                                "pattern=",
+                                "quick=false",
+                                "check=false",
+                                "rounds=",
+                                "withStock=true",
+                                "stock=5.5.0",
+                                "nodes=3",
+                                "nodeFlags= ",
+                                "commit=c0ffee",
+                                "installation=none"),
+                        Stream.of(changes))
+                .forEach(argument -> given.put(argument.substring(0, argument.indexOf('=')), argument));
+        return Options.parse(given.values().toArray(String[]::new));
+    }
+
+    private static Rounds flood(double seconds) {
+        return new Rounds(List.of(), List.of(Figures.NONE.with(Figure.FLOOD_TIME, seconds)));
+    }
+
+    @Test
+    void everySubcommandButCalmIsPartOfTheWholeRun() {
+        assertThat(Stream.of("versus", "scale", "growth", "failover")
+                        .flatMap(subcommand -> catalog.selection(subcommand).stream())
+                        .distinct())
+                .containsExactlyInAnyOrderElementsOf(catalog.selection("all"));
+        assertThat(catalog.selection("calm")).hasSize(2).doesNotContainAnyElementsOf(catalog.selection("all"));
+    }
+
+    @Test
+    void aPatternSelectsByNameAndOneThatMatchesNothingListsTheNames() {
+        assertThat(BenchMain.matching(catalog.selection("all"), "300x10000"))
+                .extracting(Scenario::name)
+                .containsExactly("flood-300x10000-shared", "flood-300x10000-unshared");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> BenchMain.matching(catalog.selection("versus"), "flood"))
+                .withMessageContainingAll("no benchmark matches 'flood'", "write-visibility");
+    }
+
+    @Test
+    void growthIsTheLargeFloodOverTheSmallOne() {
+        assertThat(catalog.rows(Map.of("flood-30x10000-shared", flood(2)))).isEmpty();
+        assertThat(catalog.rows(Map.of("flood-30x10000-shared", flood(2), "flood-300x10000-shared", flood(26))))
+                .filteredOn(row -> row.title().endsWith("times the time"))
+                .extracting(Row::ours)
+                .containsExactly(Optional.of(Value.of(13)));
+    }
+
+    @Test
+    void theWholeRunWritesThePage() {
+        assertThat(options("check=true").writesPage()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "subcommand=scale",
+                "pattern=flood",
+                "quick=true",
+                "rounds=1",
+                "withStock=false",
+                "stock=4.9.7",
+                "nodes=1",
+                "nodeFlags=-Dsome=flag"
+            })
+    void anyOtherRunLeavesThePageAlone(String change) {
+        assertThat(options(change).writesPage()).isFalse();
+    }
+}
