@@ -3,21 +3,17 @@ package io.github.raftns.bench.micro;
 import io.github.raftns.bench.load.BrokerTable;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.rpc.codec.BodyBudget;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.BodyLimits;
 import io.github.raftns.rpc.codec.Frame;
-import io.github.raftns.rpc.codec.RegistrationBody;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
 import io.github.raftns.rpc.codec.RegistrationFingerprint;
 import io.github.raftns.rpc.codec.RequestDecoder;
-import io.github.raftns.rpc.codec.TopicChecksums;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.TopicTable;
 import java.nio.ByteBuffer;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -43,7 +39,6 @@ public class RegistrationBenchmark {
     private Frame frame;
     private RegisterBrokerRequest request;
     private ByteBuffer body; // on the heap, as a worker gets it
-    private TopicChecksums former;
     private RouteView view;
     private Registration changed;
 
@@ -53,13 +48,6 @@ public class RegistrationBenchmark {
         AppliedState state = new AppliedState();
         state.apply(known.said());
         view = state.view();
-        former = decoder.decode(
-                        ByteBuffer.wrap(known.registration().body().toByteArray()),
-                        false,
-                        VERSION,
-                        0,
-                        BodyBudget.UNLIMITED)
-                .imprint();
         changed = known.changed().said();
         body = ByteBuffer.wrap(known.changed().registration().body().toByteArray());
         frame = new ReceivedFrame(HeaderForm.JSON, known.changed().registration()).parse();
@@ -79,14 +67,6 @@ public class RegistrationBenchmark {
     @Benchmark
     public TopicTable parse() throws BodyException {
         return decoder.decode(body.duplicate(), false, VERSION, request.bodyCrc32());
-    }
-
-    /** By a node that has read the table before the change; it reads all again when the change is much of the table. */
-    @Benchmark
-    public TopicTable parseChanges() throws BodyException {
-        Optional<RegistrationBody> changes =
-                decoder.decodeChanges(body.duplicate(), VERSION, request.bodyCrc32(), former, BodyBudget.UNLIMITED);
-        return changes.isPresent() ? changes.get().table() : parse();
     }
 
     /** Of the whole table. */

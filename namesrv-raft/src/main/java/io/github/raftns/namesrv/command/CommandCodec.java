@@ -452,7 +452,7 @@ public final class CommandCodec {
             command.queues()
                     .forEach((broker, config) -> wire.addQueues(CommandWire.BrokerQueues.newBuilder()
                             .setBroker(StrictWire.text(broker.value()))
-                            .setSettings(ValueCodec.toWire(new ReportedTopic(config, null)))));
+                            .setSettings(ValueCodec.toWire(config))));
             return envelope().setPutTopic(wire).build();
         }
 

@@ -4,7 +4,9 @@ import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -59,7 +61,7 @@ public record Event(long sequence, LogIndex index, Origin origin, Change change)
     /**
      * Describes the topics of a change in a bounded space.
      *
-     * @param named the first {@link #TOPICS_NAMED_MAX}
+     * @param named up to {@link #TOPICS_NAMED_MAX} of them, sorted
      * @param unnamed the others if they were removed, since the state then no longer shows who had them
      */
     public record Topics(int count, List<TopicName> named, TopicHashes unnamed) {
@@ -70,17 +72,25 @@ public record Event(long sequence, LogIndex index, Origin origin, Change change)
             Objects.requireNonNull(unnamed, "unnamed");
         }
 
-        public static Topics put(List<TopicName> topics) {
-            return new Topics(topics.size(), first(topics), TopicHashes.EMPTY);
+        /** Decodes only the topics that it names, since a new broker may bring tens of thousands. */
+        public static Topics put(TopicSet topics) {
+            List<TopicName> some = topics.stream()
+                    .limit(TOPICS_NAMED_MAX)
+                    .map(ReportedTopic::name)
+                    .sorted()
+                    .toList();
+            return new Topics(topics.size(), some, TopicHashes.EMPTY);
         }
 
-        public static Topics removed(List<TopicName> topics) {
-            List<TopicName> named = first(topics);
-            return new Topics(topics.size(), named, TopicHashes.of(topics.subList(named.size(), topics.size())));
+        public static Topics of(TopicName topic) {
+            return new Topics(1, List.of(topic), TopicHashes.EMPTY);
         }
 
-        private static List<TopicName> first(List<TopicName> topics) {
-            return topics.subList(0, Math.min(TOPICS_NAMED_MAX, topics.size()));
+        public static Topics removed(TopicSet topics) {
+            List<TopicName> names = topics.names();
+            int named = Math.min(TOPICS_NAMED_MAX, names.size());
+            return new Topics(
+                    names.size(), names.subList(0, named), TopicHashes.of(names.subList(named, names.size())));
         }
 
         /** Returns whether the topic is known to be among them. */

@@ -1,9 +1,13 @@
 package io.github.raftns.namesrv.command;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.github.raftns.namesrv.wire.ValueWire;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,10 +28,8 @@ final class RegistrationCodec {
         if (registration.zone() != null) {
             wire.setZone(StrictWire.text(registration.zone()));
         }
-        for (ReportedTopic topic : registration.table().topics().toList()) {
-            wire.addTopics(ValueWire.Topic.newBuilder()
-                    .setName(StrictWire.text(topic.name().value()))
-                    .setSettings(ValueCodec.toWire(topic)));
+        for (TopicChunk chunk : registration.table().topics().chunks()) {
+            wire.addTopicChunks(UnsafeByteOperations.unsafeWrap(chunk.toByteArray()));
         }
         if (registration.table().filterServers().said()) {
             wire.setFilterServers(ValueCodec.toWire(registration.table().filterServers()));
@@ -53,7 +55,20 @@ final class RegistrationCodec {
                         ValueCodec.fromWire(wire.hasFilterServers(), wire.getFilterServers())));
     }
 
-    private static List<ReportedTopic> topics(ValueWire.Registration wire) {
+    private static TopicSet topics(ValueWire.Registration wire) {
+        if (wire.getTopicChunksCount() == 0) {
+            return TopicSet.of(formatOneTopics(wire));
+        }
+        if (wire.getTopicsCount() > 0) {
+            throw new CommandFormatException("Registration has both topics and topic_chunks");
+        }
+        return TopicSet.ofChunks(wire.getTopicChunksList().stream()
+                .map(ByteString::toByteArray)
+                .map(TopicChunk::parse)
+                .toList());
+    }
+
+    private static List<ReportedTopic> formatOneTopics(ValueWire.Registration wire) {
         List<ReportedTopic> topics = new ArrayList<>(wire.getTopicsCount());
         TopicName previous = null;
         for (ValueWire.Topic topic : wire.getTopicsList()) {

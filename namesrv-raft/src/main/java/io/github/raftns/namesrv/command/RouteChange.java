@@ -6,8 +6,8 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
-import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.SessionId;
+import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Objects;
 
@@ -17,8 +17,7 @@ public sealed interface RouteChange
                 RouteChange.GroupRemoved,
                 RouteChange.MemberPut,
                 RouteChange.MemberRemoved,
-                RouteChange.TopicPut,
-                RouteChange.TopicRemoved,
+                RouteChange.TopicsReplaced,
                 RouteChange.TombstonePut,
                 RouteChange.TombstoneRemoved,
                 RouteChange.KvPut,
@@ -41,9 +40,7 @@ public sealed interface RouteChange
 
         void on(MemberRemoved change);
 
-        void on(TopicPut change);
-
-        void on(TopicRemoved change);
+        void on(TopicsReplaced change);
 
         void on(TombstonePut change);
 
@@ -110,22 +107,13 @@ public sealed interface RouteChange
         }
     }
 
-    record TopicPut(BrokerName broker, ReportedTopic topic) implements RouteChange {
-        public TopicPut {
+    /** @param chunk all topics that the broker name now has in this bucket; the row is removed if it is empty */
+    record TopicsReplaced(BrokerName broker, int bucket, TopicChunk chunk) implements RouteChange {
+        public TopicsReplaced {
             Objects.requireNonNull(broker, "broker");
-            Objects.requireNonNull(topic, "topic");
-        }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.on(this);
-        }
-    }
-
-    record TopicRemoved(BrokerName broker, TopicName topic) implements RouteChange {
-        public TopicRemoved {
-            Objects.requireNonNull(broker, "broker");
-            Objects.requireNonNull(topic, "topic");
+            if (!chunk.isEmpty() && chunk.bucket() != bucket) {
+                throw new IllegalArgumentException("the topics are of bucket " + chunk.bucket() + ", not " + bucket);
+            }
         }
 
         @Override

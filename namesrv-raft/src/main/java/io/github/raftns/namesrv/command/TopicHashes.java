@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.command;
 import com.google.protobuf.ByteString;
 import io.github.raftns.rpc.model.TopicName;
 import java.nio.ByteBuffer;
+import java.nio.IntBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
@@ -43,7 +43,9 @@ public record TopicHashes(ByteString bytes) {
     }
 
     public boolean contains(TopicName topic) {
-        return size() > 0 && Arrays.binarySearch(numbers(), hash(topic)) >= 0;
+        IntBuffer numbers = bytes.asReadOnlyByteBuffer().asIntBuffer();
+        int hash = hash(topic);
+        return IntStream.range(0, size()).anyMatch(index -> numbers.get(index) == hash);
     }
 
     private int[] numbers() {

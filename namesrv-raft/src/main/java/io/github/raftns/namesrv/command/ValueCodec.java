@@ -101,18 +101,14 @@ public final class ValueCodec {
         };
     }
 
-    /** All but the topic's name. */
-    public static ValueWire.TopicSettings toWire(ReportedTopic topic) {
-        TopicConfig config = topic.config();
-        ValueWire.TopicSettings.Builder wire = ValueWire.TopicSettings.newBuilder()
+    /** Writes all but the topic's name. */
+    static ValueWire.TopicSettings toWire(TopicConfig config) {
+        return ValueWire.TopicSettings.newBuilder()
                 .setReadQueues(config.readQueues())
                 .setWriteQueues(config.writeQueues())
                 .setPermission(config.permission().bits())
-                .setSystemFlags(config.systemFlags());
-        if (topic.mapping() != null) {
-            wire.setMapping(toWire(topic.mapping()));
-        }
-        return wire.build();
+                .setSystemFlags(config.systemFlags())
+                .build();
     }
 
     public static ReportedTopic fromWire(TopicName name, ValueWire.TopicSettings wire) {
@@ -129,21 +125,6 @@ public final class ValueCodec {
                         Permission.of(wire.getPermission()),
                         wire.getSystemFlags()),
                 wire.hasMapping() ? fromWire(wire.getMapping()) : null);
-    }
-
-    private static ValueWire.TopicMapping toWire(TopicMapping mapping) {
-        ValueWire.TopicMapping.Builder wire = ValueWire.TopicMapping.newBuilder()
-                .setTopic(StrictWire.text(mapping.topic().value()))
-                .setBroker(StrictWire.text(mapping.broker().value()))
-                .setTotalQueues(mapping.totalQueues())
-                .setEpoch(mapping.epoch())
-                .setDirty(mapping.dirty())
-                .addAllLogical(mapping.logicalToPhysical().keySet())
-                .addAllPhysical(mapping.logicalToPhysical().values());
-        if (mapping.scope() != null) {
-            wire.setScope(StrictWire.text(mapping.scope()));
-        }
-        return wire.build();
     }
 
     private static TopicMapping fromWire(ValueWire.TopicMapping wire) {

@@ -17,11 +17,8 @@ import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.FilterServers;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
-import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -219,22 +216,22 @@ public record RegistrationDifference(
 
     private static TopicSet topics(
             RouteView view, GroupView group, Registration registration, LogIndex endedDeletions, LogIndex arrivedAt) {
-        boolean tombstones = group != null && group.tombstoneCount() > 0;
-        BrokerName name = registration.broker().name();
-        BrokerId id = registration.broker().id();
         TopicTable table = registration.table();
-        List<ReportedTopic> different = new ArrayList<>();
-        for (ReportedTopic topic : table.topics()) {
-            Tombstone tombstone = tombstones ? view.tombstone(name, topic.name()) : null;
-            ReportedTopic known = view.topic(name, topic.name());
-            boolean differs = tombstone == null
-                    ? !topic.over(known).equals(known)
-                    : tombstone.existedAt(endedDeletions)
-                            || (tombstone.existedAt(arrivedAt) && !tombstone.covers(id, table.version()));
-            if (differs) {
-                different.add(topic);
-            }
+        if (group == null) {
+            return table.topics();
         }
-        return TopicSet.of(different);
+        TopicSet different = table.topics().differenceFrom(group.topics());
+        if (group.tombstoneCount() == 0) {
+            return different;
+        }
+        // A topic with a tombstone is not among the group's, so it is in the difference.
+        BrokerId id = registration.broker().id();
+        return different.without(different.stream()
+                .map(topic -> view.tombstone(group.name(), topic.name()))
+                .filter(tombstone -> tombstone != null
+                        && !tombstone.existedAt(endedDeletions)
+                        && (!tombstone.existedAt(arrivedAt) || tombstone.covers(id, table.version())))
+                .map(Tombstone::topic)
+                .toList());
     }
 }

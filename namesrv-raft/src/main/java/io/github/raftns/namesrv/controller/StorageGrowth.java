@@ -26,7 +26,6 @@ import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.namesrv.view.RowWeight;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
-import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.FilterServers;
 import io.github.raftns.rpc.model.KvKey;
@@ -35,6 +34,7 @@ import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
+import io.github.raftns.rpc.model.TopicSet;
 import java.util.Map;
 
 /**
@@ -67,18 +67,16 @@ final class StorageGrowth implements CommandHandler<Long> {
         if (atAddress != null && !atAddress.key().equals(broker.key())) {
             growth -= RowWeight.of(atAddress); // it only changes its id
         }
-        for (ReportedTopic topic : registration.table().topics()) {
-            growth += of(broker.name(), topic);
-        }
-        return growth;
+        return growth + of(broker.name(), registration.table().topics());
     }
 
     @Override
     public Long on(PutTopic command) {
         long growth = 0;
         for (Map.Entry<BrokerName, TopicConfig> queues : command.queues().entrySet()) {
-            ReportedTopic known = view.topic(queues.getKey(), command.topic());
-            growth += known == null ? of(queues.getKey(), new ReportedTopic(queues.getValue(), null)) : 0;
+            if (view.topic(queues.getKey(), command.topic()) == null) {
+                growth += of(queues.getKey(), TopicSet.of(ReportedTopic.of(queues.getValue())));
+            }
         }
         return growth;
     }
@@ -91,9 +89,9 @@ final class StorageGrowth implements CommandHandler<Long> {
         return namespace + RowWeight.of(item, command.value()) - (known == null ? 0 : RowWeight.of(item, known));
     }
 
-    private long of(BrokerName broker, ReportedTopic topic) {
-        ReportedTopic known = view.topic(broker, topic.name());
-        return RowWeight.of(broker, topic.over(known)) - (known == null ? 0 : RowWeight.of(broker, known));
+    private long of(BrokerName broker, TopicSet reported) {
+        TopicSet known = view.topicsOf(broker);
+        return RowWeight.of(broker, reported.over(known)) - RowWeight.of(broker, known);
     }
 
     /** Builds the record that would be stored for the broker, as far as its size is concerned. */
@@ -139,16 +137,11 @@ final class StorageGrowth implements CommandHandler<Long> {
         long growth = 0;
         for (BrokerName name : view.brokersOf(command.topic())) {
             GroupView group = view.group(name);
-            if (command.cluster() == null || isOf(group, command.cluster())) {
+            if (command.cluster() == null || group.isOf(command.cluster())) {
                 growth += RowWeight.ofJudged(Math.max(0, group.members().size() - USUAL_MEMBERS));
             }
         }
         return growth;
-    }
-
-    private static boolean isOf(GroupView group, ClusterName cluster) {
-        return cluster.equals(group.row().cluster())
-                || group.members().values().stream().anyMatch(member -> cluster.equals(member.cluster()));
     }
 
     @Override

@@ -167,7 +167,7 @@ final class BrokerRegistry {
     private static void leave(GroupEdit group, MemberRecord member) {
         group.removeMember(member.key().id());
         if (group.members().isEmpty()) {
-            group.removeAllTopics();
+            group.topics().removeAll();
             group.setHasFormerTopics(false);
         }
     }

@@ -17,6 +17,7 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -64,7 +65,7 @@ final class EventRules {
 
     /** One event names all broker names, so that a topic on hundreds of them does not fill the history. */
     private static List<Event.Change> ofTopic(
-            EventKind kind, TopicName topic, List<GroupChange> groups, Function<GroupChange, List<TopicName>> changed) {
+            EventKind kind, TopicName topic, List<GroupChange> groups, Function<GroupChange, TopicSet> changed) {
         List<BrokerName> names = groups.stream()
                 .filter(group -> !changed.apply(group).isEmpty())
                 .map(GroupChange::name)
@@ -72,7 +73,7 @@ final class EventRules {
                 .toList();
         return names.isEmpty()
                 ? List.of()
-                : List.of(new Event.Change(kind, names, null, null, Event.Topics.put(List.of(topic)), List.of()));
+                : List.of(new Event.Change(kind, names, null, null, Event.Topics.of(topic), List.of()));
     }
 
     private static List<Event.Change> ofConfiguration(List<RouteChange> rows) {

@@ -34,7 +34,7 @@ final class EventTable {
         Range range = Range.of(rows);
         Event event = new Event(range.newest() + 1, entry.index(), origin, change);
         byte[] value = EventValues.of(event);
-        rows.put(RowKeys.event(event.sequence()), null, value);
+        rows.put(RowKeys.event(event.sequence()), value);
 
         long oldest = Math.max(1, range.oldest());
         long bytes = range.bytes() + value.length;

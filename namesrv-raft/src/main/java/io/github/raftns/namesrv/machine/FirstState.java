@@ -3,8 +3,11 @@ package io.github.raftns.namesrv.machine;
 import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.command.AppliedPoint;
 import io.github.raftns.namesrv.command.ClusterSetting;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.TopicSetBuilder;
 import io.github.raftns.store.KeyValueStore;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.WriteBatch;
@@ -21,6 +24,8 @@ public final class FirstState {
     private final KeyValueStore store;
     private WriteBatch batch = new WriteBatch();
     private long batchBytes;
+    private BrokerName converted; // whose topics of format 1 are being collected; null when there are none
+    private TopicSetBuilder convertedTopics;
 
     public FirstState(KeyValueStore store) {
         this.store = store;
@@ -32,8 +37,31 @@ public final class FirstState {
         return table == Table.KV || table == Table.NAMESPACE || table == Table.SETTING;
     }
 
-    /** Adds a row of another state. */
+    /** Adds a row of another state, which may be of format 1. Rows must come in the order of their keys. */
     public void put(byte[] key, byte[] value) {
+        if (RowKeys.tableOf(key) != Table.FORMAT_ONE_TOPIC) {
+            write(key, value);
+            return;
+        }
+        BrokerName broker = RowKeys.brokerTopic(key).broker();
+        if (!broker.equals(converted)) {
+            writeConvertedTopics();
+            converted = broker;
+            convertedTopics = new TopicSetBuilder();
+        }
+        convertedTopics.add(RowValues.formatOneTopic(key, value));
+    }
+
+    private void writeConvertedTopics() {
+        if (converted != null) {
+            for (TopicChunk chunk : convertedTopics.build().chunks()) {
+                write(RowKeys.topics(converted, chunk.bucket()), chunk.toByteArray());
+            }
+            converted = null;
+        }
+    }
+
+    private void write(byte[] key, byte[] value) {
         batch.put(key, value);
         batchBytes += key.length + value.length;
         if (batchBytes >= BATCH_BYTES_MAX) {
@@ -55,6 +83,7 @@ public final class FirstState {
 
     /** Returns a machine that applies log entries to the rows added so far. */
     public StateMachine machine() {
+        writeConvertedTopics();
         flush();
         return new StateMachine(store);
     }
@@ -64,6 +93,7 @@ public final class FirstState {
      * replaces the membership, recounts the digest and moves the state to this entry.
      */
     public AppliedPoint finish(LogIndex index, Term term, Membership membership) {
+        writeConvertedTopics();
         put(RowKeys.membership(), RowValues.of(membership));
         flush();
         for (Table table : List.of(Table.SESSION, Table.UNREGISTER)) {

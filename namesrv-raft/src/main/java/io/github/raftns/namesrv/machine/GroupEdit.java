@@ -10,7 +10,6 @@ import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.LogIndex;
-import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.store.Reads;
 import java.util.ArrayList;
@@ -39,8 +38,7 @@ final class GroupEdit {
     private final SortedMap<BrokerId, MemberRecord> membersBefore;
     private final SortedMap<BrokerId, MemberRecord> members;
     private final List<RouteChange> changes = new ArrayList<>();
-    private final byte[] topicRows;
-    private final TopicValues topicValues = new TopicValues();
+    private final StoredTopics topics;
     private ClusterName cluster;
     private GroupRecord.Mask mask;
     private boolean masterUnregistered;
@@ -52,7 +50,7 @@ final class GroupEdit {
         this.before = readGroup(rows, name);
         this.membersBefore = readMembers(rows, name);
         this.members = new TreeMap<>(membersBefore);
-        this.topicRows = RowKeys.rowsOf(Table.TOPIC, name);
+        this.topics = new StoredTopics(rows, name, this::write);
         this.cluster = before == null ? null : before.cluster();
         this.mask = before == null ? null : before.mask();
         this.masterUnregistered = before != null && before.masterUnregistered();
@@ -111,31 +109,18 @@ final class GroupEdit {
         return asked.equals(cluster) || members.values().stream().anyMatch(member -> asked.equals(member.cluster()));
     }
 
-    boolean hasTopic(TopicName topic) {
-        return rows.get(RowKeys.topic(topicRows, topic)) != null;
+    StoredTopics topics() {
+        return topics;
     }
 
-    Optional<ReportedTopic> topic(TopicName topic) {
-        byte[] key = RowKeys.topic(topicRows, topic);
-        return Optional.ofNullable(rows.get(key)).map(value -> RowValues.topic(key, value));
-    }
-
-    long countTopics() {
-        long[] count = {0};
-        rows.scan(topicRows, (key, value) -> {
-            count[0]++;
-            return true;
-        });
-        return count[0];
-    }
-
-    boolean hasTombstones() {
+    private boolean hasTombstones() {
         return rows.any(RowKeys.rowsOf(Table.TOMBSTONE, name));
     }
 
-    Optional<Tombstone> tombstone(TopicName topic) {
-        byte[] key = RowKeys.tombstone(name, topic);
-        return Optional.ofNullable(rows.get(key)).map(value -> RowValues.tombstone(key, value));
+    List<Tombstone> tombstones() {
+        List<Tombstone> all = new ArrayList<>();
+        rows.scan(RowKeys.rowsOf(Table.TOMBSTONE, name), (key, value) -> all.add(RowValues.tombstone(key, value)));
+        return all;
     }
 
     void put(MemberRecord member) {
@@ -148,36 +133,6 @@ final class GroupEdit {
         members.remove(id);
     }
 
-    void put(ReportedTopic topic) {
-        write(new RouteChange.TopicPut(name, topic));
-    }
-
-    /**
-     * Stores a reported topic over its existing row, which is read only once because a table may hold tens of
-     * thousands.
-     *
-     * @param isKnown false when the topic certainly has no row yet
-     */
-    void report(ReportedTopic topic, boolean isKnown) {
-        byte[] key = RowKeys.topic(topicRows, topic.name());
-        byte[] before = isKnown ? rows.get(key) : null;
-        ReportedTopic now =
-                topic.mapping() != null || before == null ? topic : topic.over(RowValues.topic(key, before));
-        if (rows.put(key, before, topicValues.of(now))) {
-            changes.add(new RouteChange.TopicPut(name, now));
-        }
-    }
-
-    void removeTopic(TopicName topic) {
-        write(new RouteChange.TopicRemoved(name, topic));
-    }
-
-    void removeAllTopics() {
-        for (TopicName topic : names(Table.TOPIC)) {
-            removeTopic(topic);
-        }
-    }
-
     void put(Tombstone tombstone) {
         write(new RouteChange.TombstonePut(tombstone));
     }
@@ -187,17 +142,7 @@ final class GroupEdit {
     }
 
     void removeAllTombstones() {
-        for (TopicName topic : names(Table.TOMBSTONE)) {
-            removeTombstone(topic);
-        }
-    }
-
-    void removeTombstonesUpTo(LogIndex index) {
-        for (TopicName topic : names(Table.TOMBSTONE)) {
-            if (tombstone(topic).orElseThrow().existedAt(index)) {
-                removeTombstone(topic);
-            }
-        }
+        tombstones().forEach(tombstone -> removeTombstone(tombstone.topic()));
     }
 
     boolean hasFormerTopics() {
@@ -229,7 +174,14 @@ final class GroupEdit {
     }
 
     GroupChange change() {
-        return new GroupChange(name, membersBefore, members, before == null ? null : before.mask(), mask, changes);
+        return new GroupChange(
+                name,
+                membersBefore,
+                members,
+                before == null ? null : before.mask(),
+                mask,
+                topics.topicsPut(),
+                topics.topicsRemoved());
     }
 
     /** Writes the group's row and hands the entry's changes of this name over. */
@@ -267,15 +219,6 @@ final class GroupEdit {
     private boolean apply(RouteChange change) {
         RowChange.Row row = RowChange.row(change);
         return row.value() == null ? rows.remove(row.key()) : rows.put(row.key(), row.value());
-    }
-
-    private List<TopicName> names(Table table) {
-        List<TopicName> names = new ArrayList<>();
-        rows.scan(RowKeys.rowsOf(table, name), (key, value) -> {
-            names.add(RowKeys.brokerTopic(key).topic());
-            return true;
-        });
-        return names;
     }
 
     private static GroupRecord readGroup(Reads rows, BrokerName name) {

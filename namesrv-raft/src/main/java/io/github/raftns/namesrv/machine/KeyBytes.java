@@ -56,14 +56,6 @@ final class KeyBytes {
         return Arrays.copyOf(bytes, length);
     }
 
-    /** What {@link #open} gives behind the bytes of a key so far: without a detour for each of many keys alike. */
-    static byte[] open(byte[] before, String name) {
-        byte[] text = utf8(name);
-        byte[] key = Arrays.copyOf(before, before.length + text.length);
-        System.arraycopy(text, 0, key, before.length, text.length);
-        return key;
-    }
-
     private KeyBytes add(byte b) {
         reserve(1);
         bytes[length++] = b;

@@ -24,6 +24,6 @@ final class PermissionMasks {
                             : new GroupRecord.Mask(entry.index(), command.leaderTimeMillis(), command.drain()));
         }
         entry.close(group);
-        return entry.applied(group.countTopics());
+        return entry.applied(group.topics().all().size());
     }
 }

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.machine;
 
 import io.github.raftns.namesrv.command.RouteChange;
+import io.github.raftns.rpc.model.TopicChunk;
 
 /** Converts a {@link RouteChange} to the row that it writes, and a stored row back to a change. Stateless. */
 final class RowChange {
@@ -22,7 +23,12 @@ final class RowChange {
             case MEMBERSHIP -> new RouteChange.MembershipPut(RowValues.membership(key, value));
             case GROUP -> new RouteChange.GroupPut(RowValues.group(key, value));
             case MEMBER -> new RouteChange.MemberPut(RowValues.member(key, value));
-            case TOPIC -> new RouteChange.TopicPut(RowKeys.brokerTopic(key).broker(), RowValues.topic(key, value));
+            case TOPICS -> {
+                RowKeys.BrokerBucket place = RowKeys.brokerBucket(key);
+                yield new RouteChange.TopicsReplaced(place.broker(), place.bucket(), RowValues.topics(key, value));
+            }
+            case FORMAT_ONE_TOPIC -> throw new StateFault(
+                    "row " + RowKeys.text(key) + " is of format 1; restore this cluster from a backup to convert it");
             case TOMBSTONE -> new RouteChange.TombstonePut(RowValues.tombstone(key, value));
             case NAMESPACE -> new RouteChange.NamespacePut(RowValues.namespace(key, value));
             case KV -> new RouteChange.KvPut(RowKeys.kvKey(key), RowValues.kv(key, value));
@@ -57,13 +63,10 @@ final class RowChange {
         }
 
         @Override
-        public void on(RouteChange.TopicPut change) {
-            row = new Row(RowKeys.topic(change.broker(), change.topic().name()), RowValues.of(change.topic()));
-        }
-
-        @Override
-        public void on(RouteChange.TopicRemoved change) {
-            row = new Row(RowKeys.topic(change.broker(), change.topic()), null);
+        public void on(RouteChange.TopicsReplaced change) {
+            TopicChunk chunk = change.chunk();
+            row = new Row(
+                    RowKeys.topics(change.broker(), change.bucket()), chunk.isEmpty() ? null : chunk.toByteArray());
         }
 
         @Override

@@ -8,6 +8,7 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.SessionId;
+import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.function.Function;
 
@@ -21,7 +22,8 @@ import java.util.function.Function;
  * r                              the range of the stored events
  * g broker-name                  group
  * m broker-name. id              member
- * t broker-name. topic           topic
+ * p broker-name. bucket          topics
+ * t broker-name. topic           topic, only in format 1
  * x broker-name. topic           tombstone
  * n namespace                    key-value namespace
  * k namespace. key               key-value item
@@ -66,8 +68,8 @@ final class RowKeys {
                 .toByteArray();
     }
 
-    static byte[] topic(BrokerName broker, TopicName topic) {
-        return topic(rowsOf(Table.TOPIC, broker), topic);
+    static byte[] topics(BrokerName broker, int bucket) {
+        return KeyBytes.of(Table.TOPICS).closed(broker.value()).number(bucket).toByteArray();
     }
 
     static byte[] tombstone(BrokerName broker, TopicName topic) {
@@ -75,11 +77,6 @@ final class RowKeys {
                 .closed(broker.value())
                 .open(topic.value())
                 .toByteArray();
-    }
-
-    /** @param rowsOfName see {@link #rowsOf}; for whoever makes many of them */
-    static byte[] topic(byte[] rowsOfName, TopicName topic) {
-        return KeyBytes.open(rowsOfName, topic.value());
     }
 
     static byte[] namespace(KvNamespace namespace) {
@@ -129,7 +126,19 @@ final class RowKeys {
         });
     }
 
-    /** Of a topic's or a tombstone's key. */
+    static BrokerBucket brokerBucket(byte[] key) {
+        return read(key, reader -> {
+            BrokerName broker = new BrokerName(reader.closed());
+            long bucket = reader.number();
+            reader.end();
+            if (bucket < 0 || bucket >= TopicChunk.BUCKETS) {
+                throw new IllegalArgumentException("there is no bucket " + bucket);
+            }
+            return new BrokerBucket(broker, (int) bucket);
+        });
+    }
+
+    /** Reads the key of a tombstone, or of a topic of format 1. */
     static BrokerTopic brokerTopic(byte[] key) {
         return read(key, reader -> new BrokerTopic(new BrokerName(reader.closed()), new TopicName(reader.open())));
     }
@@ -178,7 +187,7 @@ final class RowKeys {
         }
     }
 
-    /** For people: {@code topic/broker-a/TopicTest}. */
+    /** For people: {@code tombstone/broker-a/TopicTest}. */
     static String text(byte[] key) {
         Table table = tableOf(key);
         return switch (table) {
@@ -186,13 +195,22 @@ final class RowKeys {
             case EVENT -> table.title() + "/" + read(key, KeyBytes.Reader::number);
             case GROUP -> table.title() + "/" + groupName(key);
             case MEMBER -> table.title() + "/" + memberKey(key);
-            case TOPIC, TOMBSTONE -> table.title() + "/" + brokerTopic(key);
+            case TOPICS -> table.title() + "/" + brokerBucket(key);
+            case FORMAT_ONE_TOPIC, TOMBSTONE -> table.title() + "/" + brokerTopic(key);
             case NAMESPACE -> table.title() + "/" + namespace(key);
             case KV -> table.title() + "/" + kvKey(key);
             case SETTING -> table.title() + "/" + setting(key).key();
             case UNREGISTER -> table.title() + "/" + slot(key);
             case SESSION -> table.title() + "/" + session(key);
         };
+    }
+
+    /** What the key of a row of topics says. */
+    record BrokerBucket(BrokerName broker, int bucket) {
+        @Override
+        public String toString() {
+            return broker + "/" + bucket;
+        }
     }
 
     /** What the key of a topic or a tombstone says. */

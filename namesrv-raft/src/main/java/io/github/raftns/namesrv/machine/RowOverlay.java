@@ -49,15 +49,7 @@ final class RowOverlay implements Reads {
 
     /** @return whether the row changed */
     boolean put(byte[] key, byte[] value) {
-        return put(key, get(key), value);
-    }
-
-    /**
-     * The same without reading.
-     *
-     * @param before what {@link #get} has just said, null for no row
-     */
-    boolean put(byte[] key, byte[] before, byte[] value) {
+        byte[] before = get(key);
         if (before != null) {
             if (Arrays.equals(before, value)) {
                 return false;

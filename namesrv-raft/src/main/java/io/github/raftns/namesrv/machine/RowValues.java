@@ -26,6 +26,7 @@ import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.model.TopicChunk;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.SortedMap;
@@ -178,11 +179,20 @@ final class RowValues {
                 new LogIndex(wire.getSince()), wire.getSinceMillis(), FenceCause.of(wire.getCause()));
     }
 
-    static byte[] of(ReportedTopic topic) {
-        return ValueCodec.toWire(topic).toByteArray();
+    static TopicChunk topics(byte[] key, byte[] value) {
+        int bucket = RowKeys.brokerBucket(key).bucket();
+        try {
+            TopicChunk chunk = TopicChunk.parse(value);
+            if (chunk.bucket() != bucket) {
+                throw new IllegalArgumentException("its topics are of bucket " + chunk.bucket());
+            }
+            return chunk;
+        } catch (IllegalArgumentException unreadable) {
+            throw unreadable(key, unreadable);
+        }
     }
 
-    static ReportedTopic topic(byte[] key, byte[] value) {
+    static ReportedTopic formatOneTopic(byte[] key, byte[] value) {
         return read(
                 key,
                 value,
@@ -272,8 +282,11 @@ final class RowValues {
             StrictWire.known(wire);
             return reading.apply(wire);
         } catch (CommandFormatException | IllegalArgumentException unreadable) {
-            throw new StateFault(
-                    "row " + RowKeys.text(key) + " is not readable: " + unreadable.getMessage(), unreadable);
+            throw unreadable(key, unreadable);
         }
+    }
+
+    private static StateFault unreadable(byte[] key, RuntimeException cause) {
+        return new StateFault("row " + RowKeys.text(key) + " is not readable: " + cause.getMessage(), cause);
     }
 }

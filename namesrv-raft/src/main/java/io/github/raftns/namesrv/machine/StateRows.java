@@ -34,7 +34,7 @@ public final class StateRows {
 
     /**
      * All rows but the applied point and the events as the changes that would make them, in key order: table by table in the order of
-     * their letters ({@link Table}: the membership, groups, key-value items, members, namespaces, switches, topics,
+     * their letters ({@link Table}: the membership, groups, key-value items, members, namespaces, topics, switches,
      * unregistrations, sessions, tombstones), within a table by the names' UTF-8 bytes.
      */
     public static void forEach(Reads state, Consumer<RouteChange> consumer) {
@@ -122,7 +122,7 @@ public final class StateRows {
         return new RowHash().of(row.key(), row.value());
     }
 
-    /** The key for people: {@code topic/broker-a/TopicTest}. */
+    /** The key for people: {@code tombstone/broker-a/TopicTest}. */
     public static String keyText(byte[] key) {
         return RowKeys.text(key);
     }

@@ -8,7 +8,9 @@ enum Table {
     EVENT_RANGE('r', "event-range"),
     GROUP('g', "group"),
     MEMBER('m', "member"),
-    TOPIC('t', "topic"),
+    TOPICS('p', "topics"),
+    /** One row for each topic. {@link FirstState} turns them into {@link #TOPICS}, so no running state has any. */
+    FORMAT_ONE_TOPIC('t', "topic"),
     TOMBSTONE('x', "tombstone"),
     NAMESPACE('n', "namespace"),
     KV('k', "kv"),

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 
 /**
  * Applies the command that deletes a topic from all broker names, or from those of one cluster. It leaves a tombstone
- * with each member's data version, so that a repeated old registration does not bring the topic back. Reads one group
- * row and one topic row a broker name, never the topics themselves. Called by {@link CommandApplier}; stateless.
+ * with each member's data version, so that a repeated old registration does not bring the topic back. It reads one
+ * bucket of each broker name. Called by {@link CommandApplier}; stateless.
  */
 final class TopicDeletion {
     private TopicDeletion() {}
@@ -27,7 +27,7 @@ final class TopicDeletion {
             if (command.cluster() != null && !group.isOf(command.cluster())) {
                 continue;
             }
-            group.removeTopic(command.topic());
+            group.topics().remove(List.of(command.topic()));
             group.put(new Tombstone(name, command.topic(), entry.index(), memberVersions(group)));
             entry.close(group);
             touched++;
@@ -39,7 +39,7 @@ final class TopicDeletion {
         List<BrokerName> names = new ArrayList<>();
         entry.rows().scan(RowKeys.table(Table.GROUP), (key, value) -> {
             BrokerName name = RowKeys.groupName(key);
-            if (entry.rows().get(RowKeys.topic(name, command.topic())) != null) {
+            if (StoredTopics.has(entry.rows(), name, command.topic())) {
                 names.add(name);
             }
             return true;

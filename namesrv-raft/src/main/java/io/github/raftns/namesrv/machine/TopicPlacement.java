@@ -11,7 +11,7 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
-import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,9 +37,7 @@ final class TopicPlacement {
         int next = 0;
         for (Map.Entry<BrokerName, TopicConfig> queues : command.queues().entrySet()) {
             GroupEdit group = groups.get(next++);
-            group.put(new ReportedTopic(
-                    queues.getValue(),
-                    group.topic(command.topic()).map(ReportedTopic::mapping).orElse(null)));
+            group.topics().put(TopicSet.of(ReportedTopic.of(queues.getValue())));
             group.removeTombstone(command.topic());
             entry.close(group);
         }
@@ -61,13 +59,7 @@ final class TopicPlacement {
         if (member.isEmpty()) {
             return Entry.refused(Refusal.UNKNOWN_BROKER, "there is no " + command.broker());
         }
-        long dropped = 0;
-        for (TopicName topic : command.topics()) {
-            if (group.hasTopic(topic)) {
-                group.removeTopic(topic);
-                dropped++;
-            }
-        }
+        int dropped = group.topics().remove(command.topics());
         if (command.complete()) {
             group.setHasFormerTopics(false);
         }

@@ -5,8 +5,10 @@ import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
-import io.github.raftns.rpc.model.ReportedTopic;
-import java.util.Optional;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicTable;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Stores the topics of a registration, if its broker is the member that publishes them for the group. It never removes
@@ -22,21 +24,17 @@ final class TopicReports {
         if (!publishes(group, member, registration.actingMaster())) {
             return;
         }
-        if (!endedDeletions.equals(LogIndex.NONE)) {
-            group.removeTombstonesUpTo(endedDeletions);
-        }
-        boolean tombstones = group.hasTombstones(); // spares a read a topic in the usual case
-        boolean topics = group.exists(); // the same when a name comes for the first time: no row is without its group
-        for (ReportedTopic topic : registration.table().topics()) {
-            Optional<Tombstone> tombstone = tombstones ? group.tombstone(topic.name()) : Optional.empty();
-            if (tombstone.isPresent()) {
-                if (tombstone.get().covers(member, registration.table().version())) {
-                    continue;
-                }
-                group.removeTombstone(topic.name());
+        TopicTable table = registration.table();
+        List<TopicName> stillDeleted = new ArrayList<>();
+        for (Tombstone tombstone : group.tombstones()) {
+            boolean isReported = table.topics().contains(tombstone.topic());
+            if (tombstone.existedAt(endedDeletions) || (isReported && !tombstone.covers(member, table.version()))) {
+                group.removeTombstone(tombstone.topic());
+            } else if (isReported) {
+                stillDeleted.add(tombstone.topic());
             }
-            group.report(topic, topics);
         }
+        group.topics().put(table.topics().without(stillDeleted));
     }
 
     /**

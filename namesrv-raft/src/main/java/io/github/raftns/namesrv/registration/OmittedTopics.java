@@ -211,7 +211,7 @@ public final class OmittedTopics {
         BrokerKey broker = registration.broker().key();
         // A table that was delayed lacks the topics that the broker has since reported through another node.
         return whole && view.member(broker).dataVersion().equals(table.version())
-                ? Optional.of(parts.omitted(view.topicsOf(broker.name())))
+                ? Optional.of(parts.omitted(view.topicsOf(broker.name()).names()))
                 : Optional.empty();
     }
 

@@ -45,7 +45,9 @@ final class TableRound {
         TopicTable table = registration.table();
         return firstOwnTopic(registration).map(first -> {
             // Listing a name's topics walks those of all names, so avoid that in the usual case.
-            List<TopicName> held = view.hasOnly(broker.name(), table) ? List.of() : view.topicsOf(broker.name());
+            List<TopicName> held = view.hasOnly(broker.name(), table)
+                    ? List.of()
+                    : view.topicsOf(broker.name()).names();
             TableRound round = new TableRound(broker, first, new TreeSet<>(held));
             round.add(table);
             return round;

@@ -6,12 +6,14 @@ import io.github.raftns.namesrv.command.Tombstone;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.LogIndex;
-import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.TopicSet;
 import java.util.Collections;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Applies a batch's changes to one broker name, in whatever order the rows come, and builds its next {@link GroupView}.
@@ -21,9 +23,9 @@ final class GroupEdit {
     private final BrokerName name;
     private final GroupView before;
     private final TreeMap<BrokerId, MemberRecord> members = new TreeMap<>();
-    private final Set<TopicName> touched = new HashSet<>();
+    private final Map<Integer, TopicChunk> replacedChunks = new HashMap<>();
+    private final TopicSet topicsBefore;
     private GroupRecord row;
-    private int topicCount;
     private int tombstoneCount;
     private LogIndex oldestTombstone; // null when there is none
     private boolean oldestTombstoneRemoved;
@@ -32,10 +34,10 @@ final class GroupEdit {
     GroupEdit(BrokerName name, GroupView before) {
         this.name = before == null ? name : before.name();
         this.before = before;
+        this.topicsBefore = before == null ? TopicSet.EMPTY : before.topics();
         if (before != null) {
             row = before.row();
             members.putAll(before.members());
-            topicCount = before.topicCount();
             tombstoneCount = before.tombstoneCount();
             oldestTombstone = before.oldestTombstone();
         }
@@ -62,15 +64,12 @@ final class GroupEdit {
         members.remove(id);
     }
 
-    /** A row of this topic, or its tombstone, is put or removed. */
-    void touch(TopicName topic) {
-        if (touched.size() <= RecentTopics.TOPICS_MAX) { // one more says that there are too many
-            touched.add(topic);
-        }
+    TopicChunk chunk(int bucket) {
+        return replacedChunks.getOrDefault(bucket, topicsBefore.chunk(bucket));
     }
 
-    void countTopics(int more) {
-        topicCount += more;
+    void replaceChunk(int bucket, TopicChunk chunk) {
+        replacedChunks.put(bucket, chunk);
     }
 
     void addTombstone(Tombstone added) {
@@ -112,10 +111,15 @@ final class GroupEdit {
      *     those of a whole number of entries
      */
     GroupView freeze(ShardedMap<RowKey, Tombstone> tombstones) {
+        TopicSet topics = replacedChunks.isEmpty()
+                ? topicsBefore
+                : TopicSet.ofChunks(IntStream.range(0, TopicChunk.BUCKETS)
+                        .mapToObj(this::chunk)
+                        .toList());
         if (row == null) {
-            if (!members.isEmpty() || topicCount != 0 || tombstoneCount != 0) {
+            if (!members.isEmpty() || !topics.isEmpty() || tombstoneCount != 0) {
                 throw new IllegalStateException("broker name " + name + " has no group row but " + members.size()
-                        + " members, " + topicCount + " topics, " + tombstoneCount + " tombstones");
+                        + " members, " + topics.size() + " topics, " + tombstoneCount + " tombstones");
             }
             return null;
         }
@@ -123,17 +127,7 @@ final class GroupEdit {
             findOldestTombstone(tombstones);
         }
         SortedMap<BrokerId, MemberRecord> frozen = Collections.unmodifiableSortedMap(members);
-        return new GroupView(row, frozen, topicCount, tombstoneCount, oldestTombstone, summary(), recent());
-    }
-
-    private RecentTopics recent() {
-        if (before == null) {
-            return RecentTopics.NONE;
-        }
-        LogIndex revision = before.row().revision();
-        return row.revision().equals(revision)
-                ? before.recent()
-                : before.recent().and(revision, touched);
+        return new GroupView(row, frozen, topics, tombstoneCount, oldestTombstone, summary());
     }
 
     private BrokerGroupSummary summary() {

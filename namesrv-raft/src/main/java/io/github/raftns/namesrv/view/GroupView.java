@@ -9,36 +9,31 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.LogIndex;
-import io.github.raftns.rpc.model.TopicName;
-import java.util.Optional;
-import java.util.Set;
+import io.github.raftns.rpc.model.TopicSet;
 import java.util.SortedMap;
 
 /** Holds one broker name with its master and slaves, as of one view. Immutable; any thread. */
 public final class GroupView {
     private final GroupRecord row;
     private final SortedMap<BrokerId, MemberRecord> members;
-    private final int topicCount;
+    private final TopicSet topics;
     private final int tombstoneCount;
     private final LogIndex oldestTombstone; // null when there is none
     private final BrokerGroupSummary summary;
-    private final RecentTopics recent;
 
     GroupView(
             GroupRecord row,
             SortedMap<BrokerId, MemberRecord> members,
-            int topicCount,
+            TopicSet topics,
             int tombstoneCount,
             LogIndex oldestTombstone,
-            BrokerGroupSummary summary,
-            RecentTopics recent) {
+            BrokerGroupSummary summary) {
         this.row = row;
         this.members = members;
-        this.topicCount = topicCount;
+        this.topics = topics;
         this.tombstoneCount = tombstoneCount;
         this.oldestTombstone = oldestTombstone;
         this.summary = summary;
-        this.recent = recent;
     }
 
     public BrokerName name() {
@@ -66,9 +61,13 @@ public final class GroupView {
         return null;
     }
 
-    /** Topics that this name has reported and that were not deleted since. */
+    /** Returns the topics that this name has reported and that were not deleted since. */
+    public TopicSet topics() {
+        return topics;
+    }
+
     public int topicCount() {
-        return topicCount;
+        return topics.size();
     }
 
     public int tombstoneCount() {
@@ -93,15 +92,6 @@ public final class GroupView {
                         .filter(member ->
                                 !member.isFenced() && !member.address().equals(broker.address()))
                         .noneMatch(member -> member.key().id().compareTo(broker.id()) < 0);
-    }
-
-    /**
-     * Topics of which a row under this name was put or removed, its tombstone included, since it had that revision, unmodifiable.
-     *
-     * @return empty when the revision is too long ago, or too much has changed since
-     */
-    public Optional<Set<TopicName>> topicsChangedSince(LogIndex revision) {
-        return row.revision().equals(revision) ? Optional.of(Set.of()) : recent.since(revision);
     }
 
     /** Whether the name is part of a cluster: by its own record or by that of a member. */
@@ -134,9 +124,9 @@ public final class GroupView {
         return summary == null ? null : summary.group().zone();
     }
 
-    /** Of the group's own row and those of its members. */
+    /** Of the group's own row and those of its members and topics. */
     long weightBytes() {
-        long weight = RowWeight.of(row);
+        long weight = RowWeight.of(row) + RowWeight.of(row.name(), topics);
         for (MemberRecord member : members.values()) {
             weight += RowWeight.of(member);
         }
@@ -150,9 +140,5 @@ public final class GroupView {
 
     LogIndex oldestTombstone() {
         return oldestTombstone;
-    }
-
-    RecentTopics recent() {
-        return recent;
     }
 }

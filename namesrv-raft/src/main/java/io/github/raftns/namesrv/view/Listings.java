@@ -11,16 +11,14 @@ import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.EncodedBody;
-import io.github.raftns.rpc.model.TopicName;
-import java.util.Collections;
+import io.github.raftns.rpc.model.ReportedTopic;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Encodes the reply bodies that list all brokers or all topics, or a selection of them. Stock writes them in the order
@@ -47,7 +45,7 @@ final class Listings {
 
     /** Answers {@code ALL_TOPICS} (code 206): every topic. */
     static EncodedBody topics(RouteView view) {
-        return topics(view, rows -> rows.isRouted(view));
+        return names(view.topicIndex().topics(view::isRouted));
     }
 
     /**
@@ -61,7 +59,7 @@ final class Listings {
                 names.add(name);
             }
         });
-        return names.isEmpty() ? TopicListBody.encode(List.of()) : topics(view, rows -> rows.hasAnyOf(names));
+        return names(view.topicIndex().topics(names::contains));
     }
 
     /**
@@ -69,10 +67,9 @@ final class Listings {
      * flags; here it is the first by name.
      */
     static EncodedBody unitTopics(RouteView view, UnitTopicsRequest.Kind kind) {
-        return topics(view, rows -> {
-            int speaker = rows.firstRouted(view);
-            return speaker >= 0 && kind.matches(rows.settings(speaker).systemFlags());
-        });
+        return names(view.topicIndex()
+                .topics(view::isRouted)
+                .filter(topic -> kind.matches(topic.config().systemFlags())));
     }
 
     /**
@@ -97,9 +94,7 @@ final class Listings {
         return SystemTopicsBody.encode(names, asked);
     }
 
-    private static EncodedBody topics(RouteView view, Predicate<TopicRows> listed) {
-        List<TopicName> names = view.topicIndex().names(listed);
-        Collections.sort(names);
-        return TopicListBody.encode(names);
+    private static EncodedBody names(Stream<ReportedTopic> topics) {
+        return TopicListBody.encode(topics.map(ReportedTopic::name).sorted().toList());
     }
 }

@@ -6,6 +6,8 @@ import io.github.raftns.rpc.message.TopicRoute;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Permission;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicMapping;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,16 +32,20 @@ import java.util.function.Predicate;
 final class RouteAssembly {
     private RouteAssembly() {}
 
-    static TopicRoute whole(TopicRows rows, BrokerGroupSummary[] summaries, RouteOptions options) {
-        return route(rows, summaries, options, summary -> true);
+    static TopicRoute whole(List<TopicReport> reports, BrokerGroupSummary[] summaries, RouteOptions options) {
+        return route(reports, summaries, options, summary -> true);
     }
 
-    static TopicRoute inZone(TopicRows rows, BrokerGroupSummary[] summaries, RouteOptions options, String zone) {
-        return route(rows, summaries, options, summary -> summary.servesZone(zone, options));
+    static TopicRoute inZone(
+            List<TopicReport> reports, BrokerGroupSummary[] summaries, RouteOptions options, String zone) {
+        return route(reports, summaries, options, summary -> summary.servesZone(zone, options));
     }
 
     private static TopicRoute route(
-            TopicRows rows, BrokerGroupSummary[] summaries, RouteOptions options, Predicate<BrokerGroupSummary> shown) {
+            List<TopicReport> reports,
+            BrokerGroupSummary[] summaries,
+            RouteOptions options,
+            Predicate<BrokerGroupSummary> shown) {
         List<RouteGroup> groups = new ArrayList<>(summaries.length);
         List<RouteQueues> queues = new ArrayList<>(summaries.length);
         SortedMap<BrokerAddress, List<String>> filterServers = new TreeMap<>();
@@ -49,16 +55,16 @@ final class RouteAssembly {
             if (summary == null) {
                 continue;
             }
-            TopicSettings settings = rows.settings(i);
-            if (settings.mapping() != null) {
+            ReportedTopic reported = reports.get(i).topic();
+            if (reported.mapping() != null) {
                 mappings.merge(
-                        settings.mapping().broker(),
-                        settings.mapping(),
+                        reported.mapping().broker(),
+                        reported.mapping(),
                         (one, other) -> other.epoch() > one.epoch() ? other : one);
             }
             if (shown.test(summary)) {
                 groups.add(summary.shown(options));
-                queues.add(queues(rows.broker(i), settings, summary));
+                queues.add(queues(reports.get(i).broker(), reported.config(), summary));
                 filterServers.putAll(summary.filterServers());
             }
         }
@@ -66,7 +72,7 @@ final class RouteAssembly {
         return new TopicRoute(groups, queues, filterServers, mappings, order);
     }
 
-    private static RouteQueues queues(BrokerName broker, TopicSettings settings, BrokerGroupSummary summary) {
+    private static RouteQueues queues(BrokerName broker, TopicConfig settings, BrokerGroupSummary summary) {
         Permission permission = summary.clearsWrite() ? settings.permission().withoutWrite() : settings.permission();
         return new RouteQueues(
                 broker, settings.readQueues(), settings.writeQueues(), permission, settings.systemFlags());

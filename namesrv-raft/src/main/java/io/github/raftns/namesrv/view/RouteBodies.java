@@ -5,6 +5,7 @@ import io.github.raftns.rpc.codec.RouteBody;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,6 +23,7 @@ final class RouteBodies {
      */
     private static final String FOREIGN_ZONE = "";
 
+    private final List<TopicReport> reports;
     private final BrokerGroupSummary[] summaries;
     private final RouteOptions options;
     /**
@@ -36,11 +38,15 @@ final class RouteBodies {
     /** Copied at each write: zones are few and asked for again and again. */
     private volatile Map<String, EncodedBody> zoned = Collections.emptyMap();
 
-    /** Takes the array over. */
-    RouteBodies(BrokerGroupSummary[] summaries, RouteOptions options, RouteBasis basis) {
-        this.summaries = summaries;
-        this.options = options;
-        this.basis = basis;
+    RouteBodies(TopicName topic, List<TopicReport> reports, RouteView view) {
+        this.reports = reports;
+        this.summaries = view.summaries(reports);
+        this.options = view.configuration().routeOptions(topic);
+        this.basis = view.routeBasis();
+    }
+
+    List<TopicReport> reports() {
+        return reports;
     }
 
     /**
@@ -50,12 +56,12 @@ final class RouteBodies {
     @SuppressWarnings(
             "ReferenceEquality") // an unchanged summary is the same instance; comparing contents would cost as much as
     // encoding
-    boolean holdFor(TopicName topic, TopicRows rows, RouteView view) {
+    boolean holdFor(TopicName topic, RouteView view) {
         if (basis == view.routeBasis()) {
             return true;
         }
         for (int i = 0; i < summaries.length; i++) {
-            if (summaries[i] != view.summary(rows.broker(i))) {
+            if (summaries[i] != view.summary(reports.get(i).broker())) {
                 return false;
             }
         }
@@ -67,24 +73,24 @@ final class RouteBodies {
     }
 
     /** Empty when none of the topic's broker names has a member. */
-    Optional<EncodedBody> body(TopicRows rows, BodyDialect dialect) {
+    Optional<EncodedBody> body(BodyDialect dialect) {
         Optional<EncodedBody> known =
                 switch (dialect) {
                     case LEGACY -> legacy;
                     case STANDARD -> standard;
                 };
-        return known == null ? encode(rows, dialect) : known;
+        return known == null ? encode(dialect) : known;
     }
 
     /**
      * Names the standard body; empty when there is none. A body that nobody asked for is not kept: watchers receive the
      * tags of all topics, and ask for the routes of some.
      */
-    String tag(TopicRows rows) {
+    String tag() {
         String known = tag;
         if (known == null) {
             Optional<EncodedBody> body = standard;
-            known = (body == null ? encoded(rows, BodyDialect.STANDARD) : body)
+            known = (body == null ? encoded(BodyDialect.STANDARD) : body)
                     .map(RouteTag::of)
                     .orElse("");
             tag = known;
@@ -93,7 +99,7 @@ final class RouteBodies {
     }
 
     /** The same without the groups of other zones; may hold no group at all, as in stock. */
-    Optional<EncodedBody> body(TopicRows rows, BodyDialect dialect, String zone) {
+    Optional<EncodedBody> body(BodyDialect dialect, String zone) {
         String seen = FOREIGN_ZONE;
         boolean anyLeftOut = false;
         for (BrokerGroupSummary summary : summaries) {
@@ -107,12 +113,12 @@ final class RouteBodies {
             }
         }
         if (!anyLeftOut) {
-            return body(rows, dialect);
+            return body(dialect);
         }
         String variant = dialect.name() + ' ' + seen;
         EncodedBody known = zoned.get(variant);
         if (known == null) {
-            known = RouteBody.encode(RouteAssembly.inZone(rows, summaries, options, zone), dialect);
+            known = RouteBody.encode(RouteAssembly.inZone(reports, summaries, options, zone), dialect);
             Map<String, EncodedBody> more = new TreeMap<>(zoned);
             more.put(variant, known);
             zoned = more;
@@ -120,14 +126,14 @@ final class RouteBodies {
         return Optional.of(known);
     }
 
-    private Optional<EncodedBody> encoded(TopicRows rows, BodyDialect dialect) {
+    private Optional<EncodedBody> encoded(BodyDialect dialect) {
         return !anySummary()
                 ? Optional.empty()
-                : Optional.of(RouteBody.encode(RouteAssembly.whole(rows, summaries, options), dialect));
+                : Optional.of(RouteBody.encode(RouteAssembly.whole(reports, summaries, options), dialect));
     }
 
-    private Optional<EncodedBody> encode(TopicRows rows, BodyDialect dialect) {
-        Optional<EncodedBody> encoded = encoded(rows, dialect);
+    private Optional<EncodedBody> encode(BodyDialect dialect) {
+        Optional<EncodedBody> encoded = encoded(dialect);
         switch (dialect) {
             case LEGACY -> legacy = encoded;
             case STANDARD -> standard = encoded;

@@ -21,6 +21,7 @@ import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -106,26 +107,25 @@ public final class RouteView {
      * @return empty when the topic is unknown or none of its broker names has a live member
      */
     public Optional<EncodedBody> route(TopicName topic, boolean standardJson, String zone) {
-        TopicRows rows = topics.asked(topic);
-        if (rows == null) {
+        RouteBodies bodies = topics.bucketOf(topic).route(topic, this);
+        if (bodies == null) {
             return Optional.empty();
         }
-        RouteBodies bodies = rows.bodies(topic, this);
         BodyDialect dialect = BodyDialect.of(standardJson);
-        return zone == null ? bodies.body(rows, dialect) : bodies.body(rows, dialect, zone);
+        return zone == null ? bodies.body(dialect) : bodies.body(dialect, zone);
     }
 
     /** Returns what {@link #route} encodes, and caches nothing. It has no groups where that finds no route. */
     public TopicRoute describeRoute(TopicName topic, String zone) {
-        TopicRows rows = topics.get(topic);
-        if (rows == null) {
+        List<TopicReport> reports = topics.bucketOf(topic).reports(topic);
+        if (reports.isEmpty()) {
             return new TopicRoute(
                     List.of(), List.of(), Collections.emptySortedMap(), Collections.emptySortedMap(), null);
         }
         RouteOptions options = configuration.routeOptions(topic);
         return zone == null
-                ? RouteAssembly.whole(rows, rows.summaries(this), options)
-                : RouteAssembly.inZone(rows, rows.summaries(this), options, zone);
+                ? RouteAssembly.whole(reports, summaries(reports), options)
+                : RouteAssembly.inZone(reports, summaries(reports), options, zone);
     }
 
     /**
@@ -135,8 +135,8 @@ public final class RouteView {
      * @return empty when the topic has no route
      */
     public String routeTag(TopicName topic) {
-        TopicRows rows = topics.asked(topic);
-        return rows == null ? "" : rows.bodies(topic, this).tag(rows);
+        RouteBodies bodies = topics.bucketOf(topic).route(topic, this);
+        return bodies == null ? "" : bodies.tag();
     }
 
     /** The body of a reply to {@code CLUSTER_INFO} (code 106): every broker name that has a live member. */
@@ -196,18 +196,17 @@ public final class RouteView {
 
     /** Whether {@link #route} finds one. */
     public boolean hasRoute(TopicName topic) {
-        TopicRows rows = topics.get(topic);
-        return rows != null && rows.isRouted(this);
+        return topics.bucketOf(topic).has(topic, this::isRouted);
     }
 
-    /** All topics that have a route, in no particular order; a new list each time. Walks over all topics. */
+    /** All topics that have a route, in no particular order. Walks over all topics. */
     public List<TopicName> routedTopics() {
-        return topics.names(rows -> rows.isRouted(this));
+        return topics.topics(this::isRouted).map(ReportedTopic::name).toList();
     }
 
     /** Every topic that a broker name has, with or without a route, in no particular order. */
     public void forEachTopic(Consumer<TopicName> action) {
-        topics.forEach((topic, rows) -> action.accept(topic));
+        topics.topics(any -> true).map(ReportedTopic::name).forEach(action);
     }
 
     /** Null when nothing is known of the name. */
@@ -225,37 +224,25 @@ public final class RouteView {
 
     /** What the broker name reports of the topic, before any mask; null when it does not have it. */
     public ReportedTopic topic(BrokerName broker, TopicName topic) {
-        TopicRows rows = topics.get(topic);
-        return rows == null ? null : rows.report(topic, broker);
+        return topicsOf(broker).get(topic);
     }
 
-    /** Broker names that have the topic; a new list each time. */
+    /** Returns the broker names that have the topic, sorted. */
     public List<BrokerName> brokersOf(TopicName topic) {
-        List<BrokerName> names = new ArrayList<>();
-        TopicRows rows = topics.get(topic);
-        if (rows != null) {
-            for (int i = 0; i < rows.size(); i++) {
-                names.add(rows.broker(i));
-            }
-        }
-        return names;
+        return topics.bucketOf(topic).reports(topic).stream()
+                .map(TopicReport::broker)
+                .toList();
     }
 
-    /** All topics of the broker name, sorted; a new list each time. Walks over the topics of all names. */
-    public List<TopicName> topicsOf(BrokerName broker) {
-        List<TopicName> names = topics.names(rows -> rows.has(broker));
-        Collections.sort(names);
-        return names;
-    }
-
-    /** Whether the broker name has no topic that this table lacks. Takes time in proportion to the table. */
-    public boolean hasOnly(BrokerName broker, TopicTable table) {
+    /** Returns the topics of a broker name, and none if it is unknown. */
+    public TopicSet topicsOf(BrokerName broker) {
         GroupView group = groups.get(broker);
-        return group == null
-                || group.topicCount()
-                        == table.topics().stream()
-                                .filter(topic -> topic(broker, topic.name()) != null)
-                                .count();
+        return group == null ? TopicSet.EMPTY : group.topics();
+    }
+
+    /** Returns whether the broker name has no topic that this table lacks. */
+    public boolean hasOnly(BrokerName broker, TopicTable table) {
+        return topicsOf(broker).missingFrom(table.topics()).isEmpty();
     }
 
     /** Null when the topic was not deleted from the broker name, or has come back. */
@@ -337,9 +324,10 @@ public final class RouteView {
         groups.forEach((name, group) -> {
             sink.accept(new RouteChange.GroupPut(group.row()));
             group.members().values().forEach(member -> sink.accept(new RouteChange.MemberPut(member)));
+            group.topics()
+                    .chunks()
+                    .forEach(chunk -> sink.accept(new RouteChange.TopicsReplaced(name, chunk.bucket(), chunk)));
         });
-        topics.forEach((topic, rows) ->
-                rows.forEach(topic, (broker, report) -> sink.accept(new RouteChange.TopicPut(broker, report))));
         tombstones.forEach((key, tombstone) -> sink.accept(new RouteChange.TombstonePut(tombstone)));
         sessions.forEach((id, session) -> sink.accept(new RouteChange.SessionPut(session)));
         unregisters.forEach((slot, record) -> sink.accept(new RouteChange.UnregisterPut(record)));
@@ -350,6 +338,16 @@ public final class RouteView {
     BrokerGroupSummary summary(BrokerName name) {
         GroupView group = groups.get(name);
         return group == null ? null : group.summary();
+    }
+
+    /** Returns the summary of each report's broker name, or null in its place. */
+    BrokerGroupSummary[] summaries(List<TopicReport> reports) {
+        return reports.stream().map(report -> summary(report.broker())).toArray(BrokerGroupSummary[]::new);
+    }
+
+    /** Returns whether the broker name has a live member, so that clients see its topics. */
+    boolean isRouted(BrokerName name) {
+        return summary(name) != null;
     }
 
     RouteBasis routeBasis() {

@@ -7,7 +7,7 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
-import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicSet;
 
 /**
  * Estimates how many bytes a row takes in memory or on disk, whichever is more. A function of the row alone, not of
@@ -21,8 +21,12 @@ public final class RowWeight {
 
     private static final long MEMBER = 192;
     private static final long JUDGED = 48;
-    private static final long MAPPING = 64;
-    private static final long MAPPED_QUEUE = 16;
+
+    /** The objects of a chunk of topics, and its place in the index. */
+    private static final long CHUNK = 128;
+
+    /** What a chunk and the index hold of a topic besides its record: its offset, and its hash twice. */
+    private static final long TOPIC = 3L * Integer.BYTES;
 
     private static final char LATIN_1_MAX = 0xFF;
 
@@ -46,15 +50,8 @@ public final class RowWeight {
         return weight;
     }
 
-    public static long of(BrokerName broker, ReportedTopic topic) {
-        long weight = ROW + text(broker.value()) + text(topic.name().value());
-        if (topic.mapping() != null) {
-            weight += MAPPING
-                    + text(topic.mapping().broker().value())
-                    + text(topic.mapping().scope())
-                    + MAPPED_QUEUE * topic.mapping().logicalToPhysical().size();
-        }
-        return weight;
+    public static long of(BrokerName broker, TopicSet topics) {
+        return topics.chunks().size() * (ROW + CHUNK + text(broker.value())) + TOPIC * topics.size() + topics.bytes();
     }
 
     static long of(Tombstone tombstone) {

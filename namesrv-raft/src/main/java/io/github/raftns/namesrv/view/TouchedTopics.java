@@ -8,6 +8,8 @@ import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -28,13 +30,14 @@ public final class TouchedTopics implements RouteChange.Visitor {
     private final RouteView before;
     private final Set<TopicName> topics = new LinkedHashSet<>();
     private final Set<BrokerName> groups = new HashSet<>();
+    private final Set<List<TopicChunk>> compared = new HashSet<>(); // many broker names make the same change
 
     private TouchedTopics(RouteView before) {
         this.before = before;
     }
 
     /**
-     * Linear in the changes, and in all topics when a known broker changed in a way that routes show.
+     * Linear in the changes, and in the topics of a known broker that changed in a way that routes show.
      *
      * @param changes of whole entries, all those between the two views
      */
@@ -45,7 +48,7 @@ public final class TouchedTopics implements RouteChange.Visitor {
         touched.groups.removeIf(name -> before.group(name) == null);
         if (!touched.groups.isEmpty()) {
             // a topic that came to a group or left it meanwhile was touched by that
-            touched.topics.addAll(after.topicIndex().names(rows -> rows.hasAnyOf(touched.groups)));
+            after.topicIndex().topics(touched.groups::contains).forEach(touched::touch);
         }
         return touched.topics;
     }
@@ -96,16 +99,17 @@ public final class TouchedTopics implements RouteChange.Visitor {
     }
 
     @Override
-    public void on(RouteChange.TopicPut change) {
-        TopicName topic = change.topic().name();
-        if (!change.topic().equals(before.topic(change.broker(), topic))) {
-            topics.add(topic);
+    public void on(RouteChange.TopicsReplaced change) {
+        TopicChunk former = before.topicsOf(change.broker()).chunk(change.bucket());
+        if (compared.add(List.of(former, change.chunk()))) {
+            // In both directions, which finds the removed topics too, and those that have lost their mapping.
+            change.chunk().differenceFrom(former).stream().forEach(this::touch);
+            former.differenceFrom(change.chunk()).stream().forEach(this::touch);
         }
     }
 
-    @Override
-    public void on(RouteChange.TopicRemoved change) {
-        topics.add(change.topic());
+    private void touch(ReportedTopic topic) {
+        topics.add(topic.name());
     }
 
     @Override

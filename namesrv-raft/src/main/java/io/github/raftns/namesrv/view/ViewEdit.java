@@ -7,13 +7,13 @@ import io.github.raftns.namesrv.command.Tombstone;
 import io.github.raftns.namesrv.command.UnregisterRecord;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.SessionId;
-import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicChunk;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
 /**
- * Applies a batch of changes to a {@link RouteView} and builds the next one. Costs are linear in the batch: each topic,
+ * Applies a batch of changes to a {@link RouteView} and builds the next one. Costs are linear in the batch: each
  * group and namespace that it touches is copied once, however many of its rows change. Rows of one batch may come in
  * any order. The removal of a row that is not there changes nothing.
  *
@@ -22,16 +22,18 @@ import java.util.Objects;
 final class ViewEdit implements RouteChange.Visitor {
     private final RouteView before;
     private final Map<BrokerName, GroupEdit> groups = new HashMap<>();
-    private final Map<TopicName, TopicEdit> topics = new HashMap<>();
+    private final TopicIndex.Edit topics;
     private final ShardedMap.Edit<RowKey, Tombstone> tombstones;
     private final ShardedMap.Edit<SessionId, SessionRecord> sessions;
     private final ShardedMap.Edit<Integer, UnregisterRecord> unregisters;
     private final ConfigurationEdit configuration;
     private long tombstoneWeightChange;
+    private boolean topicNamesChanged;
 
     ViewEdit(RouteView before) {
         this.before = before;
         this.configuration = new ConfigurationEdit(before.configuration());
+        this.topics = before.topicIndex().edit();
         this.tombstones = before.tombstones().edit();
         this.sessions = before.sessions().edit();
         this.unregisters = before.unregisters().edit();
@@ -58,28 +60,20 @@ final class ViewEdit implements RouteChange.Visitor {
     }
 
     @Override
-    public void on(RouteChange.TopicPut change) {
+    public void on(RouteChange.TopicsReplaced change) {
         GroupEdit group = group(change.broker());
-        group.touch(change.topic().name());
-        if (topic(change.topic().name()).put(group.name(), change.topic())) {
-            group.countTopics(1);
-        }
-    }
-
-    @Override
-    public void on(RouteChange.TopicRemoved change) {
-        if (topic(change.topic()).remove(change.broker())) {
-            GroupEdit group = group(change.broker());
-            group.touch(change.topic());
-            group.countTopics(-1);
-        }
+        int bucket = change.bucket();
+        TopicChunk former = group.chunk(bucket);
+        TopicChunk chunk = topics.replace(group.name(), bucket, former, change.chunk());
+        group.replaceChunk(bucket, chunk);
+        topicNamesChanged |=
+                chunk.size() != former.size() || !chunk.missingFrom(former).isEmpty();
     }
 
     @Override
     public void on(RouteChange.TombstonePut change) {
         Tombstone tombstone = change.tombstone();
         GroupEdit group = group(tombstone.broker());
-        group.touch(tombstone.topic());
         Tombstone replaced = tombstones.put(new RowKey(group.name(), tombstone.topic()), tombstone);
         tombstoneWeightChange += RowWeight.of(tombstone);
         group.addTombstone(tombstone);
@@ -94,9 +88,7 @@ final class ViewEdit implements RouteChange.Visitor {
         Tombstone removed = tombstones.remove(new RowKey(change.broker(), change.topic()));
         if (removed != null) {
             tombstoneWeightChange -= RowWeight.of(removed);
-            GroupEdit group = group(change.broker());
-            group.touch(change.topic());
-            group.removeTombstone(removed);
+            group(change.broker()).removeTombstone(removed);
         }
     }
 
@@ -151,7 +143,7 @@ final class ViewEdit implements RouteChange.Visitor {
                 - before.configuration().weightBytes();
         ShardedMap<RowKey, Tombstone> nextTombstones = tombstones.freeze();
         boolean summariesChanged = false;
-        boolean presenceChanged = false;
+        boolean presenceChanged = topicNamesChanged;
         for (GroupEdit edit : groups.values()) {
             GroupView old = edit.before();
             GroupView fresh = edit.freeze(nextTombstones);
@@ -168,21 +160,10 @@ final class ViewEdit implements RouteChange.Visitor {
                     - (old == null ? 0 : old.members().size());
             weight += (fresh == null ? 0 : fresh.weightBytes()) - (old == null ? 0 : old.weightBytes());
         }
-        TopicIndex.Edit nextTopics = before.topicIndex().edit();
-        Map<TopicRows, TopicRows> rows = new HashMap<>();
-        for (TopicEdit edit : topics.values()) {
-            presenceChanged |= edit.brokersChanged();
-            weight += edit.weightChange();
-            if (edit.isEmpty()) {
-                nextTopics.remove(edit.topic());
-            } else {
-                nextTopics.put(edit.topic(), edit.freeze(rows));
-            }
-        }
         return new RouteView(
                 at,
                 nextGroups.freeze(),
-                nextTopics.freeze(),
+                topics.freeze(),
                 nextTombstones,
                 sessions.freeze(),
                 unregisters.freeze(),
@@ -201,15 +182,6 @@ final class ViewEdit implements RouteChange.Visitor {
         if (edit == null) {
             edit = new GroupEdit(name, before.group(name));
             groups.put(edit.name(), edit);
-        }
-        return edit;
-    }
-
-    private TopicEdit topic(TopicName name) {
-        TopicEdit edit = topics.get(name);
-        if (edit == null) {
-            edit = new TopicEdit(name, before.topicIndex().get(name));
-            topics.put(name, edit);
         }
         return edit;
     }

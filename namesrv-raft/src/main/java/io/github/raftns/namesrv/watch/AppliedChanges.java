@@ -37,12 +37,19 @@ final class AppliedChanges {
         if (lost) {
             return;
         }
-        rows += changes.size();
+        rows += changes.stream().mapToInt(AppliedChanges::rows).sum();
         if (rows > rowsMax && !batches.isEmpty()) {
             lose();
         } else if (!changes.isEmpty()) {
             batches.add(changes);
         }
+    }
+
+    /** A chunk counts as one row for each of its topics. */
+    private static int rows(RouteChange change) {
+        return change instanceof RouteChange.TopicsReplaced topics
+                ? Math.max(1, topics.chunk().size())
+                : 1;
     }
 
     /** Records that the whole state was replaced, so that the changes are unknown. */
@@ -62,7 +69,7 @@ final class AppliedChanges {
         if (after == null) {
             return null;
         }
-        List<RouteChange> changes = new ArrayList<>(lost ? 0 : rows);
+        List<RouteChange> changes = new ArrayList<>();
         batches.forEach(changes::addAll);
         Applied taken = new Applied(before, changes, after);
         batches = new ArrayList<>();

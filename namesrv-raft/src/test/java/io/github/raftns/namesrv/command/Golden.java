@@ -92,7 +92,7 @@ final class Golden {
 
     static SortedMap<String, Command> commands() {
         SortedMap<String, Command> commands = new TreeMap<>();
-        commands.put("command-1-register-broker-full", fullRegistration());
+        commands.put("command-2-register-broker-full", fullRegistration());
         commands.put("command-1-register-broker-plain", plainRegistration());
         commands.put(
                 "command-2-register-broker-new-process",

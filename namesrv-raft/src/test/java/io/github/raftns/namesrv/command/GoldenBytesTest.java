@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -38,6 +39,12 @@ class GoldenBytesTest {
         assertThat(CommandCodec.decode(bytes(file)).command()).isEqualTo(command);
     }
 
+    @Test
+    void aRegistrationOfFormatOneIsReadWithAllItsTopics() throws IOException {
+        assertThat(CommandCodec.decode(bytes("command-1-register-broker-full")).command())
+                .isEqualTo(Golden.fullRegistration());
+    }
+
     @ParameterizedTest
     @MethodSource("requests")
     void aRequestIsWrittenAndReadAsEver(String file) throws IOException {
@@ -62,7 +69,7 @@ class GoldenBytesTest {
         return HexFormat.of().formatHex(bytes);
     }
 
-    private static ByteBuffer bytes(String file) throws IOException {
+    static ByteBuffer bytes(String file) throws IOException {
         return ByteBuffer.wrap(HexFormat.of().parseHex(golden(file)));
     }
 

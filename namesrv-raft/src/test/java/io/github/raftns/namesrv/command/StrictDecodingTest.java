@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
@@ -15,6 +16,7 @@ import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.WriteNumber;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -169,18 +171,29 @@ class StrictDecodingTest {
     }
 
     @Test
-    void topicsOutOfOrderAreRefused() throws InvalidProtocolBufferException {
-        CommandWire.CommandEnvelope.Builder envelope =
-                CommandWire.CommandEnvelope.parseFrom(CommandCodec.encode(Golden.fullRegistration())).toBuilder();
+    void topicsOfFormatOneOutOfOrderOrBesideChunksAreRefused() throws IOException {
+        CommandWire.CommandEnvelope.Builder envelope = formatOneRegistration().toBuilder();
         ValueWire.Registration.Builder registration =
                 envelope.getRegisterBrokerBuilder().getRegistrationBuilder();
-        ValueWire.Topic first = registration.getTopics(0);
-        registration.addTopics(first);
-        byte[] bytes = envelope.build().toByteArray();
 
-        assertThatThrownBy(() -> decode(bytes))
-                .isInstanceOf(CommandFormatException.class)
-                .hasMessageContaining("not ascending");
+        registration.addTopics(registration.getTopics(0));
+        assertRefused(envelope, "not ascending");
+        registration.addTopicChunks(ByteString.EMPTY);
+        assertRefused(envelope, "both topics and topic_chunks");
+    }
+
+    @Test
+    void twoChunksOfOneBucketAreRefused() throws InvalidProtocolBufferException {
+        CommandWire.CommandEnvelope.Builder envelope = golden("command-2-register-broker-full");
+        ValueWire.Registration.Builder registration =
+                envelope.getRegisterBrokerBuilder().getRegistrationBuilder();
+        registration.addTopicChunks(registration.getTopicChunks(0));
+
+        assertRefused(envelope, "two chunks of topics are of bucket");
+    }
+
+    private static CommandWire.CommandEnvelope formatOneRegistration() throws IOException {
+        return CommandWire.CommandEnvelope.parseFrom(GoldenBytesTest.bytes("command-1-register-broker-full"));
     }
 
     @Test
@@ -195,10 +208,9 @@ class StrictDecodingTest {
     }
 
     @Test
-    void aTopicThatIsPutHasNoMapping() throws InvalidProtocolBufferException {
+    void aTopicThatIsPutHasNoMapping() throws IOException {
         CommandWire.CommandEnvelope.Builder envelope = golden("command-1-put-topic");
-        ValueWire.TopicMapping mapping = CommandWire.CommandEnvelope.parseFrom(
-                        CommandCodec.encode(Golden.fullRegistration()))
+        ValueWire.TopicMapping mapping = formatOneRegistration()
                 .getRegisterBroker()
                 .getRegistration()
                 .getTopics(0)
@@ -367,9 +379,7 @@ class StrictDecodingTest {
             "register_broker.registration.zone",
             "register_broker.registration.filter_servers",
             "register_broker.registration.filter_servers.addresses",
-            "register_broker.registration.topics",
-            "register_broker.registration.topics.settings.mapping",
-            "register_broker.registration.topics.settings.mapping.scope",
+            "register_broker.registration.topic_chunks",
             "expire_broker.expected_version",
             "fence_broker.expected_version",
             "delete_topic.cluster",
@@ -477,7 +487,7 @@ class StrictDecodingTest {
                         new SentAfter(new LogIndex(2), new LogIndex(1)))));
         assertThat(Mutation.eachFieldTakenAway(whole))
                 .extracting(Mutation::path)
-                .contains("register_broker.registration.topics.settings.mapping.total_queues")
+                .contains("register_broker.registration.version.counter")
                 .containsAll(OPTIONAL.stream()
                         .filter(path -> path.startsWith("register_broker."))
                         .toList());

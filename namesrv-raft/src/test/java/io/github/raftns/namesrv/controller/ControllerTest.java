@@ -202,7 +202,7 @@ class ControllerTest {
     }
 
     private List<String> topicsOfB() {
-        return log.window().view().topicsOf(B.name()).stream()
+        return log.window().view().topicsOf(B.name()).names().stream()
                 .map(TopicName::value)
                 .toList();
     }

@@ -171,7 +171,7 @@ class StorageQuotaTest {
 
     @Test
     void growthInFlightCountsUntilItIsDecided() {
-        StorageQuota bound = bound(900);
+        StorageQuota bound = bound(1_500);
         log.hold();
         CompletableFuture<Outcome> first = bound.propose(
                         registers(broker("b").with(Brokers.topics(names(4)))), Origin.NONE)
@@ -201,7 +201,7 @@ class StorageQuotaTest {
                     }
                     return view;
                 },
-                900,
+                1_500,
                 new ManualTime(),
                 new NodeMetrics(registry));
         CompletableFuture<Outcome> first = bound.propose(

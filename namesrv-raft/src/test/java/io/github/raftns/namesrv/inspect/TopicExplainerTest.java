@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class TopicExplainerTest {
     private static final Brokers A = broker("broker-a").with("Orders", "Payments");
 
-    private final InspectedNode cluster = new InspectedNode(100_000);
+    private final InspectedNode cluster = new InspectedNode(50_000);
 
     @Test
     void aHealthyTopicHasItsRouteAndNoFinding() {

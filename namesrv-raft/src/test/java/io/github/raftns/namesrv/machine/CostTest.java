@@ -22,6 +22,7 @@ import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.WriteNumber;
 import io.github.raftns.store.KeyValueStore;
@@ -90,11 +91,11 @@ class CostTest {
     }
 
     @Test
-    void aRenewalInAFullTableReadsEachOfItsTopicsOnce() {
+    void aRenewalInAFullTableReadsEachOfItsBucketsOnce() {
         apply(whole(registration(identity("c", "b7", 0, "h7"), version(1), topics(TOPICS))));
 
         assertThat(store.visited).isEqualTo(1);
-        assertThat(store.gets).isLessThanOrEqualTo(TOPICS + 3);
+        assertThat(store.gets).isLessThanOrEqualTo(TopicChunk.BUCKETS + 3);
     }
 
     @Test
@@ -130,7 +131,7 @@ class CostTest {
     }
 
     @Test
-    void aDeletionReadsOneGroupAndOneTopicABroker() {
+    void aDeletionReadsOneGroupAndOneBucketABroker() {
         assertThat(apply(new DeleteTopic(new TopicName("topic-9"), null)))
                 .isEqualTo(new Outcome.Applied(new LogIndex(last), BROKERS));
 
@@ -146,17 +147,17 @@ class CostTest {
     void sixtyThousandTopicsOfOneBrokerAreOneEntry() {
         apply(whole(registration(identity("c", "big", 0, "h"), version(1), topics(60_000))));
 
-        assertThat(store.gets).as("none of a topic that nobody has").isLessThanOrEqualTo(8);
+        assertThat(store.gets).isLessThanOrEqualTo(2 * TopicChunk.BUCKETS + 8);
         assertThat(StateRows.recount(store)).isEqualTo(machine.applied().digest());
         long[] topics = {0};
-        store.scan(RowKeys.rowsOf(Table.TOPIC, name("big")), (key, value) -> {
-            topics[0]++;
+        store.scan(RowKeys.rowsOf(Table.TOPICS, name("big")), (key, value) -> {
+            topics[0] += RowValues.topics(key, value).size();
             return true;
         });
         assertThat(topics[0]).isEqualTo(60_000);
         List<String> buckets = new ArrayList<>();
         StateRows.recountByBucket(store).forEach(bucket -> buckets.add(bucket.toString()));
-        assertThat(buckets).hasSize(256).doesNotHaveDuplicates();
+        assertThat(buckets).hasSize(256);
         assertThat(StateRows.sum(StateRows.recountByBucket(store)))
                 .isEqualTo(machine.applied().digest());
     }

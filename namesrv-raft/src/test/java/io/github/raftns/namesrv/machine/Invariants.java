@@ -127,8 +127,8 @@ final class Invariants {
                         .isTrue();
                 assertThat(record.epoch().index())
                         .isLessThanOrEqualTo(node.index().value());
-            } else if (put instanceof RouteChange.TopicPut topic) {
-                topics.add(topic.broker() + "/" + topic.topic().name());
+            } else if (put instanceof RouteChange.TopicsReplaced topic) {
+                topic.chunk().stream().forEach(one -> topics.add(topic.broker() + "/" + one.name()));
                 assertThat(withMembers).as("%s has topics", topic.broker()).contains(topic.broker());
             } else if (put instanceof RouteChange.TombstonePut tombstone) {
                 withTombstones.add(tombstone.tombstone().broker());
@@ -180,12 +180,7 @@ final class Invariants {
         }
 
         @Override
-        public void on(RouteChange.TopicPut change) {
-            found = change.broker();
-        }
-
-        @Override
-        public void on(RouteChange.TopicRemoved change) {
+        public void on(RouteChange.TopicsReplaced change) {
             found = change.broker();
         }
 

@@ -22,6 +22,7 @@ import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.store.KeyValueStore;
 import io.github.raftns.store.Reads;
@@ -126,8 +127,9 @@ final class Node {
     }
 
     Optional<ReportedTopic> topic(BrokerName broker, TopicName topic) {
-        return Optional.ofNullable(store.get(RowKeys.topic(broker, topic)))
-                .map(value -> RowValues.topic(RowKeys.topic(broker, topic), value));
+        byte[] key = RowKeys.topics(broker, TopicChunk.bucketOf(topic));
+        return Optional.ofNullable(store.get(key))
+                .map(value -> RowValues.topics(key, value).get(topic));
     }
 
     Optional<Tombstone> tombstone(BrokerName broker, TopicName topic) {

@@ -116,9 +116,9 @@ final class ReferenceDiffer implements RegistrationDiffer {
         }
 
         @Override
-        public void on(RouteChange.TopicPut change) {
+        public void on(RouteChange.TopicsReplaced change) {
             if (change.broker().equals(name)) {
-                topics.put(change.topic().name(), change.topic());
+                change.chunk().stream().forEach(topic -> topics.put(topic.name(), topic));
             }
         }
 
@@ -136,11 +136,6 @@ final class ReferenceDiffer implements RegistrationDiffer {
 
         @Override
         public void on(RouteChange.MemberRemoved change) {
-            throw new AssertionError("a state has no " + change);
-        }
-
-        @Override
-        public void on(RouteChange.TopicRemoved change) {
             throw new AssertionError("a state has no " + change);
         }
 

@@ -27,9 +27,12 @@ import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.store.WriteBatch;
 import io.github.raftns.store.memory.MemoryStore;
 import java.io.IOException;
@@ -39,6 +42,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -106,8 +110,10 @@ class RowGoldenTest {
                 "row-1-member-fenced",
                 new RouteChange.MemberPut(plain.withFence(
                         new MemberRecord.Fence(new LogIndex(300), 1_700_000_000_123L, FenceCause.ADDRESS_SILENT))));
-        rows.put("row-1-topic", new RouteChange.TopicPut(BROKER, SmallWorld.topic("TopicTest", 8)));
-        rows.put("row-1-topic-mapped", new RouteChange.TopicPut(BROKER, SmallWorld.mapped("TopicTest", 8)));
+        TopicChunk chunk = TopicSet.of(List.of(SmallWorld.topic("T", 8), SmallWorld.mapped("Uz", 8)))
+                .chunks()
+                .get(0);
+        rows.put("row-2-topics", new RouteChange.TopicsReplaced(BROKER, chunk.bucket(), chunk));
         rows.put(
                 "row-1-tombstone",
                 new RouteChange.TombstonePut(
@@ -153,6 +159,28 @@ class RowGoldenTest {
     }
 
     @Test
+    void topicRowsOfFormatOneBecomeChunksWithTheSameTopics() throws IOException {
+        Map<String, ReportedTopic> files = Map.of(
+                "row-1-topic",
+                SmallWorld.topic("TopicTest", 8),
+                "row-1-topic-mapped",
+                SmallWorld.mapped("TopicTest", 8));
+        for (Map.Entry<String, ReportedTopic> file : files.entrySet()) {
+            List<byte[]> lines =
+                    golden(file.getKey()).lines().map(HexFormat.of()::parseHex).toList();
+            MemoryStore store = new MemoryStore();
+            FirstState first = new FirstState(store);
+            first.put(lines.get(0), lines.get(1));
+            first.machine();
+
+            List<RouteChange> read = new ArrayList<>();
+            StateRows.forEach(store, read::add);
+            TopicChunk chunk = TopicSet.of(file.getValue()).chunks().get(0);
+            assertThat(read).containsExactly(new RouteChange.TopicsReplaced(BROKER, chunk.bucket(), chunk));
+        }
+    }
+
+    @Test
     void theAppliedPointIsWrittenAndReadAsEver() throws IOException {
         AppliedPoint point = new AppliedPoint(new LogIndex(300), new Term(2), new StateDigest(-1, 5));
         byte[] value = RowValues.of(point);
@@ -167,7 +195,12 @@ class RowGoldenTest {
         RowChange.Row setting = row("row-1-setting-on");
         RowChange.Row fenced = row("row-1-member-fenced");
         RowChange.Row session = row("row-1-session");
+        RowChange.Row topics = row("row-2-topics");
         return Stream.of(
+                Arguments.of("topics of another bucket", RowKeys.topics(BROKER, 0), topics.value(), "of bucket 117"),
+                Arguments.of(
+                        "a bucket that does not exist", RowKeys.topics(BROKER, 128), topics.value(), "no bucket 128"),
+                Arguments.of("topics cut off", topics.key(), Arrays.copyOf(topics.value(), 3), "cut off"),
                 Arguments.of(
                         "a session without its last use", session.key(), new byte[0], "SessionRow.used is missing"),
                 Arguments.of(

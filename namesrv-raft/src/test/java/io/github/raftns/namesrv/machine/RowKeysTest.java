@@ -10,6 +10,7 @@ import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -35,7 +36,9 @@ class RowKeysTest {
         assertThat(RowKeys.groupName(RowKeys.group(name))).isEqualTo(name);
         assertThat(RowKeys.memberKey(RowKeys.member(member))).isEqualTo(member);
         RowKeys.BrokerTopic expected = new RowKeys.BrokerTopic(name, new TopicName(topic));
-        assertThat(RowKeys.brokerTopic(RowKeys.topic(name, expected.topic()))).isEqualTo(expected);
+        int bucket = TopicChunk.bucketOf(expected.topic());
+        assertThat(RowKeys.brokerBucket(RowKeys.topics(name, bucket)))
+                .isEqualTo(new RowKeys.BrokerBucket(name, bucket));
         assertThat(RowKeys.brokerTopic(RowKeys.tombstone(name, expected.topic())))
                 .isEqualTo(expected);
     }
@@ -61,8 +64,8 @@ class RowKeysTest {
     @Property(tries = 1_000)
     void theRowsOfOneNameAreNeverMistakenForThoseOfAnother(
             @ForAll("names") String one, @ForAll("names") String other, @ForAll("names") String topic) {
-        byte[] key = RowKeys.topic(new BrokerName(one), new TopicName(topic));
-        byte[] prefix = RowKeys.rowsOf(Table.TOPIC, new BrokerName(other));
+        byte[] key = RowKeys.tombstone(new BrokerName(one), new TopicName(topic));
+        byte[] prefix = RowKeys.rowsOf(Table.TOMBSTONE, new BrokerName(other));
 
         boolean found = key.length >= prefix.length && Arrays.equals(Arrays.copyOf(key, prefix.length), prefix);
 
@@ -87,7 +90,7 @@ class RowKeysTest {
         assertThat(RowKeys.group(new BrokerName("b\0"))).containsExactly('g', 'b', 0);
         assertThat(RowKeys.member(new BrokerKey(new BrokerName("b\0"), new BrokerId(1))))
                 .containsExactly('m', 'b', 0, 0xFF, 0, 1, 0x80, 0, 0, 0, 0, 0, 0, 1);
-        assertThat(RowKeys.topic(new BrokerName("b"), new TopicName("t"))).containsExactly('t', 'b', 0, 1, 't');
+        assertThat(RowKeys.topics(new BrokerName("b"), 5)).containsExactly('p', 'b', 0, 1, 0x80, 0, 0, 0, 0, 0, 0, 5);
         assertThat(RowKeys.tombstone(new BrokerName("b"), new TopicName("t"))).containsExactly('x', 'b', 0, 1, 't');
         assertThat(RowKeys.namespace(new KvNamespace("n\0"))).containsExactly('n', 'n', 0);
         assertThat(RowKeys.kv(new KvKey(new KvNamespace("n\0"), "k\0")))
@@ -97,8 +100,8 @@ class RowKeysTest {
 
     @Example
     void keysReadAsTextForPeople() {
-        assertThat(StateRows.keyText(RowKeys.topic(new BrokerName("broker-a"), new TopicName("TopicTest"))))
-                .isEqualTo("topic/broker-a/TopicTest");
+        assertThat(StateRows.keyText(RowKeys.topics(new BrokerName("broker-a"), 5)))
+                .isEqualTo("topics/broker-a/5");
         assertThat(StateRows.keyText(RowKeys.member(new BrokerKey(new BrokerName("broker-a"), BrokerId.MASTER))))
                 .isEqualTo("member/broker-a/0");
         assertThat(StateRows.keyText(RowKeys.group(new BrokerName("broker-a")))).isEqualTo("group/broker-a");

@@ -249,8 +249,9 @@ final class SessionGame {
         for (RouteChange change : node.lastChanges()) {
             if (change instanceof RouteChange.KvPut put) {
                 appearances.merge(put.value().text(), 1, Integer::sum);
-            } else if (change instanceof RouteChange.TopicPut put) {
-                appearances.merge(mark(put.topic().config().readQueues()), 1, Integer::sum);
+            } else if (change instanceof RouteChange.TopicsReplaced put) {
+                put.chunk().stream()
+                        .forEach(topic -> appearances.merge(mark(topic.config().readQueues()), 1, Integer::sum));
             }
         }
         appearances.remove("of somebody else");

@@ -761,7 +761,7 @@ class StateMachineTest {
         List<String> tables = new ArrayList<>();
         StateRows.forEach(node.store(), put -> tables.add(StateRows.keyText(put).replaceFirst("/.*", "")));
 
-        assertThat(tables).containsExactly("group", "kv", "member", "namespace", "setting", "topic", "tombstone");
+        assertThat(tables).containsExactly("group", "kv", "member", "namespace", "topics", "setting", "tombstone");
     }
 
     // topics beside registrations

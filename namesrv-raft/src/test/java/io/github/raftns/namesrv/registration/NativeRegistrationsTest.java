@@ -261,7 +261,7 @@ class NativeRegistrationsTest {
     }
 
     private List<String> topics() {
-        return node.log.window().view().topicsOf(BROKER.identity().name()).stream()
+        return node.log.window().view().topicsOf(BROKER.identity().name()).names().stream()
                 .map(TopicName::value)
                 .toList();
     }

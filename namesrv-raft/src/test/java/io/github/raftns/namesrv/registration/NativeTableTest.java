@@ -149,7 +149,7 @@ class NativeTableTest {
     }
 
     private List<String> topics() {
-        return node.log.window().view().topicsOf(BROKER.identity().name()).stream()
+        return node.log.window().view().topicsOf(BROKER.identity().name()).names().stream()
                 .map(TopicName::value)
                 .toList();
     }

@@ -282,7 +282,7 @@ class NewProcessTest {
 
         registers(fresh, RESTARTED, RESTARTED);
 
-        assertThat(view().topicsOf(B)).map(TopicName::value).containsExactly("b", "c1", "kept");
+        assertThat(view().topicsOf(B).names()).map(TopicName::value).containsExactly("b", "c1", "kept");
     }
 
     @Test
@@ -295,7 +295,7 @@ class NewProcessTest {
         assertThat(has("former")).isTrue();
         registers(fresh, own);
 
-        assertThat(view().topicsOf(B)).map(TopicName::value).containsExactly("b", "c1", "kept");
+        assertThat(view().topicsOf(B).names()).map(TopicName::value).containsExactly("b", "c1", "kept");
     }
 
     @Test

@@ -38,7 +38,7 @@ final class FinalRoutesInvariant implements Invariant {
             for (BrokerIdentity identity : broker.identities()) {
                 Set<TopicName> held = broker.holds(identity);
                 Set<TopicName> allowed = dropsOmitted && !broker.manner().isNative() ? held : broker.mayBeRouted();
-                List<TopicName> routed = view.topicsOf(identity.name());
+                List<TopicName> routed = view.topicsOf(identity.name()).names();
                 if (!routed.containsAll(held) || !allowed.containsAll(routed)) {
                     differences.add(identity + " holds " + held + ", and its routes have " + routed);
                 } else if (view.group(identity.name()).row().hasFormerTopics()) {

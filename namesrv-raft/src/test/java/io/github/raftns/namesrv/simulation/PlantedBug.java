@@ -367,7 +367,7 @@ enum PlantedBug {
 
     private static CompletionStage<Outcome> dropOthers(Registration registration, RouteView shown, Proposer log) {
         BrokerName name = registration.broker().name();
-        List<TopicName> others = new ArrayList<>(shown.topicsOf(name));
+        List<TopicName> others = new ArrayList<>(shown.topicsOf(name).names());
         others.removeAll(
                 registration.table().topics().stream().map(ReportedTopic::name).toList());
         Base base = StaleCommandInvariant.base(shown, registration.broker().key());

@@ -21,7 +21,9 @@ import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.SessionId;
+import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -41,14 +43,17 @@ import java.util.TreeSet;
  */
 final class RouteHistory {
     private static final List<String> BROKERS = List.of("b1", "b2", "b3", "b4");
-    static final List<String> TOPICS = List.of("T", "U", "V", "W", "X");
+
+    /** The first two share a bucket, and the last two even their hash. */
+    static final List<String> TOPICS = List.of("T", "Uz", "V", "Aa", "BB");
+
     private static final KvNamespace OTHER_NAMESPACE = new KvNamespace("OTHER");
     private static final List<String> ZONES = List.of("east", "West", "nowhere");
 
     private final Random random;
     private final Map<BrokerName, GroupRecord> groups = new TreeMap<>();
     private final Map<BrokerKey, MemberRecord> members = new TreeMap<>();
-    private final Map<List<String>, RouteChange.TopicPut> topics = new LinkedHashMap<>();
+    private final Map<List<String>, ReportedTopic> topics = new LinkedHashMap<>();
     private final Map<List<String>, Tombstone> tombstones = new LinkedHashMap<>();
     private final Set<KvNamespace> namespaces = new TreeSet<>();
     private final Map<KvKey, KvValue> items = new TreeMap<>();
@@ -73,7 +78,7 @@ final class RouteHistory {
     List<RouteChange> rows() {
         List<RouteChange> rows = new ArrayList<>();
         tombstones.values().forEach(tombstone -> rows.add(new RouteChange.TombstonePut(tombstone)));
-        rows.addAll(topics.values());
+        BROKERS.forEach(broker -> rows.addAll(Rows.topics(broker, topicsOf(broker))));
         members.values().forEach(member -> rows.add(new RouteChange.MemberPut(member)));
         groups.values().forEach(group -> rows.add(new RouteChange.GroupPut(group)));
         items.forEach((item, value) -> rows.add(new RouteChange.KvPut(item, value)));
@@ -170,20 +175,20 @@ final class RouteHistory {
     }
 
     private void putTopic(String broker, String topic, List<RouteChange> batch) {
-        RouteChange.TopicPut put = (RouteChange.TopicPut)
+        RouteChange.TopicsReplaced put = (RouteChange.TopicsReplaced)
                 switch (random.nextInt(5)) {
                     case 0 -> Rows.staticTopic(broker, topic, pick(BROKERS), random.nextInt(3));
                     case 1 -> Rows.flagged(broker, topic, random.nextInt(4));
                     default -> Rows.topic(broker, topic, 1 + random.nextInt(2), 4 + random.nextInt(4));
                 };
-        topics.put(List.of(broker, topic), put);
-        batch.add(put);
+        topics.put(List.of(broker, topic), put.chunk().topicAt(0));
+        batch.add(bucketRow(broker, topic));
         touch(broker, false, batch);
     }
 
     private void removeTopic(String broker, String topic, List<RouteChange> batch) {
         topics.remove(List.of(broker, topic));
-        batch.add(Rows.topicGone(broker, topic));
+        batch.add(bucketRow(broker, topic));
         touchKnown(broker, batch);
     }
 
@@ -276,32 +281,22 @@ final class RouteHistory {
         }
     }
 
-    /** Whatever the later view says has changed of a name since the earlier one must be all that has. */
-    static void assertTellsChanges(RouteView earlier, RouteView later) {
-        for (String broker : BROKERS) {
-            BrokerName name = new BrokerName(broker);
-            GroupView before = earlier.group(name);
-            GroupView after = later.group(name);
-            if (before == null || after == null) {
-                continue;
-            }
-            after.topicsChangedSince(before.row().revision()).ifPresent(told -> {
-                for (String text : TOPICS) {
-                    TopicName topic = new TopicName(text);
-                    boolean same = Objects.equals(earlier.topic(name, topic), later.topic(name, topic))
-                            && Objects.equals(earlier.tombstone(name, topic), later.tombstone(name, topic));
-                    assertThat(same || told.contains(topic))
-                            .as("%s of %s, told %s", topic, name, told)
-                            .isTrue();
-                }
-            });
-        }
+    private TopicSet topicsOf(String broker) {
+        return TopicSet.of(TOPICS.stream()
+                .map(topic -> report(broker, topic))
+                .filter(Objects::nonNull)
+                .toList());
+    }
+
+    private RouteChange bucketRow(String broker, String topic) {
+        int bucket = TopicChunk.bucketOf(new TopicName(topic));
+        return new RouteChange.TopicsReplaced(
+                new BrokerName(broker), bucket, topicsOf(broker).chunk(bucket));
     }
 
     /** What the model says of one row. */
     ReportedTopic report(String broker, String topic) {
-        RouteChange.TopicPut put = topics.get(List.of(broker, topic));
-        return put == null ? null : put.topic();
+        return topics.get(List.of(broker, topic));
     }
 
     void assertCounts(RouteView view) {
@@ -312,6 +307,17 @@ final class RouteHistory {
                 .isEqualTo(rows().stream().mapToLong(RouteHistory::weight).sum());
         assertThat(view.topicCount()).isEqualTo((int)
                 topics.keySet().stream().map(key -> key.get(1)).distinct().count());
+        for (String topic : TOPICS) {
+            List<String> holders = BROKERS.stream()
+                    .filter(broker -> report(broker, topic) != null)
+                    .toList();
+            assertThat(view.brokersOf(new TopicName(topic)))
+                    .map(BrokerName::value)
+                    .isEqualTo(holders);
+            assertThat(view.hasRoute(new TopicName(topic)))
+                    .isEqualTo(view.route(new TopicName(topic), true, null).isPresent())
+                    .isEqualTo(view.routedTopics().contains(new TopicName(topic)));
+        }
         for (String broker : BROKERS) {
             GroupView group = view.group(new BrokerName(broker));
             assertThat(group == null ? null : group.row()).isEqualTo(groups.get(new BrokerName(broker)));
@@ -332,8 +338,8 @@ final class RouteHistory {
             return RowWeight.of(put.group());
         } else if (row instanceof RouteChange.MemberPut put) {
             return RowWeight.of(put.member());
-        } else if (row instanceof RouteChange.TopicPut put) {
-            return RowWeight.of(put.broker(), put.topic());
+        } else if (row instanceof RouteChange.TopicsReplaced put) {
+            return RowWeight.of(put.broker(), TopicSet.ofChunks(List.of(put.chunk())));
         } else if (row instanceof RouteChange.TombstonePut put) {
             return RowWeight.of(put.tombstone());
         } else if (row instanceof RouteChange.KvPut put) {

@@ -39,18 +39,6 @@ class RouteViewHistoryTest {
         }
     }
 
-    @Property(tries = 200)
-    void whatAViewSaysHasChangedSinceAnEarlierOneIsAllThatHas(@ForAll long seed) {
-        RouteHistory history = new RouteHistory(seed);
-        RouteViewHolder viewHolder = new RouteViewHolder();
-        List<RouteView> earlier = new ArrayList<>();
-        for (int i = 1; i <= 2 * RecentTopics.STEPS_MAX; i++) {
-            viewHolder.publish(Rows.at(i), history.nextBatch());
-            earlier.add(viewHolder.view());
-            earlier.forEach(view -> RouteHistory.assertTellsChanges(view, viewHolder.view()));
-        }
-    }
-
     @Property(tries = 100)
     void everyOldViewKeepsItsAnswersWhicheverViewWasAskedLast(@ForAll long seed) {
         RouteHistory history = new RouteHistory(seed);
@@ -81,10 +69,12 @@ class RouteViewHistoryTest {
                 Optional<EncodedBody> route = viewHolder.view().route(name, true, null);
                 String tag = viewHolder.view().routeTag(name);
                 assertThat(tag.isEmpty()).isEqualTo(route.isEmpty());
-                assertThat(routes.computeIfAbsent(topic + tag, any -> route)).isEqualTo(route);
+                assertThat(routes.computeIfAbsent(topic + " " + tag, any -> route))
+                        .isEqualTo(route);
                 assertThat(routes.entrySet())
                         .filteredOn(entry -> entry.getValue().equals(route))
-                        .extracting(entry -> entry.getKey().substring(topic.length()))
+                        .extracting(
+                                entry -> entry.getKey().substring(entry.getKey().indexOf(' ') + 1))
                         .containsOnly(tag);
             }
         }

@@ -5,97 +5,81 @@ import static io.github.raftns.namesrv.view.Rows.group;
 import static io.github.raftns.namesrv.view.Rows.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.command.RouteChange;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Consumer;
+import io.github.raftns.rpc.model.TopicSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Three million rows. Times are reported, not asserted: they say what the machine was doing. */
+/** Checks what a view shares when 300 broker names have the same 10,000 topics, and one of their own. */
 class RouteViewScaleTest {
-    private static final Logger LOG = LoggerFactory.getLogger(RouteViewScaleTest.class);
-    private static final int TOPICS = 200_000;
-    private static final int BROKERS = 15;
-    private static final int ONE_BY_ONE = 2_000;
-    private static final int NEW_TOPICS = 60_000;
+    private static final int TOPICS = 10_000;
+    private static final int BROKERS = 300;
+    private static final TopicSet COMMON = Rows.numbered("topic-", TOPICS);
+
+    private final RouteViewHolder views = new RouteViewHolder();
+
+    @BeforeEach
+    void register() {
+        views.reset(at(1), sink -> IntStream.range(0, BROKERS).forEach(number -> {
+            String name = "broker-" + number;
+            sink.accept(group(name));
+            sink.accept(member(name, 0, "127.0.0.1:" + number).put());
+            Rows.topics(name, copy(table(name))).forEach(sink);
+        }));
+    }
+
+    private static TopicSet table(String broker) {
+        return TopicSet.of(Rows.report(broker, 1, 6, null)).over(COMMON);
+    }
+
+    /** Returns equal chunks in instances of their own, as the store gives them. */
+    private static TopicSet copy(TopicSet topics) {
+        return TopicSet.ofChunks(topics.chunks().stream()
+                .map(chunk -> TopicChunk.parse(chunk.toByteArray()))
+                .toList());
+    }
 
     @Test
-    void threeMillionRowsAreBuiltChangedAndAsked() {
-        RouteViewHolder views = new RouteViewHolder();
-        long start = System.nanoTime();
-        views.reset(at(1), RouteViewScaleTest::rows);
-        report("reset of 3,000,000 rows, ms", start, 1_000_000);
-        assertThat(views.view().topicCount()).isEqualTo(TOPICS);
-        assertThat(views.view().group(new BrokerName("broker-7")).topicCount()).isEqualTo(TOPICS);
+    void equalChunksAreHeldOnce() {
+        Set<TopicChunk> instances = Collections.newSetFromMap(new IdentityHashMap<>());
+        views.view().groups().forEach(group -> instances.addAll(group.topics().chunks()));
 
-        start = System.nanoTime();
-        for (int i = 0; i < ONE_BY_ONE; i++) {
-            views.publish(
-                    at(2 + i),
-                    List.of(group("broker-7", "CL", 2 + i, false), Rows.topic("broker-7", topicName(i), 8, 6)));
-        }
-        report("publish of one topic, ns", start, ONE_BY_ONE);
-        assertThat(views.view()
-                        .topic(new BrokerName("broker-7"), new TopicName(topicName(ONE_BY_ONE - 1)))
-                        .config()
-                        .readQueues())
-                .isEqualTo(8);
-        assertThat(views.view()
-                        .topic(new BrokerName("broker-7"), new TopicName(topicName(ONE_BY_ONE)))
-                        .config()
-                        .readQueues())
-                .isEqualTo(4);
-
-        List<RouteChange> registration =
-                new ArrayList<>(List.of(group("new"), member("new", 0, "h:1").put()));
-        for (int i = 0; i < NEW_TOPICS; i++) {
-            registration.add(Rows.topic("new", topicName(i), 4, 6));
-        }
-        start = System.nanoTime();
-        views.publish(at(10_000), registration);
-        report("publish of a registration of 60,000 topics, ms", start, 1_000_000);
-        assertThat(views.view().group(new BrokerName("new")).topicCount()).isEqualTo(NEW_TOPICS);
-
-        RouteView view = views.view();
-        List<TopicName> asked = new ArrayList<>();
-        for (int i = 0; i < 20_000; i++) {
-            asked.add(new TopicName(topicName(i * 7)));
-        }
-        for (String pass : List.of("first lookup, ns", "lookup of a cached body, ns")) {
-            long bytes = 0;
-            start = System.nanoTime();
-            for (TopicName topic : asked) {
-                bytes += view.route(topic, true, null).orElseThrow().length();
-            }
-            report(pass, start, asked.size());
-            assertThat(bytes).isGreaterThan(asked.size() * 1_000L);
-        }
-
-        start = System.nanoTime();
-        assertThat(view.topicList().length()).isGreaterThan(TOPICS * 10);
-        report("first list of all topics, ms", start, 1_000_000);
+        assertThat(instances).hasSizeLessThanOrEqualTo(TopicChunk.BUCKETS + BROKERS);
+        assertThat(views.view().topicCount()).isEqualTo(TOPICS + BROKERS);
+        assertThat(views.view().routedTopics()).hasSize(TOPICS + BROKERS);
+        assertThat(views.view().brokersOf(new TopicName("topic-7")))
+                .hasSize(BROKERS)
+                .isSorted();
+        assertThat(views.view().brokersOf(new TopicName("broker-7"))).containsExactly(new BrokerName("broker-7"));
     }
 
-    /** In the order of a store: group by group. */
-    private static void rows(Consumer<RouteChange> sink) {
-        for (int b = 0; b < BROKERS; b++) {
-            sink.accept(group("broker-" + b));
-            sink.accept(member("broker-" + b, 0, "10.0.0." + b + ":10911").put());
-            for (int t = 0; t < TOPICS; t++) {
-                sink.accept(Rows.topic("broker-" + b, topicName(t), 4, 6));
-            }
-        }
+    @Test
+    void aChangedTopicLeavesTheRoutesOfTheOtherBucketsCached() {
+        TopicName changed = new TopicName("topic-7");
+        Map<TopicName, EncodedBody> before = new HashMap<>();
+        IntStream.range(0, 100)
+                .mapToObj(number -> new TopicName("topic-" + number))
+                .forEach(topic -> before.put(topic, route(topic)));
+
+        TopicSet table = TopicSet.of(Rows.report(changed.value(), 8, 6, null)).over(table("broker-3"));
+        views.publish(at(2), Rows.topics("broker-3", table));
+
+        assertThat(route(changed)).isNotEqualTo(before.get(changed));
+        before.keySet().removeIf(topic -> TopicChunk.bucketOf(topic) == TopicChunk.bucketOf(changed));
+        assertThat(before).hasSizeGreaterThan(90).allSatisfy((topic, body) -> assertThat(route(topic))
+                .isSameAs(body));
     }
 
-    private static String topicName(int number) {
-        return "topic-of-some-length-" + number;
-    }
-
-    private static void report(String what, long start, long divisor) {
-        LOG.info("{}: {}", what, (System.nanoTime() - start) / divisor);
+    private EncodedBody route(TopicName topic) {
+        return views.view().route(topic, true, null).orElseThrow();
     }
 }

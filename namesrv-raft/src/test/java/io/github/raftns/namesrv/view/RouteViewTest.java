@@ -332,32 +332,6 @@ class RouteViewTest {
         assertThat(route("T").orElseThrow()).contains("h:2");
     }
 
-    @Test
-    void topicsThatAreReportedAlikeShareWhatIsSaidOfThem() {
-        publish(
-                group("b1"),
-                topic("b1", "T", 4, 6),
-                topic("b1", "U", 4, 6),
-                topic("b1", "V", 4, 6),
-                group("b2"),
-                topic("b2", "T", 4, 6),
-                topic("b2", "U", 4, 6),
-                topic("b2", "V", 4, 6),
-                group("b3"),
-                topic("b3", "T", 8, 6));
-        TopicName t = new TopicName("T");
-        TopicName u = new TopicName("U");
-        TopicRows one = view().topicIndex().get(t);
-        TopicRows other = view().topicIndex().get(u);
-
-        assertThat(one.settings(1)).isSameAs(one.settings(0));
-        assertThat(one.report(t, new BrokerName("b2")).name()).isEqualTo(t);
-        assertThat(one.report(t, new BrokerName("b3")).config().readQueues()).isEqualTo(8);
-        assertThat(other.report(u, new BrokerName("b2")).name()).isEqualTo(u);
-        assertThat(other.report(u, new BrokerName("b3"))).isNull();
-        assertThat(view().topicIndex().get(new TopicName("V"))).isSameAs(other);
-    }
-
     private RouteView view() {
         return views.view();
     }

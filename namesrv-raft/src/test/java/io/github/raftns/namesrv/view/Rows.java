@@ -23,12 +23,15 @@ import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicMapping;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Rows in few words. */
 final class Rows {
@@ -63,12 +66,12 @@ final class Rows {
     }
 
     static RouteChange topic(String broker, String topic, int queues, int permission) {
-        return new RouteChange.TopicPut(new BrokerName(broker), report(topic, queues, permission, null));
+        return only(broker, report(topic, queues, permission, null));
     }
 
     static RouteChange flagged(String broker, String topic, int systemFlags) {
         TopicConfig config = new TopicConfig(new TopicName(topic), 4, 4, new Permission(6), systemFlags);
-        return new RouteChange.TopicPut(new BrokerName(broker), new ReportedTopic(config, null));
+        return only(broker, new ReportedTopic(config, null));
     }
 
     static RouteChange order(String topic, String configuration) {
@@ -86,11 +89,30 @@ final class Rows {
     static RouteChange staticTopic(String broker, String topic, String mapped, long epoch) {
         TopicMapping mapping = new TopicMapping(
                 new TopicName(topic), new BrokerName(mapped), "__global__", 4, epoch, false, new TreeMap<>());
-        return new RouteChange.TopicPut(new BrokerName(broker), report(topic, 4, 6, mapping));
+        return only(broker, report(topic, 4, 6, mapping));
     }
 
     static RouteChange topicGone(String broker, String topic) {
-        return new RouteChange.TopicRemoved(new BrokerName(broker), new TopicName(topic));
+        return new RouteChange.TopicsReplaced(
+                new BrokerName(broker), TopicChunk.bucketOf(new TopicName(topic)), TopicChunk.EMPTY);
+    }
+
+    /** Makes this the only topic of its bucket. */
+    private static RouteChange only(String broker, ReportedTopic topic) {
+        return topics(broker, TopicSet.of(topic)).get(0);
+    }
+
+    static List<RouteChange> topics(String broker, TopicSet topics) {
+        return topics.chunks().stream()
+                .<RouteChange>map(
+                        chunk -> new RouteChange.TopicsReplaced(new BrokerName(broker), chunk.bucket(), chunk))
+                .toList();
+    }
+
+    static TopicSet numbered(String prefix, int count) {
+        return TopicSet.of(IntStream.range(0, count)
+                .mapToObj(number -> report(prefix + number, 4, 6, null))
+                .toList());
     }
 
     static RouteChange tombstone(String broker, String topic, long since) {

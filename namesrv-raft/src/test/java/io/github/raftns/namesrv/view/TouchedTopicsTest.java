@@ -3,8 +3,11 @@ package io.github.raftns.namesrv.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.command.RouteChange;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,16 +101,28 @@ class TouchedTopicsTest {
                 .hasSize(1);
     }
 
-    /** Which is what a big broker's leaving costs: a walk over the topics, and not one for each of its rows. */
+    @Example
+    void theOtherTopicsOfAChangedChunkAreNotTouched() {
+        TopicSet topics = Rows.numbered("T", 1_000);
+        publish(List.of(Rows.group("b"), Rows.member("b", 0, "a:1").put()));
+        publish(Rows.topics("b", topics));
+        TopicSet changed = TopicSet.of(Rows.report("T7", 8, 6, null)).over(topics);
+
+        assertThat(touched(Rows.topics("b", changed).toArray(RouteChange[]::new)))
+                .containsExactly(new TopicName("T7"));
+    }
+
     @Example
     void aBrokerLeavesWithAllItsTopics() {
         int topics = 60_000;
         List<RouteChange> rows = new ArrayList<>(
                 List.of(Rows.group("b"), Rows.member("b", 0, "a:1").put()));
-        IntStream.range(0, topics).forEach(topic -> rows.add(Rows.topic("b", "T" + topic)));
+        rows.addAll(Rows.topics("b", Rows.numbered("T", topics)));
         publish(rows);
         List<RouteChange> leaving = new ArrayList<>(List.of(Rows.memberGone("b", 0)));
-        IntStream.range(0, topics).forEach(topic -> leaving.add(Rows.topicGone("b", "T" + topic)));
+        IntStream.range(0, TopicChunk.BUCKETS)
+                .forEach(bucket ->
+                        leaving.add(new RouteChange.TopicsReplaced(new BrokerName("b"), bucket, TopicChunk.EMPTY)));
         leaving.add(new RouteChange.GroupRemoved(
                 ((RouteChange.GroupPut) Rows.group("b")).group().name()));
 

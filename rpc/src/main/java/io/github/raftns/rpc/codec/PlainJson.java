@@ -35,20 +35,6 @@ final class PlainJson {
         return at == end;
     }
 
-    /** Where the cursor is, as an index of the text. */
-    int position() {
-        return at;
-    }
-
-    int end() {
-        return end;
-    }
-
-    /** Steps over so many bytes, of which the caller knows that they are whole members. */
-    void advance(int bytes) {
-        at += bytes;
-    }
-
     boolean skip(char expected) {
         if (at < end && text[at] == expected) {
             at++;

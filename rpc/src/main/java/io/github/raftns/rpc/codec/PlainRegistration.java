@@ -25,10 +25,8 @@ final class PlainRegistration {
     private static final byte[] PERMISSION = PlainJson.ascii("perm");
     private static final byte[] SYSTEM_FLAGS = PlainJson.ascii("topicSysFlag");
 
-    private final byte[] text;
     private final PlainJson json;
     private final TableCollector table;
-    private final TableTracer tracer;
     private boolean saysFilterServers;
 
     /** Reads the value of the member whose name was read last; false when it is not plain. */
@@ -37,29 +35,26 @@ final class PlainRegistration {
         boolean read() throws BodyException;
     }
 
-    private PlainRegistration(byte[] text, int from, int length, TableCollector table, TableTracer tracer) {
-        this.text = text;
+    private PlainRegistration(byte[] text, int from, int length, TableCollector table) {
         this.json = new PlainJson(text, from, length);
         this.table = table;
-        this.tracer = tracer;
     }
 
     /**
      * Reads a whole body of 3.0.11 or later.
      *
-     * @param table gets the topics that the tracer does not know
-     * @return false when it is not plain, or not written nearly as the tracer knows it; the collector is of no use then
+     * @return false when it is not plain; the collector is of no use then
      * @throws BodyException when what it says is refused
      */
-    static boolean read(ByteBuffer body, TableCollector table, TableTracer tracer) throws BodyException {
+    static boolean read(ByteBuffer body, TableCollector table) throws BodyException {
         int length = body.remaining();
         if (body.hasArray()) {
             int from = body.arrayOffset() + body.position();
-            return new PlainRegistration(body.array(), from, length, table, tracer).body();
+            return new PlainRegistration(body.array(), from, length, table).body();
         }
         byte[] text = new byte[length];
         body.duplicate().get(text);
-        return new PlainRegistration(text, 0, length, table, tracer).body();
+        return new PlainRegistration(text, 0, length, table).body();
     }
 
     private boolean body() throws BodyException {
@@ -159,19 +154,14 @@ final class PlainRegistration {
             return true;
         }
         do {
-            int from = json.position();
-            int known = tracer.known(text, from, json.end());
-            if (known > 0) {
-                json.advance(known);
-            } else if (!json.name() || !topic(from)) {
+            if (!json.name() || !topic()) {
                 return false;
             }
         } while (json.skip(','));
         return json.skip('}');
     }
 
-    /** @param from where the entry began, with its key */
-    private boolean topic(int from) throws BodyException {
+    private boolean topic() throws BodyException {
         String topic = null;
         long readQueues = TopicNumbers.QUEUES_WHEN_ABSENT;
         long writeQueues = TopicNumbers.QUEUES_WHEN_ABSENT;
@@ -209,9 +199,7 @@ final class PlainRegistration {
         if (topic == null || !json.skip('}')) {
             return false;
         }
-        boolean kept = table.topic(
-                topic, new TopicNumbers((int) readQueues, (int) writeQueues, (int) permission, (int) systemFlags));
-        // A skipped topic gets no checksum: it is not in the state, and is to be named in the next table too.
-        return !kept || tracer.read(text, from, json.position() - from);
+        table.topic(topic, new TopicNumbers((int) readQueues, (int) writeQueues, (int) permission, (int) systemFlags));
+        return true;
     }
 }

@@ -12,14 +12,11 @@ import java.util.Objects;
  *
  * @param strays mappings of topics that the body itself does not report: a table in chunks brings the mappings of all
  *     its topics with the last one. In no order; unmodifiable
- * @param imprint how its topics are written; {@link TopicChecksums#NONE} of a body that is not plain
  * @param skipped the first {@link SkippedTopic#NAMED_MAX} entries that were left out because they cannot be stored
  */
-public record RegistrationBody(
-        TopicTable table, List<TopicMapping> strays, TopicChecksums imprint, List<SkippedTopic> skipped) {
+public record RegistrationBody(TopicTable table, List<TopicMapping> strays, List<SkippedTopic> skipped) {
     public RegistrationBody {
         Objects.requireNonNull(table, "table");
-        Objects.requireNonNull(imprint, "imprint");
         strays = Collections.unmodifiableList(new ArrayList<>(strays));
         skipped = List.copyOf(skipped);
     }

@@ -8,7 +8,6 @@ import io.github.raftns.rpc.model.TopicTable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Optional;
 import java.util.zip.CRC32;
 
 /**
@@ -23,11 +22,6 @@ public final class RegistrationBodyDecoder {
     private static final int MAPPINGS_VERSION = 413;
     /** First byte of a zlib stream as Java writes it, and of no JSON. */
     private static final int ZLIB = 0x78;
-
-    /** Of a table with more changed topics than one in so many nothing is gained by leaving out the others. */
-    private static final int CHANGED_SHARE_MAX = 16;
-    /** More are not looked for: each is compared with ever more of the former table. */
-    private static final int CHANGED_MAX = 64;
 
     static final int CRC_MASK = 0x7FFF_FFFF;
 
@@ -71,10 +65,7 @@ public final class RegistrationBodyDecoder {
         checkChecksum(body, bodyCrc32);
         if (!body.hasRemaining()) {
             return new RegistrationBody(
-                    version < WRAPPED_BODY_VERSION ? TopicTable.EMPTY : NOTHING,
-                    List.of(),
-                    TopicChecksums.NONE,
-                    List.of());
+                    version < WRAPPED_BODY_VERSION ? TopicTable.EMPTY : NOTHING, List.of(), List.of());
         }
         RepeatedTakes takes = new RepeatedTakes(budget);
         TableCollector table = new TableCollector(limits, takes);
@@ -86,9 +77,8 @@ public final class RegistrationBodyDecoder {
             } else {
                 if (version >= WRAPPED_BODY_VERSION) {
                     TableCollector plain = new TableCollector(limits, takes);
-                    TableTracer tracer = TableTracer.ofAll();
-                    if (PlainRegistration.read(body, plain, tracer)) {
-                        return plain.collected(tracer.imprint());
+                    if (PlainRegistration.read(body, plain)) {
+                        return plain.collected();
                     }
                     takes.beginAgain();
                 }
@@ -102,33 +92,7 @@ public final class RegistrationBodyDecoder {
             throw new BodyException(
                     BodyException.Kind.MALFORMED, "registration body: " + LenientJson.problem(unreadable), unreadable);
         }
-        return table.collected(TopicChecksums.NONE);
-    }
-
-    /**
-     * Decodes a table that is written nearly like a former one of its broker, and leaves out what is. Skipped topics
-     * are named every time.
-     *
-     * @param former how that was written
-     * @return empty when it had better be decoded as a whole
-     * @throws BodyException when that would fail as well
-     */
-    public Optional<RegistrationBody> decodeChanges(
-            ByteBuffer body, int version, int bodyCrc32, TopicChecksums former, BodyBudget budget)
-            throws BodyException {
-        if (version < WRAPPED_BODY_VERSION) {
-            return Optional.empty();
-        }
-        checkChecksum(body, bodyCrc32);
-        TableCollector table = new TableCollector(limits, budget);
-        TableTracer tracer = TableTracer.along(former, Math.min(CHANGED_MAX, former.size() / CHANGED_SHARE_MAX));
-        try {
-            return PlainRegistration.read(body, table, tracer)
-                    ? Optional.of(table.collected(tracer.imprint()))
-                    : Optional.empty();
-        } catch (IllegalArgumentException unreadable) {
-            return Optional.empty(); // whoever reads the whole says why
-        }
+        return table.collected();
     }
 
     /** When a body is read a second time, the memory reserved by the first reading is used again. */

@@ -52,14 +52,13 @@ final class TableCollector {
         checkCount("filter servers", count, limits.filterServersMax());
     }
 
-    /** Returns false if the topic is skipped. */
-    boolean topic(String name, TopicNumbers numbers) throws BodyException {
+    void topic(String name, TopicNumbers numbers) throws BodyException {
         TopicName topic;
         try {
             topic = new TopicName(name);
         } catch (IllegalArgumentException refused) {
             skip(name, refused.getMessage());
-            return false;
+            return;
         }
         reserve(HeapBytes.ofTopic(topic));
         topics.add(ReportedTopic.of(new TopicConfig(
@@ -69,7 +68,6 @@ final class TableCollector {
                 Permission.of(numbers.permission()),
                 numbers.systemFlags())));
         checkCount("topics", ++topicEntries, limits.topicsMax());
-        return true;
     }
 
     void skip(String name, String reason) throws BodyException {
@@ -101,7 +99,7 @@ final class TableCollector {
         checkCount("mapped queues", ++mappedQueues, limits.mappedQueuesMax());
     }
 
-    RegistrationBody collected(TopicChecksums checksums) {
+    RegistrationBody collected() {
         TopicSet plain = topics.build();
         List<ReportedTopic> mapped = new ArrayList<>();
         List<TopicMapping> strays = new ArrayList<>();
@@ -114,7 +112,7 @@ final class TableCollector {
             }
         }
         TopicTable table = new TopicTable(version, TopicSet.of(mapped).over(plain), filterServers);
-        return new RegistrationBody(table, strays, checksums, List.copyOf(skipped));
+        return new RegistrationBody(table, strays, List.copyOf(skipped));
     }
 
     private void reserve(long bytes) throws BodyException {

@@ -90,9 +90,7 @@ class PlainRegistrationTest {
     private static RegistrationBody plain(byte[] body) {
         TableCollector table = new TableCollector(BodyLimits.defaults(), BodyBudget.UNLIMITED);
         try {
-            return PlainRegistration.read(ByteBuffer.wrap(body), table, TableTracer.ofAll())
-                    ? table.collected(TopicChecksums.NONE)
-                    : null;
+            return PlainRegistration.read(ByteBuffer.wrap(body), table) ? table.collected() : null;
         } catch (BodyException refused) {
             return null;
         }
@@ -103,6 +101,6 @@ class PlainRegistrationTest {
         try (JsonParser parser = LenientJson.body(new BufferInput(ByteBuffer.wrap(body)))) {
             new RegistrationJson(parser, table).body(false);
         }
-        return table.collected(TopicChecksums.NONE);
+        return table.collected();
     }
 }

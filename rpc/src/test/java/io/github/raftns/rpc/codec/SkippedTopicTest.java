@@ -93,20 +93,6 @@ class SkippedTopicTest {
     }
 
     @Test
-    void aTableReadAlongAFormerOneNamesItsSkippedTopicsAgain() throws BodyException {
-        String others = IntStream.range(0, 64).mapToObj(i -> entries("T" + i)).collect(Collectors.joining(","));
-        RegistrationBody former = decode(json(entries("") + "," + others, ""));
-
-        RegistrationBody changes = decoder.decodeChanges(
-                        json(entries("", "New") + "," + others, ""), V5, 0, former.imprint(), BodyBudget.UNLIMITED)
-                .orElseThrow();
-
-        assertThat(names(changes)).containsExactly("New");
-        assertThat(changes.skipped()).containsExactly(new SkippedTopic("", BLANK));
-        assertThat(changes.imprint().size()).isEqualTo(65);
-    }
-
-    @Test
     void onlyTheFirstAreNamedAndAllCountAgainstTheLimit() throws BodyException {
         ByteBuffer body =
                 json(entries(IntStream.range(0, 40).mapToObj(" "::repeat).toArray(String[]::new)), "");
