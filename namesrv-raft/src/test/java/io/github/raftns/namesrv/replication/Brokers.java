@@ -12,7 +12,6 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.TopicTable;
-import java.util.stream.IntStream;
 
 /** Commands that change the state, for tests that do not care how. */
 public final class Brokers {
@@ -22,11 +21,6 @@ public final class Brokers {
         BrokerIdentity broker = new BrokerIdentity(
                 new ClusterName("cluster"), new BrokerName(name), BrokerId.MASTER, new BrokerAddress("10.0.0.1:10911"));
         return new Registration(broker, null, 0, ActingMaster.UNSAID, null, TopicTable.EMPTY);
-    }
-
-    public static Command registerWithTopics(String name, int topics) {
-        String[] names = IntStream.range(0, topics).mapToObj(i -> "topic-" + i).toArray(String[]::new);
-        return new RegisterBroker(broker(name).with(names).registration(), null, true, 0);
     }
 
     public static Command register(String name) {

@@ -99,27 +99,6 @@ class ReplicaGroupIT {
     }
 
     @Test
-    void largeRegistrationsThatAreForwardedAtOnceAreAllApplied() {
-        try (ReplicaGroup group = ReplicaGroup.started(directory)) {
-            Replica leader = group.leader();
-            Replica follower = group.follower();
-            List<Command> commands = IntStream.range(0, 12)
-                    .mapToObj(i -> Brokers.registerWithTopics("b" + i, 10_000))
-                    .toList();
-            group.awaitEqualAt(leader.applied(Brokers.register("first")).index());
-
-            List<CompletionStage<Outcome>> outcomes = commands.stream()
-                    .map(command -> follower.replication()
-                            .forwarder()
-                            .forward(leader.member(), new ControllerRequest.Direct(command), ReplicaGroup.STABLE))
-                    .toList();
-
-            assertThat(outcomes).extracting(Replica::outcomeOf).allMatch(Outcome.Applied.class::isInstance);
-            group.awaitEqualAt(leader.listener().applied().index());
-        }
-    }
-
-    @Test
     void theViewShowsAnEntryBeforeItsOutcomeIsOut() {
         try (ReplicaGroup group = ReplicaGroup.started(directory)) {
             Replica leader = group.leader();

@@ -39,7 +39,7 @@ public record RegistrationFingerprint(long high, long low) {
     private static final String[] MEMBERS = {"counter", "stateVersion", "timestamp"};
     private static final int TIMESTAMP = 2;
     /** How much of a body is read; the stamp of a 5.x broker without filter servers stands in the first 200 bytes. */
-    public static final int BEGINNING_BYTES = 16 << 10;
+    private static final int BEGINNING_BYTES = 16 << 10;
 
     /** How far a search may jump ahead for each byte found under the end of {@link #START} (Horspool). */
     private static final int[] JUMPS = jumps();

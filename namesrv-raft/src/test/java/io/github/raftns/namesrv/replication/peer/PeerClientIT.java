@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.replication.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +14,8 @@ import com.alipay.remoting.util.RunStateRecordedFutureTask;
 import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.namesrv.replication.config.JvmSettings;
+import io.github.raftns.namesrv.replication.config.ReplicationLimits;
+import io.github.raftns.namesrv.replication.config.ReplicationTiming;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A peer that died while it was dialled is dialled again. */
+/** Checks how the client dials a peer and sends to it, against a socket that accepts and never answers. */
 class PeerClientIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -118,6 +121,28 @@ class PeerClientIT {
                 .isEmpty();
         assertThat(client.checkConnection(new Endpoint("unknown.invalid", peer.getPort()), true))
                 .isFalse();
+    }
+
+    /** The peer reads nothing, so what the socket's buffers cannot take stays unsent. */
+    @Test
+    void aCallDoesNotFailWhileManyRegistrationsAreUnsent(@TempDir Path dumps) throws Exception {
+        try (PeerNetwork network = new PeerNetwork(
+                dumps, ReplicationTiming.DEFAULT, ReplicationLimits.DEFAULT, LinkFilter.OPEN, System::nanoTime)) {
+            var forwarder = network.newAddressClient();
+            forwarder.init(new RpcOptions());
+            try {
+                await().atMost(TIMEOUT).until(() -> forwarder.checkConnection(peer, true));
+                ForwardRequest registration = new ForwardRequest("history", new byte[300_000]);
+
+                for (int i = 0; i < 100; i++) {
+                    assertThatCode(() -> forwarder.invokeAsync(
+                                    peer, registration, (reply, failure) -> {}, TIMEOUT.toMillis()))
+                            .doesNotThrowAnyException();
+                }
+            } finally {
+                forwarder.shutdown();
+            }
+        }
     }
 
     private void awaitConnection() {
