@@ -183,7 +183,6 @@ class ArchitectureTest {
                 "namesrv.controller",
                 "namesrv.cluster",
                 "namesrv.command",
-                "namesrv.forwarding",
                 "namesrv.leadership",
                 "namesrv.liveness",
                 "namesrv.metrics",

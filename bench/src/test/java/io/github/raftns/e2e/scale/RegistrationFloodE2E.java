@@ -61,7 +61,7 @@ final class RegistrationFloodE2E {
             await("readiness").atMost(READY_TIMEOUT).until(node::isReady);
             assertThat(register("honest", table("honest-", 8, 10)).code()).isZero();
             byte[] huge = table("h", 500, 60_000);
-            assertThat(register("hostile", huge).header()).contains("refused, it is too large");
+            assertThat(register("hostile", huge).header()).contains("refused", "too large");
 
             try (Socket honest =
                     new Socket(node.address().host(), node.address().port())) {
@@ -156,7 +156,7 @@ final class RegistrationFloodE2E {
         return switch (answer.code()) {
             case 0 -> true;
             case 1 -> answer.header().contains("refused");
-                // a loaded machine may need longer for a table's parts than a sender is kept waiting
+                // a loaded machine may need longer for a table than a sender is kept waiting
             case 2 -> answer.header().contains("busy") || answer.header().contains("outcome unknown");
             default -> false;
         };

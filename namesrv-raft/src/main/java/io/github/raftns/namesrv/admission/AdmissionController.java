@@ -124,15 +124,19 @@ public final class AdmissionController {
         }
 
         @Override
+        public synchronized void shrinkTo(long kept) {
+            bytes.shrinkTo(kept);
+        }
+
+        @Override
         public synchronized boolean isTooLarge() {
             return asked > registrationBytes.max;
         }
 
         @Override
         public synchronized void close() {
-            bytes.release();
-
-            slots.release();
+            bytes.shrinkTo(0);
+            slots.shrinkTo(0);
         }
     }
 
@@ -161,13 +165,15 @@ public final class AdmissionController {
             return false;
         }
 
-        void release() {
-            common.release(ofCommon);
-            ofCommon = 0;
+        void shrinkTo(long kept) {
+            long keptOfCommon = Math.min(ofCommon, kept);
+            long keptOfReserve = Math.min(ofReserve, kept - keptOfCommon);
+            common.release(ofCommon - keptOfCommon);
             if (reserve != null) {
-                reserve.release(ofReserve);
-                ofReserve = 0;
+                reserve.release(ofReserve - keptOfReserve);
             }
+            ofCommon = keptOfCommon;
+            ofReserve = keptOfReserve;
         }
     }
 

@@ -9,6 +9,9 @@ public interface GrowingPermit extends Permit {
      */
     boolean grow(long bytes);
 
+    /** Releases all but this many bytes. */
+    void shrinkTo(long bytes);
+
     /** Returns whether the bytes requested so far exceed the whole budget, so that a retry cannot succeed. */
     boolean isTooLarge();
 }

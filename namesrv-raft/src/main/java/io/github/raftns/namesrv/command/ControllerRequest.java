@@ -15,7 +15,7 @@ public sealed interface ControllerRequest
                 ControllerRequest.Confirm,
                 ControllerRequest.Direct {
     /**
-     * A registration, which the leader turns into zero or more {@link RegisterBroker} commands.
+     * A registration, which the leader turns into at most one {@link RegisterBroker} command.
      *
      * @param base null for a registration as the broker sent it. Otherwise the topics that are unchanged from the state
      *     at this base are omitted. If the leader's state differs, it refuses with {@link Refusal#BASE_MOVED}, and the

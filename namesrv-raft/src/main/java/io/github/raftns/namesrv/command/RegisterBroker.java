@@ -8,15 +8,12 @@ import java.util.Objects;
  * Stores a broker's record and the topics that differ from the leader's state: added and changed ones, never removed
  * ones.
  *
- * <p>A change too big for one entry goes as several of these for one registration. All but the last carry
- * {@code complete == false} and leave the stored data version as it was, so that a broker whose last part is lost still
- * differs and is registered anew.
- *
  * @param registration who and what; its table holds only the differing topics, or all of them when {@code base} is null
  * @param base the state that the difference was computed from, null when the table is whole and needs no base
- * @param complete whether this is the last (or only) part
+ * @param complete true, except in logs of format 1. There a large change is several entries, and all but the last leave
+ *     the stored data version as it was
  * @param leaderTimeMillis wall clock of the leader, for display only; decides nothing
- * @param process whether the broker starts afresh; only the first part says so
+ * @param process whether the broker starts afresh
  * @param endedDeletions the tombstones up to this index go before the topics are stored; {@link LogIndex#NONE} for none
  * @param sentAfter how old the registration can be; null if no unregistration is to refuse it
  */

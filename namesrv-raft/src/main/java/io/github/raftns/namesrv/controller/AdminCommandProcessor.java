@@ -10,7 +10,6 @@ import io.github.raftns.namesrv.view.RouteView;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Proposes the commands that need no diff, such as admin writes, unregisters and session commands, unless they would
@@ -28,50 +27,41 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p>The quorum is needed because this node may have been deposed without knowing, and would then miss newer writes.
  * Without a quorum nothing is proposed either: the sender may have given up by then, and a write that it no longer
- * waits for must not take effect later. Thread-safe.
+ * waits for must not take effect later. Confined to the controller's thread.
  */
 final class AdminCommandProcessor {
     private final Controller.Ports ports;
-    private final ControllerLimits limits;
-    private final AtomicInteger inFlight = new AtomicInteger();
 
-    AdminCommandProcessor(Controller.Ports ports, ControllerLimits limits) {
+    AdminCommandProcessor(Controller.Ports ports) {
         this.ports = ports;
-        this.limits = limits;
     }
 
-    /** Returns empty when too many commands are in flight. */
-    Optional<CompletionStage<Outcome>> handle(ControllerRequest.Direct request) {
-        Command command = request.command();
+    CompletionStage<Outcome> handle(ControllerRequest.Direct request) {
         RouteView view = ports.views().view();
-        Optional<Outcome> known = FinalOutcomes.find(view, command);
+        Optional<Outcome> known = FinalOutcomes.find(view, request.command());
         if (known.isPresent()) {
-            return Optional.of(CompletableFuture.completedStage(known.get()));
+            return CompletableFuture.completedStage(known.get());
         }
-        if (inFlight.incrementAndGet() > limits.jobs()) {
-            inFlight.decrementAndGet();
-            return Optional.empty();
-        }
-        // Inside a stage, so that the counter is also decremented if something throws.
-        return Optional.of(CompletableFuture.completedStage(view)
-                .thenCompose(seen -> NoOpDetector.isNoOp(seen, command) ? confirmNoOp(request) : propose(request))
-                .whenComplete((outcome, fault) -> inFlight.decrementAndGet()));
+        return NoOpDetector.isNoOp(view, request.command()) ? confirmNoOp(request) : propose(request);
     }
 
     private CompletionStage<Outcome> confirmNoOp(ControllerRequest.Direct request) {
         return ports.barrier()
-                .await(ReadPolicy.LINEARIZABLE, limits.confirmation())
+                .await(ReadPolicy.LINEARIZABLE, Controller.BARRIER_TIMEOUT)
                 .handle((passed, fault) -> fault == null)
-                .thenCompose(isConfirmed -> {
-                    if (!isConfirmed) {
-                        return CompletableFuture.completedStage(new Outcome.NotLeader(""));
-                    }
-                    RouteView view = ports.views().view();
-                    return NoOpDetector.isNoOp(view, request.command())
-                            ? CompletableFuture.completedStage(
-                                    new Outcome.Unchanged(view.at().index()))
-                            : propose(request);
-                });
+                .thenComposeAsync(
+                        isConfirmed -> isConfirmed
+                                ? proposeUnlessNoOp(request)
+                                : CompletableFuture.completedStage(new Outcome.NotLeader("")),
+                        ports.thread());
+    }
+
+    private CompletionStage<Outcome> proposeUnlessNoOp(ControllerRequest.Direct request) {
+        RouteView view = ports.views().view();
+        return NoOpDetector.isNoOp(view, request.command())
+                ? CompletableFuture.completedStage(
+                        new Outcome.Unchanged(view.at().index()))
+                : propose(request);
     }
 
     private CompletionStage<Outcome> propose(ControllerRequest.Direct request) {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * conflict, which ends when it has not been seen for that long. At most {@link #LINES_A_MINUTE} warnings are logged a
  * minute. The others are counted and left out, and the next line says how many.
  *
- * <p>The state is kept in the leader's memory only, so a new leader warns again. Thread-safe.
+ * <p>The state is kept in the leader's memory only, so a new leader warns again. Confined to the controller's thread.
  */
 final class ConflictLog {
     /** Ten times as long as the longest interval between two registrations of a broker, 60 s. */
@@ -37,10 +37,10 @@ final class ConflictLog {
 
     private final MonotonicClock clock;
     private final NodeMetrics metrics;
-    private final Map<Parties, Occurrences> remembered = new LinkedHashMap<>(16, 0.75f, true); // guarded by this
-    private long minuteNanos; // start of the current minute; guarded by this
-    private int linesOfMinute; // guarded by this
-    private long leftOut; // since the last line; guarded by this
+    private final Map<Parties, Occurrences> remembered = new LinkedHashMap<>(16, 0.75f, true);
+    private long minuteNanos; // start of the current minute
+    private int linesOfMinute;
+    private long leftOut; // since the last line
 
     ConflictLog(MonotonicClock clock, NodeMetrics metrics) {
         this.clock = clock;
@@ -81,7 +81,7 @@ final class ConflictLog {
     }
 
     /** Returns how many lines were left out before this one, or empty if this one must be left out too. */
-    private synchronized OptionalLong acquireLine() {
+    private OptionalLong acquireLine() {
         long now = clock.nanoTime();
         if (now - minuteNanos >= MINUTE_NANOS) {
             minuteNanos = now;
@@ -97,7 +97,7 @@ final class ConflictLog {
         return OptionalLong.of(left);
     }
 
-    private synchronized Occurrences countOccurrence(Parties parties) {
+    private Occurrences countOccurrence(Parties parties) {
         long now = clock.nanoTime();
         Occurrences before = remembered.get(parties);
         Occurrences after = before == null || now - before.lastNanos() >= REMINDER.toNanos()

@@ -65,7 +65,7 @@ final class NewProcessRule {
         return arrival.newConnection() ? Result.SUSPECTED : Result.SAME; // the master has expired
     }
 
-    /** Returns what the first log entry of a new process says. */
+    /** Returns what the log entry of a new process says. */
     static BrokerProcess newProcess(RouteView view, Registration registration) {
         return registration.broker().id().isMaster() && lacksTopics(view, registration)
                 ? BrokerProcess.NEW_LACKING_TOPICS

@@ -16,11 +16,10 @@ import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.time.MonotonicClock;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,10 +30,9 @@ import org.slf4j.LoggerFactory;
  * existing rows, and removals (except topic deletions from names with many members).
  *
  * <p>The check happens before the log entry exists, so that no node's own configuration affects apply: an entry in the
- * log counts on every node. Growth that is proposed but not yet applied is counted too. A registration may take several
- * entries, so the controller {@linkplain #reserve reserves} its whole growth before the first and proposes them itself.
+ * log counts on every node. Growth that is proposed but not yet applied is counted too.
  *
- * <p>Thread-safe; never waits for the log.
+ * <p>Confined to the controller's thread, on which the outcomes complete too.
  */
 final class StorageQuota implements Proposer {
     private static final Logger LOG = LoggerFactory.getLogger(StorageQuota.class);
@@ -46,84 +44,53 @@ final class StorageQuota implements Proposer {
     private final Proposer log;
     private final Supplier<RouteView> views;
     private final long bytesMax;
+    private final Executor thread;
     private final MonotonicClock clock;
     private final NodeMetrics metrics;
-    private final AtomicLong nextWarningNanos;
-    private long reserved; // the bytes of all reservations; guarded by this
-
-    /** Holds the space for one write that is not fully applied yet. */
-    static final class Reservation {
-        private long bytes; // guarded by the quota
-    }
+    private long nextWarningNanos;
+    private long reserved; // the growth that is proposed and has no outcome yet
 
     /**
      * @param views returns the newest view, which must include an entry before {@code log} reports its outcome
      * @param bytesMax {@code raft.tableBytesMax}
      */
-    StorageQuota(Proposer log, Supplier<RouteView> views, long bytesMax, MonotonicClock clock, NodeMetrics metrics) {
+    StorageQuota(
+            Proposer log,
+            Supplier<RouteView> views,
+            long bytesMax,
+            Executor thread,
+            MonotonicClock clock,
+            NodeMetrics metrics) {
         this.log = log;
         this.views = views;
         this.bytesMax = bytesMax;
+        this.thread = thread;
         this.clock = clock;
         this.metrics = metrics;
-        this.nextWarningNanos = new AtomicLong(clock.nanoTime());
+        this.nextWarningNanos = clock.nanoTime();
     }
 
     @Override
     public CompletionStage<Outcome> propose(Command command, Origin origin) {
-        Reservation reservation = new Reservation();
-        Optional<Outcome> refusal = reserve(reservation, command);
-        if (refusal.isPresent()) {
-            return CompletableFuture.completedStage(refusal.get());
-        }
-        // Inside a stage, so that the space is also released if the log throws.
-        return CompletableFuture.completedStage(command)
-                .thenCompose(accepted -> log.propose(accepted, origin))
-                .whenComplete((outcome, fault) -> release(reservation));
-    }
-
-    /** Makes the reservation hold the growth of the command instead of what it held, or returns the refusal. */
-    Optional<Outcome> reserve(Reservation reservation, Command command) {
         RouteView view = views.get();
         if (command instanceof RegisterBroker register
                 && hasTooManyMembers(view, register.registration().broker())) {
-            return Optional.of(new Outcome.Refused(
+            return CompletableFuture.completedStage(new Outcome.Refused(
                     Refusal.TOO_LARGE,
                     subject(command) + " would be one more than the " + MEMBERS_MAX + " members that a name may have"));
         }
-        long growth = growth(view, command);
-        long taken;
-        synchronized (this) {
-            release(reservation);
-            // Space is released only after its entry is in the view, so this sum misses nothing.
-            taken = views.get().weightBytes() + reserved;
-            if (growth == 0 || taken + growth <= bytesMax) {
-                resize(reservation, growth);
-                return Optional.empty();
-            }
+        long growth = Math.max(0, command.accept(new StorageGrowth(view)));
+        // Space is released only after its entry is in the view, so this sum misses nothing.
+        long taken = view.weightBytes() + reserved;
+        if (growth > 0 && taken + growth > bytesMax) {
+            return CompletableFuture.completedStage(refused(
+                    command,
+                    subject(command) + " would add about " + growth + " bytes to a table of about " + taken
+                            + ", at most " + bytesMax + " are accepted (raft.tableBytesMax)"));
         }
-        return Optional.of(refused(
-                command,
-                subject(command) + " would add about " + growth + " bytes to a table of about " + taken + ", at most "
-                        + bytesMax + " are accepted (raft.tableBytesMax)"));
-    }
-
-    /** Makes the reservation hold the growth of the rest of a registration that has begun. That is never refused. */
-    void reserveRest(Reservation reservation, RegisterBroker rest) {
-        resize(reservation, growth(views.get(), rest));
-    }
-
-    void release(Reservation reservation) {
-        resize(reservation, 0);
-    }
-
-    private synchronized void resize(Reservation reservation, long bytes) {
-        reserved += bytes - reservation.bytes;
-        reservation.bytes = bytes;
-    }
-
-    private static long growth(RouteView view, Command command) {
-        return Math.max(0, command.accept(new StorageGrowth(view)));
+        CompletionStage<Outcome> proposed = log.propose(command, origin);
+        reserved += growth;
+        return proposed.whenCompleteAsync((outcome, fault) -> reserved -= growth, thread);
     }
 
     /** The leader's evictions remove rows and are never refused. */
@@ -143,8 +110,8 @@ final class StorageQuota implements Proposer {
     private Outcome refused(Command command, String detail) {
         metrics.tableFull();
         long now = clock.nanoTime();
-        long due = nextWarningNanos.get();
-        if (now - due >= 0 && nextWarningNanos.compareAndSet(due, now + WARNING_INTERVAL_NANOS)) {
+        if (now - nextWarningNanos >= 0) {
+            nextWarningNanos = now + WARNING_INTERVAL_NANOS;
             LOG.warn("event=table-full refused=\"{}\"", detail);
         }
         // A session write gets no final refusal: no result is stored for it, and another attempt may be in the log.

@@ -6,12 +6,10 @@
  *
  * <ol>
  *   <li>{@link Controller} admits it within the {@link ControllerLimits} as a {@link RegistrationJob}.
- *   <li>{@link RegistrationQueues} runs one job at a time for each broker name, and {@link ConcurrencyLimiter} lets
- *       only a few large jobs run at once.
- *   <li>{@link RegistrationEvaluator} runs the job. {@link RegistrationDifference} compares it with the current route view, and {@link NewProcessRule} decides
- *       whether its broker starts afresh. {@link NameConflict} and
- *       {@link ConflictLog} report two brokers that claim one name.
- *   <li>{@link EntrySplitter} cuts a large difference into log entries.
+ *   <li>{@link BrokerNameQueues} runs one job or unregistration at a time for each broker name.
+ *   <li>{@link RegistrationEvaluator} runs the job. {@link NewProcessRule} decides whether its broker starts afresh,
+ *       {@link DelayedTables} whether a newer table has overtaken it, and {@link RegistrationDifference} compares it
+ *       with the route view. {@link NameConflict} and {@link ConflictLog} report two brokers that claim one name.
  *   <li>{@link StorageQuota} refuses an entry that would grow the state beyond its limit, as estimated by
  *       {@link StorageGrowth}, and passes the others to the Raft log.
  * </ol>
@@ -19,7 +17,7 @@
  * <p>Every other command goes to {@link AdminCommandProcessor}, which uses {@link FinalOutcomes} and
  * {@link NoOpDetector} to keep duplicates out of the log.
  *
- * <p>The package has no threads of its own. Any thread may submit a request, and differences are computed on the worker
- * pool. A job belongs to one thread at a time; all other state is thread-safe.
+ * <p>Any thread may submit a request. The controller's one thread owns all state, except that any thread may read
+ * {@link RefusedBrokers}.
  */
 package io.github.raftns.namesrv.controller;

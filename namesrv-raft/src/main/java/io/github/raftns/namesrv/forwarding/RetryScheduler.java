@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
@@ -25,7 +24,7 @@ final class RetryScheduler {
     private static final Duration FIRST_BACKOFF = Duration.ofMillis(5);
 
     private final Timers timers;
-    private final Executor workers;
+    private final Executor retryThread;
     private final Duration retryInterval;
     private final BooleanSupplier leaderKnown;
     private final Set<PendingWrite> waiting = inOrderOfArrival();
@@ -33,9 +32,9 @@ final class RetryScheduler {
 
     private final AtomicBoolean timerSet = new AtomicBoolean();
 
-    RetryScheduler(Timers timers, Executor workers, Duration retryInterval, BooleanSupplier leaderKnown) {
+    RetryScheduler(Timers timers, Executor retryThread, Duration retryInterval, BooleanSupplier leaderKnown) {
         this.timers = timers;
-        this.workers = workers;
+        this.retryThread = retryThread;
         this.retryInterval = retryInterval;
         this.leaderKnown = leaderKnown;
     }
@@ -98,16 +97,9 @@ final class RetryScheduler {
         waiting.remove(write);
     }
 
-    /** Retries run on workers, because one may diff a whole topic table and the calling thread must not wait. */
-    void retryAll() {
+    private void retryAll() {
         List<PendingWrite> due = new ArrayList<>(waiting);
         due.removeIf(write -> !waiting.remove(write));
-        for (PendingWrite write : due) {
-            try {
-                workers.execute(write::attempt);
-            } catch (RejectedExecutionException full) {
-                schedule(write); // try later; the write's deadline has a timer of its own
-            }
-        }
+        due.forEach(write -> retryThread.execute(write::attempt));
     }
 }

@@ -28,7 +28,11 @@ import java.util.function.BooleanSupplier;
  * <p>Every stage completes within its timeout, and never exceptionally. Thread-safe; never blocks.
  */
 public final class WriteSubmitter {
-    /** The dependencies of the submitter. */
+    /**
+     * The dependencies of the submitter.
+     *
+     * @param retryThread runs the retries, each of which may encode a whole topic table; it rejects nothing
+     */
     public record Ports(
             NodeId self,
             LeadershipWatch leadership,
@@ -37,7 +41,7 @@ public final class WriteSubmitter {
             ReadBarrier barrier,
             MonotonicClock clock,
             Timers timers,
-            Executor workers,
+            Executor retryThread,
             NodeMetrics metrics) {}
 
     private final Ports ports;
@@ -48,7 +52,7 @@ public final class WriteSubmitter {
         this.ports = ports;
         this.limits = limits;
         this.retries =
-                new RetryScheduler(ports.timers(), ports.workers(), limits.retryInterval(), () -> ports.leadership()
+                new RetryScheduler(ports.timers(), ports.retryThread(), limits.retryInterval(), () -> ports.leadership()
                         .current()
                         .leader()
                         .isPresent());

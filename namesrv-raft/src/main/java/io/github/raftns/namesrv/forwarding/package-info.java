@@ -10,6 +10,6 @@
  * </ol>
  *
  * <p>{@link SubmitLimits} holds the timeouts. The package has no threads of its own, and its state is thread-safe. The
- * first attempt runs on the caller's thread, retries on the worker pool, and deadlines on the timer thread.
+ * first attempt runs on the caller's thread, retries on the controller's, and deadlines on the timer thread.
  */
 package io.github.raftns.namesrv.forwarding;

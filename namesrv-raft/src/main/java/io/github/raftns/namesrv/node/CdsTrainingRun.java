@@ -42,7 +42,7 @@ final class CdsTrainingRun {
     /** Long enough for a start, an election and any request on a busy machine. */
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
-    /** Has enough topics that its registration is first offered to the leader by hash, and is queued there. */
+    /** Has enough topics that its registration arrives in several reads. */
     private static final SyntheticBroker BROKER = new SyntheticBroker(3_000);
 
     private static final int REPEATS = 3;

@@ -80,11 +80,8 @@ final class NodeAssembly {
     private static final ClientLimits MEMBER_CLIENT_LIMITS =
             ClientLimits.defaults().withFrame(FrameLimits.defaults().withUnfinishedBytesMax(32 << 20));
 
-    /**
-     * More than admission control lets in at once: registrations and their reserve, as many again in the controller,
-     * and a few hundred other requests.
-     */
-    private static final int WORKER_QUEUE_CAPACITY = 3 * AdmissionLimits.DEFAULT.registrations();
+    /** More than admission control lets in at once: registrations, their reserve and a few hundred other requests. */
+    private static final int WORKER_QUEUE_CAPACITY = 2 * AdmissionLimits.DEFAULT.registrations();
 
     final NodeContext context;
     final NodeConfig config;
@@ -101,6 +98,9 @@ final class NodeAssembly {
     final SystemTime watchdogTime;
     /** Separate, so that thousands of watchers delay nothing else. */
     private final SystemTime watchTime;
+
+    /** Separate, so that no write waits for the workers to parse. On a follower it only runs retries. */
+    private final SystemTime controllerTime;
 
     final EventLoops loops;
     final WorkerPool workers;
@@ -154,6 +154,7 @@ final class NodeAssembly {
         diskTime = new SystemTime("raftns-disk");
         watchdogTime = new SystemTime("raftns-watchdog");
         watchTime = new SystemTime("raftns-watch");
+        controllerTime = new SystemTime("raftns-controller");
         metrics = new NodeMetrics(registry.registry());
         loops = EventLoops.start("raftns", config.sockets().selectorThreads());
         int cores = Runtime.getRuntime().availableProcessors();
@@ -234,10 +235,13 @@ final class NodeAssembly {
                         liveness,
                         time,
                         time,
-                        workers,
+                        this::onControllerThread,
                         metrics),
-                ControllerLimits.forHeap(Runtime.getRuntime().maxMemory()),
-                config.tableBytesMax());
+                ControllerLimits.forHeap(Runtime.getRuntime().maxMemory(), config.tableBytesMax()));
+    }
+
+    private void onControllerThread(Runnable task) {
+        controllerTime.after(Duration.ZERO, task);
     }
 
     private WriteSubmitter newWriteSubmitter() {
@@ -250,7 +254,7 @@ final class NodeAssembly {
                         replication.barrier(),
                         time,
                         time,
-                        workers,
+                        this::onControllerThread,
                         metrics),
                 SubmitLimits.DEFAULT);
     }
@@ -385,6 +389,7 @@ final class NodeAssembly {
                 diskTime::close,
                 watchdogTime::close,
                 watchTime::close,
+                controllerTime::close,
                 registry::close,
                 loops::close,
                 workers::close,

@@ -3,7 +3,6 @@ package io.github.raftns.namesrv.registration;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Registration;
-import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicTable;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -76,9 +75,7 @@ final class DataVersionTracker {
                 registration.zone(),
                 table.version().stateVersion(),
                 table.filterServers());
-        for (ReportedTopic topic : table.topics()) {
-            sum = sum * MULTIPLIER + topic.hashCode();
-        }
-        return new Content(registration.broker().key(), sum);
+        return new Content(
+                registration.broker().key(), sum * MULTIPLIER + table.topics().hashCode());
     }
 }

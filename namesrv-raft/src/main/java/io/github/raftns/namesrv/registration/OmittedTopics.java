@@ -6,7 +6,7 @@ import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.DropTopics;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.controller.EntrySplitter;
+import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.request.BrokerSender;
@@ -50,8 +50,8 @@ import org.slf4j.LoggerFactory;
 public final class OmittedTopics {
     /** Named after the handler, so that all log events of a registration have one logger. */
     private static final Logger LOG = LoggerFactory.getLogger(RegisterBrokerHandler.class);
-    /** The most bytes of topic names that one {@link DropTopics} log entry carries. */
-    private static final int DROP_BYTES = 256 << 10;
+    /** The most topics that one {@link DropTopics} log entry removes. It has room for that many of the longest names. */
+    static final int DROP_MAX = 10_000;
 
     private static final int MASTERS_MAX = 4_096;
 
@@ -138,7 +138,7 @@ public final class OmittedTopics {
      */
     CompletionStage<Void> examine(ParsedRegistration parsed) {
         BrokerIdentity broker = parsed.registration().broker();
-        if (applies(views.view(), broker)) {
+        if (applies(views.view(), broker) && !parsed.isOlderThan(views.view())) {
             try {
                 return CompletableFuture.supplyAsync(() -> examine(parsed.pending(), parsed.registration()), workers)
                         .thenCompose(removed -> removed);
@@ -221,7 +221,7 @@ public final class OmittedTopics {
 
     /** Topics that do not fit one entry, or whose removal loses a race with another change, go after the next round. */
     private CompletionStage<Void> drop(RouteView view, BrokerIdentity broker, List<TopicName> omitted) {
-        List<TopicName> first = omitted.subList(0, EntrySplitter.namesFitting(omitted, DROP_BYTES));
+        List<TopicName> first = omitted.subList(0, Math.min(omitted.size(), DROP_MAX));
         Base base = RegistrationDifference.base(view, broker.key());
         DropTopics command = new DropTopics(broker.key(), base, first, first.size() == omitted.size());
         return submitter
@@ -239,8 +239,19 @@ public final class OmittedTopics {
                                 omitted.size(),
                                 outcome,
                                 Printable.of(first.get(0).value()));
+                    } else if (!outcome.isSuccess() && !lostRace(outcome)) {
+                        LOG.warn(
+                                "event=topics-not-dropped broker={} topics={} outcome=\"{}\""
+                                        + " advice=\"it is tried again after the broker's next tables\"",
+                                broker,
+                                omitted.size(),
+                                outcome);
                     }
                 });
+    }
+
+    private static boolean lostRace(Outcome outcome) {
+        return outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.BASE_MOVED;
     }
 
     private synchronized Master find(BrokerIdentity broker) {

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.registration;
 
 import io.github.raftns.namesrv.command.Arrival;
+import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.codec.BodyException;
@@ -19,7 +20,7 @@ import java.util.List;
  * @param skipped the topics in the body that cannot be stored
  */
 record ParsedRegistration(PendingRegistration pending, Registration registration, List<SkippedTopic> skipped) {
-    /** Parses the body, within the memory that the permit grants. */
+    /** Parses the body. From then on the permit covers only the packed table, which is several times smaller. */
     static ParsedRegistration parse(PendingRegistration pending, RegistrationBodyDecoder decoder) throws BodyException {
         RegisterBrokerRequest request = pending.request();
         RegistrationBody body = decoder.decode(
@@ -30,6 +31,7 @@ record ParsedRegistration(PendingRegistration pending, Registration registration
                 pending.permit()::grow);
         TopicTable table = ChunkMappings.attach(
                 pending.context().refreshView(), request.broker().name(), body);
+        pending.permit().shrinkTo(table.topics().bytes());
         Registration registration = new Registration(
                 request.broker(),
                 request.haServerAddress(),
@@ -43,6 +45,14 @@ record ParsedRegistration(PendingRegistration pending, Registration registration
     /** Returns what the registration would change in this view. */
     RegistrationDifference differenceFrom(RouteView view) {
         return RegistrationDifference.between(view, registration, endedDeletions(view));
+    }
+
+    /** Returns whether the view has a later table of the broker, so that this one is no guide to its topics. */
+    boolean isOlderThan(RouteView view) {
+        MemberRecord member = view.member(registration.broker().key());
+        return member != null
+                && member.dataVersion().counter()
+                        > registration.table().version().counter();
     }
 
     /** Returns the arrival of the registration, for a request that this node sends to the leader now. */

@@ -16,10 +16,8 @@ import java.util.TreeMap;
 /**
  * Handles {@code QUERY_DATA_VERSION} (code 322), with which a broker asks whether it must register again. The request
  * counts as a heartbeat of an existing registration, and never creates one. A fenced broker is told to register, as
- * stock RocketMQ tells a removed one, and that lifts the fence. A partly applied registration still has its old
- * version, so its broker is told to send it again. So is a
- * broker whose table is needed, after the hold of a deletion ({@link DeletionHolds}) or for {@link OmittedTopics} or
- * {@link MissedTopics}.
+ * stock RocketMQ tells a removed one, and that lifts the fence. So is a broker whose table is needed, after the hold
+ * of a deletion ({@link DeletionHolds}) or for {@link OmittedTopics} or {@link MissedTopics}.
  *
  * <p>Where {@link LeaseRenewals} requires it, "unchanged" is first confirmed by the leader. If the leader refuses or
  * does not reply in time, the reply is "changed" and not an error: a stock broker takes any error code for "unchanged"

@@ -117,7 +117,10 @@ public final class RegistrationProcessor {
 
         TopicTable table = parsed.registration().table();
         MissedTopics missed = pending.context().connection().missedTopics();
-        if (table.topics().size() == 1) {
+        if (!rest.topics().isEmpty() && parsed.isOlderThan(view)) {
+            // Its values were not stored, and the later table may have been only a part.
+            pending.context().peer().execute(() -> missed.onFailure(broker));
+        } else if (table.topics().size() == 1) {
             boolean first =
                     !wasRegistered || (pending.arrival().newConnection() && !view.hasOnly(broker.name(), table));
             pending.context().peer().execute(() -> missed.onSingleTopic(broker, table, first));

@@ -3,12 +3,14 @@ package io.github.raftns.namesrv.registration;
 import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +34,9 @@ public final class RegistrationSubmitter {
     /** The least time that a late registration still gets, since its broker would repeat it only after 30 s. */
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
 
+    /** The packed topics of one registration. A log entry has room for these and a mebibyte more. */
+    static final int TOPIC_BYTES_MAX = 15 << 20;
+
     private final RouteViewHolder views;
     private final WriteSubmitter submitter;
     private final LeaseRenewals renewals;
@@ -54,6 +59,14 @@ public final class RegistrationSubmitter {
     CompletionStage<Outcome> submit(ParsedRegistration parsed, RegistrationDifference difference) {
         PendingRegistration pending = parsed.pending();
         RequestContext context = pending.context();
+        TopicSet topics = parsed.registration().table().topics();
+        if (topics.bytes() > TOPIC_BYTES_MAX) {
+            return CompletableFuture.completedStage(new Outcome.Refused(
+                    Refusal.TOO_LARGE,
+                    "the " + topics.size() + " topics of " + pending.broker().key() + " take " + topics.bytes()
+                            + " bytes, and one registration may have " + TOPIC_BYTES_MAX
+                            + "; set enableSplitRegistration on the broker, or delete topics"));
+        }
         if (context.shouldTryAnotherNode()) {
             return CompletableFuture.completedStage(new Outcome.NotLeader(""));
         }

@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.ControllerRequest;
-import io.github.raftns.namesrv.command.MarkState;
 import io.github.raftns.namesrv.command.OpenSession;
-import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.PutKv;
 import io.github.raftns.namesrv.command.SequencedWrite;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
@@ -21,65 +18,28 @@ import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.SessionId;
-import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.model.WriteNumber;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 class AdminCommandProcessorTest {
-    private static final int JOBS = 2;
+
     private static final PutKv PUT = new PutKv(new KvKey(new KvNamespace("n"), "k"), new KvValue("v"));
 
     private final InMemoryLog log = new InMemoryLog();
     private final ScriptedBarrier barrier = new ScriptedBarrier();
     private final ManualTime time = new ManualTime();
-    private boolean broken;
-    private final AdminCommandProcessor processor = new AdminCommandProcessor(
-            new Controller.Ports(
-                    log.window(),
-                    new LeadershipWatch(),
-                    new Breaking(),
-                    barrier,
-                    new StandingLiveness(),
-                    time,
-                    time,
-                    Runnable::run,
-                    new NodeMetrics(new SimpleMeterRegistry())),
-            new ControllerLimits(JOBS, 1, 1_000, Duration.ofSeconds(1)));
 
-    @Test
-    void aProposerThatThrowsTakesNoPlaceForGood() {
-        broken = true;
-        for (int i = 0; i < 3 * JOBS; i++) {
-            Optional<CompletionStage<Outcome>> result = processor.handle(new ControllerRequest.Direct(new MarkState()));
-            assertThat(result).isPresent();
-            assertThat(result.get().toCompletableFuture()).isCompletedExceptionally();
-        }
-
-        broken = false;
-        assertThat(handle(new MarkState())).isInstanceOf(Outcome.Applied.class);
-    }
-
-    @Test
-    void oneThatThrowsAfterAMajorityAnsweredTakesNoPlaceForGoodEither() {
-        log.append(PUT);
-        broken = true;
-        for (int i = 0; i < 3 * JOBS; i++) {
-            log.append(PUT);
-            barrier.meanwhile(() -> log.append(new PutKv(PUT.item(), new KvValue("other"))));
-            assertThat(processor
-                            .handle(new ControllerRequest.Direct(PUT))
-                            .orElseThrow()
-                            .toCompletableFuture())
-                    .isCompletedExceptionally();
-        }
-
-        broken = false;
-        assertThat(handle(PUT)).isInstanceOf(Outcome.Applied.class);
-    }
+    private final AdminCommandProcessor processor = new AdminCommandProcessor(new Controller.Ports(
+            log.window(),
+            new LeadershipWatch(),
+            log,
+            barrier,
+            new StandingLiveness(),
+            time,
+            time,
+            Runnable::run,
+            new NodeMetrics(new SimpleMeterRegistry())));
 
     @Test
     void withoutAMajorityNothingIsProposed() {
@@ -109,23 +69,7 @@ class AdminCommandProcessorTest {
     private Outcome handle(Command command) {
         return processor
                 .handle(new ControllerRequest.Direct(command))
-                .orElseThrow()
                 .toCompletableFuture()
                 .join();
-    }
-
-    private final class Breaking implements Proposer {
-        @Override
-        public CompletionStage<Outcome> propose(Command command, Origin origin) {
-            if (broken) {
-                throw new IllegalStateException("broken by the test");
-            }
-            return log.propose(command, Origin.NONE);
-        }
-
-        @Override
-        public CompletionStage<Outcome> propose(Command command, Origin origin, Term expectedTerm) {
-            return log.propose(command, Origin.NONE, expectedTerm);
-        }
     }
 }

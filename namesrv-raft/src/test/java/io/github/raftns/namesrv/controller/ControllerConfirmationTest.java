@@ -19,6 +19,7 @@ import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.ManualWorkers;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
+import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -61,7 +62,7 @@ class ControllerConfirmationTest {
                         time,
                         new ManualWorkers(),
                         new NodeMetrics(new SimpleMeterRegistry())),
-                ControllerLimits.DEFAULT);
+                TestNode.UNLIMITED);
         assertThat(register()).isCompletedWithValue(new Outcome.Applied(new LogIndex(1), 0));
         assertThat(liveness.asked).as("a change is its own proof").isEmpty();
     }

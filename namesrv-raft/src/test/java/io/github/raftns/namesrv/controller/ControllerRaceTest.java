@@ -15,9 +15,9 @@ import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
 import io.github.raftns.namesrv.testing.StandingLiveness;
+import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.model.Term;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,8 +39,8 @@ class ControllerRaceTest {
         InMemoryLog log = new InMemoryLog();
         ExecutorService apply = Executors.newSingleThreadExecutor();
         ExecutorService nodes = Executors.newFixedThreadPool(NODES);
-        try (WorkerPool workers = new WorkerPool("race", 3, 10_000)) {
-            Controller controller = newController(log, apply, workers);
+        try (WorkerPool thread = new WorkerPool("controller", 1, 10_000)) {
+            Controller controller = newController(log, apply, thread);
             List<CompletableFuture<List<CompletableFuture<Outcome>>>> arriving = new ArrayList<>();
             for (int node = 0; node < NODES; node++) {
                 arriving.add(CompletableFuture.supplyAsync(() -> registerAll(controller), nodes));
@@ -84,14 +84,13 @@ class ControllerRaceTest {
                 .toCompletableFuture();
     }
 
-    private static Controller newController(InMemoryLog log, ExecutorService apply, WorkerPool workers) {
+    private static Controller newController(InMemoryLog log, ExecutorService apply, WorkerPool thread) {
         LeadershipWatch leadership = new LeadershipWatch();
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         Proposer onItsThread = new Proposer() {
             @Override
             public CompletionStage<Outcome> propose(Command command, Origin origin) {
-                return CompletableFuture.supplyAsync(() -> log.append(command), apply)
-                        .thenApplyAsync(outcome -> outcome, workers);
+                return CompletableFuture.supplyAsync(() -> log.append(command), apply);
             }
 
             @Override
@@ -108,8 +107,8 @@ class ControllerRaceTest {
                         new StandingLiveness(),
                         () -> 0,
                         () -> 0,
-                        workers,
+                        thread,
                         new NodeMetrics(new SimpleMeterRegistry())),
-                new ControllerLimits(10_000, 1_000, 256 << 10, Duration.ofSeconds(1)));
+                TestNode.UNLIMITED);
     }
 }

@@ -27,13 +27,13 @@ import io.github.raftns.namesrv.testing.ManualWorkers;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
 import io.github.raftns.namesrv.testing.StandingLiveness;
+import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
-import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.model.TopicName;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -43,6 +43,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +52,7 @@ class ControllerTest {
 
     private final InMemoryLog log = new InMemoryLog();
     private final ManualTime time = new ManualTime();
-    private final ManualWorkers workers = new ManualWorkers();
+    private final ManualWorkers thread = new ManualWorkers();
     private final LeadershipWatch leadership = new LeadershipWatch();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final ScriptedBarrier barrier = new ScriptedBarrier();
@@ -61,7 +62,7 @@ class ControllerTest {
     @BeforeEach
     void lead() {
         leadership.publish(Nodes.leads(Nodes.N1, 1));
-        controller = newController(ControllerLimits.DEFAULT);
+        controller = newController(TestNode.UNLIMITED);
     }
 
     @Test
@@ -342,18 +343,6 @@ class ControllerTest {
     }
 
     @Test
-    void aBigClaimThatGoesInPartsIsOneConflict() {
-        register(broker("b").with("t1"));
-        controller = newController(new ControllerLimits(10, 10, 100, Duration.ofSeconds(1)));
-
-        assertThat(register(broker("b").at("elsewhere:1").with("t1", "t2", "t3", "t4", "t5", "t6", "t7", "t8")))
-                .isInstanceOf(Outcome.Applied.class);
-
-        assertThat(log.entries().size()).as("parts").isGreaterThan(3);
-        assertThat(conflicts("taken_over")).isEqualTo(1);
-    }
-
-    @Test
     void aClaimWithAnUnknownOutcomeIsReportedWhenItIsDecided() {
         register(broker("b").with("t1"));
         log.answerNextWith(new Outcome.Unknown("timed out"));
@@ -395,19 +384,7 @@ class ControllerTest {
     }
 
     @Test
-    void identicalOnesThatWaitRideTogetherAndHoldOnePlace() {
-        log.hold();
-        begin(broker("b").with("t1"));
-        begin(broker("b").versioned(2).with("t2"));
-        begin(broker("b").versioned(2).with("t2"));
-
-        assertThat(controller.inFlight()).isEqualTo(2);
-        log.release();
-        assertThat(log.entries()).hasSize(2);
-    }
-
-    @Test
-    void nothingRidesOnARegistrationThatHasBegun() {
+    void aRepeatIsEvaluatedAfterItsOriginal() {
         register(broker("b").with("t1"));
         log.hold();
         CompletableFuture<Outcome> first = submit(broker("b").versioned(2).with("t1"));
@@ -464,51 +441,6 @@ class ControllerTest {
                 .isEqualTo(broker("b").versioned(2).with("t1", "t2").registration());
     }
 
-    @Test
-    void aBigChangeGoesInPartsAndItsVersionWithTheLast() {
-        controller = newController(new ControllerLimits(10, 10, 120, Duration.ofSeconds(1)));
-        List<DataVersion> versions = new ArrayList<>();
-        List<String> all = List.of("t1", "t2", "t3", "t4", "t5");
-
-        Outcome outcome = register(broker("b").with(all.toArray(String[]::new)));
-
-        assertThat(outcome).isEqualTo(new Outcome.Applied(new LogIndex(3), 0));
-        assertThat(log.entries())
-                .extracting(entry -> ((RegisterBroker) entry).complete())
-                .containsExactly(false, false, true);
-        assertThat(topics(0)).containsExactly("t1", "t2");
-        assertThat(topics(1)).containsExactly("t3", "t4");
-        assertThat(topics(2)).containsExactly("t5");
-        assertThat(((RegisterBroker) log.entries().get(1)).base()).isEqualTo(new Base(new Epoch(1), new LogIndex(1)));
-        InMemoryLog replayed = new InMemoryLog();
-        for (Command entry : log.entries()) {
-            replayed.append(entry);
-            versions.add(replayed.window().view().member(B).dataVersion());
-        }
-        assertThat(versions).containsExactly(DataVersion.INITIAL, DataVersion.INITIAL, Brokers.version(1));
-    }
-
-    @Test
-    void whatComesBetweenTwoPartsIsSeenByTheNext() {
-        register(broker("b").with("t0"));
-        controller = newController(new ControllerLimits(10, 10, 120, Duration.ofSeconds(1)));
-        workers.hold();
-        CompletableFuture<Outcome> result = submit(broker("b").versioned(2).with("t1", "t2", "t3", "t4"));
-        workersDoOneStep();
-        assertThat(topics(1)).containsExactly("t1", "t2");
-        // deleted at the old version, and after the registration that is in flight arrived
-        log.append(new DeleteTopic(new TopicName("t1"), null));
-
-        workers.release();
-
-        assertThat(result.join().isSuccess()).isTrue();
-        assertThat(topicsOfB()).containsExactly("t0", "t2", "t3", "t4");
-        assertThat(log.window().view().member(B).dataVersion()).isEqualTo(Brokers.version(2));
-
-        register(broker("b").versioned(2).with("t0", "t1", "t2", "t3", "t4"));
-        assertThat(topicsOfB()).as("a message that came later").contains("t1");
-    }
-
     /** Each deletion moves the base, until the full table is proposed; and its node retries, as it has no response. */
     @Test
     void noDeletionIsUndoneByATableThatGoesWholeNorByItsRepeat() {
@@ -525,39 +457,6 @@ class ControllerTest {
         assertThat(first).isCompletedWithValueMatching(Outcome::isSuccess);
         assertThat(repeated).isCompletedWithValueMatching(Outcome::isSuccess);
         assertThat(topicsOfB()).containsExactly("t0", "t5");
-    }
-
-    @Test
-    void aBrokerThatLeftBetweenTwoPartsIsRegisteredWhole() {
-        controller = newController(new ControllerLimits(10, 10, 120, Duration.ofSeconds(1)));
-        workers.hold();
-        CompletableFuture<Outcome> result = submit(broker("b").with("t1", "t2", "t3"));
-        workersDoOneStep();
-        log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
-
-        workers.release();
-
-        assertThat(result.join().isSuccess()).isTrue();
-        assertThat(log.window().view().group(B.name()).topicCount()).isEqualTo(3);
-        assertThat(log.window().view().member(B).epoch()).isEqualTo(new Epoch(3));
-    }
-
-    @Test
-    void aWholeTableThatIsTooBigGoesInPartsToo() {
-        register(broker("b").with("t0"));
-        controller = newController(new ControllerLimits(10, 10, 120, Duration.ofSeconds(1)));
-        for (int slave = 1; slave <= 4; slave++) {
-            log.goesBeforeNext(register(broker("b", slave), 0));
-        }
-
-        Outcome outcome = register(broker("b").versioned(2).with("t1", "t2", "t3"));
-
-        assertThat(outcome.isSuccess()).isTrue();
-        assertThat(topics(9)).containsExactly("t1", "t2");
-        assertThat(topics(10)).containsExactly("t3");
-        assertThat(log.entries().subList(9, 11))
-                .allSatisfy(entry -> assertThat(((RegisterBroker) entry).base()).isNull());
-        assertThat(log.window().view().member(B).dataVersion()).isEqualTo(Brokers.version(2));
     }
 
     @Test
@@ -581,10 +480,10 @@ class ControllerTest {
 
     @Test
     void whatWaitedUntilLeadershipWasLostIsNotEvaluated() {
-        workers.hold();
+        thread.hold();
         CompletableFuture<Outcome> result = submit(broker("b"));
         leadership.publish(Nodes.follows(Nodes.N2, 2));
-        workers.release();
+        thread.release();
 
         assertThat(result).isCompletedWithValue(new Outcome.NotLeader("n2"));
     }
@@ -597,12 +496,13 @@ class ControllerTest {
 
     @Test
     void aFullControllerShedsAtOnceAndSaysSoInTheMetrics() {
-        controller = newController(new ControllerLimits(2, 1, 1_000, Duration.ofSeconds(1)));
+        controller = newController(new ControllerLimits(10_000, Long.MAX_VALUE));
         log.hold();
         begin(broker("b").with("t1"));
         begin(broker("b").with("t2"));
 
         assertThat(submit(broker("c"))).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
+        assertThat(controller.inFlight()).isEqualTo(2);
 
         log.release();
         assertThat(register(broker("c")).isSuccess()).isTrue();
@@ -610,59 +510,47 @@ class ControllerTest {
     }
 
     @Test
-    void manyTopicsFillTheControllerAsManyRegistrationsDoButALargeOneIsTakenAlone() {
-        controller = newController(new ControllerLimits(10, 3, 1, 1_000, Duration.ofSeconds(1)));
+    void aTableBeyondTheBudgetIsTakenAloneAsOneEntryAndKeepsNoUnregisterOut() {
+        controller = newController(new ControllerLimits(10_000, Long.MAX_VALUE));
+        register(broker("c"));
         log.hold();
-        begin(broker("b").with("t1", "t2", "t3", "t4"));
-        assertThat(submit(broker("c").with("t1"))).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
-        log.release();
+        begin(broker("b").with(IntStream.range(0, 10_000).mapToObj(i -> "t" + i).toArray(String[]::new)));
 
-        log.hold();
-        begin(broker("c").with("t1", "t2"));
-        begin(broker("d").with("t1"));
-        assertThat(submit(broker("e").with("t1"))).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
+        assertThat(submit(broker("d"))).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
+        controller.handle(
+                new ControllerRequest.Direct(new UnregisterBroker(broker("c").identity(), new Epoch(1))));
+
         log.release();
-        assertThat(register(broker("e").with("t1")).isSuccess()).isTrue();
+        assertThat(log.entries()).hasSize(3);
+        assertThat(topicsOfB()).hasSize(10_000);
     }
 
     @Test
-    void aFullQueueShedsWithoutTakingThePlaceOfOthers() {
-        controller = newController(new ControllerLimits(10, 1, 1_000, Duration.ofSeconds(1)));
+    void anUnregisterWaitsForTheRegistrationsAheadOfIt() {
+        register(broker("b").with("t1"));
         log.hold();
-        begin(broker("b").with("t1"));
-        begin(broker("b").with("t2"));
-
-        assertThat(submit(broker("b").with("t3"))).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
-        assertThat(controller.inFlight()).isEqualTo(2);
-        assertThat(submit(broker("c"))).isNotDone();
-    }
-
-    @Test
-    void fullWorkersShedAndLeaveTheQueueFree() {
-        workers.full(true);
-        assertThat(register(broker("b"))).isInstanceOf(Outcome.Overloaded.class);
-
-        workers.full(false);
-        assertThat(register(broker("b")).isSuccess()).isTrue();
-    }
-
-    @Test
-    void thousandsThatWaitEndWhenWorkersTakeNoMore() {
-        int waiting = 10_000;
-        controller = newController(new ControllerLimits(waiting + 1, waiting, 1_000, Duration.ofSeconds(1)));
-        log.hold();
-        begin(broker("b"));
-        for (int id = 1; id <= waiting; id++) {
-            begin(broker("b", id));
-        }
-        workers.full(true);
+        begin(broker("b").versioned(2).with("t2"));
+        begin(broker("b").versioned(3).with("t3"));
+        controller.handle(
+                new ControllerRequest.Direct(new UnregisterBroker(broker("b").identity(), new Epoch(1))));
 
         log.release();
 
-        assertThat(started.get(0)).isCompletedWithValueMatching(Outcome::isSuccess);
-        assertThat(started.subList(1, started.size())).allSatisfy(result -> assertThat(result)
-                .isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance));
+        assertThat(started).allSatisfy(result -> assertThat(result).isCompletedWithValueMatching(Outcome::isSuccess));
+        assertThat(log.window().view().member(B)).isNull();
+    }
+
+    @Test
+    void aFaultIsAnUnknownOutcomeAndLeavesTheQueueFree() {
+        log.follow((before, changes, after) -> {
+            if (after.at().index().value() == 1) {
+                throw new IllegalStateException("broken by the test");
+            }
+        });
+
+        assertThat(register(broker("b"))).isInstanceOf(Outcome.Unknown.class);
         assertThat(controller.inFlight()).isZero();
+        assertThat(register(broker("b", 1))).isInstanceOf(Outcome.Applied.class);
     }
 
     /** Its broker was told that others are before it, and may have unregistered since. */
@@ -683,19 +571,6 @@ class ControllerTest {
     void reportsGoToLiveness() {
         assertThat(controller.handleReport(new HeartbeatReport(Nodes.N2.id(), List.of(), List.of())))
                 .isEqualTo(new HeartbeatReportResult(true, new Term(1), new LogIndex(77)));
-    }
-
-    /** Worker tasks are held; lets the first one run until it asks for the next. */
-    private void workersDoOneStep() {
-        workers.step();
-    }
-
-    private List<String> topics(int entry) {
-        return ((RegisterBroker) log.entries().get(entry))
-                .registration().table().topics().toList().stream()
-                        .map(ReportedTopic::name)
-                        .map(TopicName::value)
-                        .toList();
     }
 
     /** Submits what the test does not wait for. */
@@ -736,7 +611,7 @@ class ControllerTest {
                         new StandingLiveness(),
                         time,
                         time,
-                        workers,
+                        thread,
                         new NodeMetrics(meters)),
                 limits);
     }

@@ -15,7 +15,6 @@ import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.ManualTime;
-import io.github.raftns.namesrv.testing.ManualWorkers;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
 import io.github.raftns.namesrv.testing.StandingLiveness;
@@ -30,11 +29,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks the controller with a table that has room for one broker of 100 topics, which take many entries. */
+/** Checks the controller with a table that has room for one broker of 100 topics. */
 class FullTableTest {
     private final InMemoryLog log = new InMemoryLog();
     private final ManualTime time = new ManualTime();
-    private final ManualWorkers workers = new ManualWorkers();
+
     private final LeadershipWatch leadership = new LeadershipWatch();
     private Controller controller;
 
@@ -50,11 +49,12 @@ class FullTableTest {
                         new StandingLiveness(),
                         time,
                         time,
-                        workers,
+                        Runnable::run,
                         new NodeMetrics(new SimpleMeterRegistry())),
-                new ControllerLimits(64, 8, 500, Duration.ofSeconds(1)),
-                written(holding("b", 0, 100))
-                        .accept(new StorageGrowth(log.window().view())));
+                new ControllerLimits(
+                        Long.MAX_VALUE,
+                        written(holding("b", 0, 100))
+                                .accept(new StorageGrowth(log.window().view()))));
     }
 
     @Test
@@ -63,7 +63,7 @@ class FullTableTest {
         assertThat(log.entries()).isEmpty();
 
         assertApplied(register(holding("b", 0, 100)));
-        assertThat(log.entries()).hasSizeGreaterThan(2);
+        assertThat(log.entries()).hasSize(1);
     }
 
     @Test
@@ -76,11 +76,11 @@ class FullTableTest {
 
     @Test
     void ofTwoAtOnceThatDoNotFitTogetherTheFirstGetsIn() {
-        workers.hold();
+        log.hold();
         CompletableFuture<Outcome> first = register(holding("b", 0, 70));
         CompletableFuture<Outcome> second = register(holding("c", 0, 70));
         CompletableFuture<Outcome> small = register(holding("d", 0, 5));
-        workers.release();
+        log.release();
 
         assertApplied(first);
         assertFull(second);
@@ -89,17 +89,14 @@ class FullTableTest {
     }
 
     @Test
-    void otherWritesCannotTakeReservedSpaceAndALaterPartIsNeverRefused() {
-        workers.hold();
+    void otherWritesCannotTakeTheSpaceOfARegistrationInFlight() {
+        log.hold();
         CompletableFuture<Outcome> begun = register(holding("b", 0, 100));
-        workers.step();
         Command item = new PutKv(new KvKey(new KvNamespace("n"), "k"), new KvValue("v"));
-        CompletableFuture<Outcome> other =
-                controller.handle(new ControllerRequest.Direct(item)).toCompletableFuture();
-        log.append(written(holding("c", 0, 100))); // as a former leader with a larger quota may have proposed
-        workers.release();
 
-        assertFull(other);
+        assertFull(controller.handle(new ControllerRequest.Direct(item)).toCompletableFuture());
+
+        log.release();
         assertApplied(begun);
     }
 

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.controller;
 
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.github.raftns.namesrv.command.ChangePermission;
 import io.github.raftns.namesrv.command.Command;
@@ -188,31 +189,6 @@ class StorageQuotaTest {
                 .isInstanceOf(Outcome.Applied.class);
     }
 
-    /** Neither is it missed when it is decided between two looks. */
-    @Test
-    void growthThatIsAppliedWhileAnotherIsWeighedCounts() {
-        log.hold();
-        StorageQuota bound = new StorageQuota(
-                log,
-                () -> {
-                    RouteView view = view();
-                    if (log.waiting() > 0) {
-                        log.release();
-                    }
-                    return view;
-                },
-                1_500,
-                new ManualTime(),
-                new NodeMetrics(registry));
-        CompletableFuture<Outcome> first = bound.propose(
-                        registers(broker("b").with(Brokers.topics(names(4)))), Origin.NONE)
-                .toCompletableFuture();
-        assertThat(first).isNotDone();
-        assertThat(isFull(propose(bound, registers(broker("c").with(Brokers.topics(names(4)))))))
-                .isTrue();
-        assertThat(first.join()).isInstanceOf(Outcome.Applied.class);
-    }
-
     @Test
     void whatALogThatThrowsDidNotTakeIsNotCounted() {
         Proposer broken = new Proposer() {
@@ -226,17 +202,18 @@ class StorageQuotaTest {
                 throw new IllegalStateException("broken by the test");
             }
         };
-        StorageQuota bound =
-                new StorageQuota(broken, log.window()::view, 5_000, new ManualTime(), new NodeMetrics(registry));
+        StorageQuota bound = new StorageQuota(
+                broken, log.window()::view, 5_000, Runnable::run, new ManualTime(), new NodeMetrics(registry));
         Command big = registers(broker("b").with(Brokers.topics(names(10))));
         for (int i = 0; i < 20; i++) {
-            assertThat(bound.propose(big, Origin.NONE).toCompletableFuture()).isCompletedExceptionally();
+            assertThatIllegalStateException().isThrownBy(() -> bound.propose(big, Origin.NONE));
         }
         assertThat(registry.get("raftns.table.refusals").counter().count()).isZero();
     }
 
     private StorageQuota bound(long bytes) {
-        return new StorageQuota(log, log.window()::view, bytes, new ManualTime(), new NodeMetrics(registry));
+        return new StorageQuota(
+                log, log.window()::view, bytes, Runnable::run, new ManualTime(), new NodeMetrics(registry));
     }
 
     private RouteView view() {

@@ -49,7 +49,7 @@ class WriteSubmitterTest {
     private static final Outcome UNKNOWN = new Outcome.Unknown("lost");
 
     private final ManualTime time = new ManualTime();
-    private final ManualWorkers workers = new ManualWorkers();
+    private final ManualWorkers retryThread = new ManualWorkers();
     private final LeadershipWatch leadership = new LeadershipWatch();
     private final ScriptedForwarder forwarder = new ScriptedForwarder();
     private final FakeController controller = new FakeController();
@@ -73,7 +73,7 @@ class WriteSubmitterTest {
                         },
                         time,
                         time,
-                        workers,
+                        retryThread,
                         new NodeMetrics(new SimpleMeterRegistry())),
                 SubmitLimits.DEFAULT);
     }
@@ -251,13 +251,13 @@ class WriteSubmitterTest {
     void duringAnElectionNothingIsTriedInVain() {
         leadership.publish(Nodes.noLeader(1));
         CompletableFuture<Outcome> result = submit(REGISTRATION);
-        workers.hold();
+        retryThread.hold();
         advance(3_000);
-        assertThat(workers.waiting()).isZero();
+        assertThat(retryThread.waiting()).isZero();
 
         leadership.publish(Nodes.follows(Nodes.N2, 2));
-        assertThat(workers.waiting()).isEqualTo(1);
-        workers.release();
+        assertThat(retryThread.waiting()).isEqualTo(1);
+        retryThread.release();
         answerLast(APPLIED);
         barriers.get(0).complete(null);
 
@@ -343,22 +343,6 @@ class WriteSubmitterTest {
         }
         advance(10_000);
         assertThat(forwarder.forwarded()).hasSize(2);
-    }
-
-    @Test
-    void fullWorkersDelayARetryAndLoseNothing() {
-        leadership.publish(Nodes.noLeader(1));
-        CompletableFuture<Outcome> result = submit(REGISTRATION);
-        workers.full(true);
-        leadership.publish(Nodes.follows(Nodes.N2, 2));
-        assertThat(forwarder.forwarded()).isEmpty();
-
-        workers.full(false);
-        advance(100);
-        answerLast(APPLIED);
-        barriers.get(0).complete(null);
-
-        assertThat(result).isCompletedWithValue(APPLIED);
     }
 
     @Test

@@ -47,9 +47,12 @@ class DeletionHoldTest {
     }
 
     @Test
-    void aLowerDataVersionBringsItBackAfterTheHoldToo() {
+    void aLowerDataVersionBringsItBackOnceTheBrokerRepeatsIt() {
         node.time.advance(DeletionHolds.HOLD);
+        registers(BROKER.versioned(0));
+        assertThat(has("deleted")).as("it may be a delayed table").isFalse();
 
+        node.time.advance(Duration.ofSeconds(30));
         registers(BROKER.versioned(0));
 
         assertThat(has("deleted")).isTrue();

@@ -6,18 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.admission.AdmissionLimits;
 import io.github.raftns.namesrv.command.ChangeSettings;
 import io.github.raftns.namesrv.command.ClusterSetting;
+import io.github.raftns.namesrv.command.CommandCodec;
 import io.github.raftns.namesrv.command.FenceBroker;
 import io.github.raftns.namesrv.command.FenceCause;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.command.UnregisterBroker;
+import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
+import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -26,15 +29,18 @@ import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.FilterServers;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.ReportedTopic;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RegisterBrokerHandlerTest {
@@ -305,23 +311,66 @@ class RegisterBrokerHandlerTest {
 
     @Test
     void aTableThatHasNoMemoryNowIsBusyAndOneThatNeverWillIsTooLarge() {
-        TestNode small = new TestNode(new AdmissionLimits(4, 3_500, 1, 1, 1, 1));
-        small.workers.hold();
-        RecordedCall first = small.register(broker("b").with("t1", "t2", "t3"));
-        RecordedCall second = small.register(broker("c").with("t1", "t2", "t3", "t4", "t5"));
-        small.log.hold();
-        small.workers.release();
-        assertThat(second.answer()).isEqualTo(OutcomeReply.overloaded());
-        small.log.release();
-        assertThat(first.answer()).isEqualTo(SUCCESS);
-        assertThat(small.register(broker("c").with("t1", "t2", "t3", "t4", "t5"))
-                        .answer())
-                .isEqualTo(SUCCESS);
+        Brokers table = broker("b").with(names(100, 4));
+        int body = TestNode.body(table, 0).length();
+        TestNode crowded = new TestNode(new AdmissionLimits(8, 4L * body, 1, 1, 1, 1));
+        crowded.workers.hold();
+        List<RecordedCall> calls = Stream.of("b", "c", "d", "e")
+                .map(name -> crowded.register(broker(name).with(names(100, 4))))
+                .toList();
+        crowded.workers.release();
 
-        Response never = small.register(broker("c").with("t1", "t2", "t3", "t4", "t5", "t6", "t7", "t8", "t9", "t10"))
+        assertThat(calls.get(0).answer()).isEqualTo(OutcomeReply.overloaded());
+        assertThat(calls.get(3).answer()).isEqualTo(SUCCESS);
+
+        Response never = new TestNode(new AdmissionLimits(8, body, 1, 1, 1, 1))
+                .register(table)
                 .answer();
         assertThat(never.code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
         assertThat(never.remark()).startsWith("refused, it is too large");
+    }
+
+    @Test
+    void aParsedBodyHoldsNoMemoryWhileItsTableWaitsForTheLog() {
+        int body = TestNode.body(broker("b0").with(names(100, 4)), 0).length();
+        TestNode small = new TestNode(new AdmissionLimits(8, 4L * body, 1, 1, 1, 1));
+        small.log.hold();
+
+        List<RecordedCall> calls = IntStream.range(0, 6)
+                .mapToObj(i -> small.register(broker("b" + i).with(names(100, 4))))
+                .toList();
+        small.log.release();
+
+        assertThat(calls).allSatisfy(call -> assertThat(call.answer()).isEqualTo(SUCCESS));
+    }
+
+    @Test
+    void aTableTooLargeForOneEntryIsRefusedAlikeByLeaderAndFollower() {
+        Request tooLarge = TestNode.request(broker("b").with(names(32_000, 500)), 0);
+
+        Response ofLeader = node.ask(tooLarge).answer();
+        node.leadership.publish(Nodes.follows(Nodes.N2, 2));
+
+        assertThat(node.ask(tooLarge).answer()).isEqualTo(ofLeader);
+        assertThat(ofLeader.code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
+        assertThat(ofLeader.remark()).contains("too large", "32000 topics", "enableSplitRegistration");
+        assertThat(RegistrationSubmitter.TOPIC_BYTES_MAX).isLessThan(ReplicationLimits.DEFAULT.entryBytesMax());
+    }
+
+    @Test
+    void oneChangedTopicOfTenThousandIsALogEntryOfUnderAKilobyte() {
+        List<ReportedTopic> topics = new ArrayList<>(Brokers.topics(names(10_000, 20)));
+        node.register(broker("b").with(topics));
+        topics.set(7, Brokers.topic(topics.get(7).name().value(), 16));
+
+        node.register(broker("b").versioned(2).with(topics));
+
+        assertThat(node.log.entries()).hasSize(2);
+        assertThat(CommandCodec.encode(node.log.entries().get(1))).hasSizeLessThan(1_000);
+    }
+
+    private static String[] names(int count, int length) {
+        return IntStream.range(0, count).mapToObj(i -> "t".repeat(length) + i).toArray(String[]::new);
     }
 
     @Test

@@ -122,8 +122,7 @@ final class GroundTruth implements PeerTrafficListener {
     CommittedEntry apply(SimulatedRaft.Entry entry) {
         RouteView before = view();
         Batch batch = machine.begin();
-        Outcome outcome = batch.apply(
-                new LogIndex(applied + 1L), entry.term(), overrides.read(entry.command(), entry.term(), before));
+        Outcome outcome = batch.apply(new LogIndex(applied + 1L), entry.term(), entry.read(overrides, before));
         AppliedBatch done = batch.commit();
         views.publish(done.applied(), done.changes());
         applied++;

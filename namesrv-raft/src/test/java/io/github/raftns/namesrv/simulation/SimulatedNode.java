@@ -12,7 +12,6 @@ import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.controller.Controller;
-import io.github.raftns.namesrv.controller.ControllerLimits;
 import io.github.raftns.namesrv.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.handler.HandlerDependencies;
@@ -46,6 +45,7 @@ import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.RememberedPaths;
+import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.view.RouteViewHolder;
 import io.github.raftns.namesrv.watch.WatchLimits;
 import io.github.raftns.namesrv.watch.WatchManager;
@@ -289,7 +289,7 @@ final class SimulatedNode {
         controller = overrides.desk(
                 new Controller(
                         new Controller.Ports(views, leadership, proposer, barrier, liveness, time, time, here, metrics),
-                        ControllerLimits.DEFAULT),
+                        TestNode.UNLIMITED),
                 proposer,
                 views);
         WriteSubmitter submitter = new WriteSubmitter(
@@ -489,10 +489,8 @@ final class SimulatedNode {
         while (applied < known && applied < raft.entries().size()) {
             SimulatedRaft.Entry entry = raft.entries().get(applied);
             Batch batch = machine.begin();
-            Outcome outcome = batch.apply(
-                    new LogIndex(applied + 1L),
-                    entry.term(),
-                    overrides.read(entry.command(), entry.term(), views.view()));
+            Outcome outcome =
+                    batch.apply(new LogIndex(applied + 1L), entry.term(), entry.read(overrides, views.view()));
             AppliedBatch done = batch.commit();
             applied++;
             deletions.applied(done.changes());

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.command.CommandEntry;
 import io.github.raftns.namesrv.command.MarkState;
 import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
@@ -10,6 +11,7 @@ import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.read.ReadBarrier;
 import io.github.raftns.namesrv.read.ReadNotPossible;
 import io.github.raftns.namesrv.read.ReadPolicy;
+import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.model.Term;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,17 +44,24 @@ final class SimulatedRaft {
     private static final long PROPOSAL_TIMEOUT = 5 * EventScheduler.SECOND;
 
     /** One entry of the log; the index is its place, from 1 on. */
-    record Entry(Term term, Command command) {}
+    record Entry(Term term, Command command, Origin origin) {
+        /** Returns what a machine with these overrides applies. */
+        CommandEntry read(NodeOverrides overrides, RouteView before) {
+            return new CommandEntry(overrides.read(command, term, before), origin);
+        }
+    }
 
     private static final class Pending {
         private final long term;
         private final Command command;
+        private final Origin origin;
         private final CompletableFuture<Outcome> word;
         private final SimulatedNode proposer;
 
-        Pending(long term, Command command, CompletableFuture<Outcome> word, SimulatedNode proposer) {
+        Pending(long term, Command command, Origin origin, CompletableFuture<Outcome> word, SimulatedNode proposer) {
             this.term = term;
             this.command = command;
+            this.origin = origin;
             this.word = word;
             this.proposer = proposer;
         }
@@ -175,8 +184,8 @@ final class SimulatedRaft {
         return able ? node : null;
     }
 
-    private void log(long inTerm, Command command) {
-        Entry entry = new Entry(new Term(inTerm), command);
+    private void log(long inTerm, Command command, Origin origin) {
+        Entry entry = new Entry(new Term(inTerm), command, origin);
         entries.add(entry);
         committed.accept(entry);
     }
@@ -260,7 +269,7 @@ final class SimulatedRaft {
         leader = next.number();
         leaderProcess = next.time();
         lastHealthy = world.now();
-        log(term, new MarkState()); // begins a term
+        log(term, new MarkState(), Origin.NONE); // begins a term
         world.tell("n" + leader + " leads in term " + term);
         long mine = term;
         if (former >= 0 && former != leader) {
@@ -304,7 +313,7 @@ final class SimulatedRaft {
         for (int i = 0; i < pending.size(); i++) {
             Pending each = pending.get(i);
             if (i < survivors) {
-                log(each.term, each.command);
+                log(each.term, each.command, each.origin);
             }
             each.proposer
                     .time()
@@ -323,7 +332,7 @@ final class SimulatedRaft {
         List<Pending> ready = List.copyOf(pending);
         pending.clear();
         for (Pending each : ready) {
-            log(each.term, each.command);
+            log(each.term, each.command, each.origin);
             int index = entries.size();
             node.whenApplied(index, outcome -> each.word.complete(outcome));
         }
@@ -365,17 +374,17 @@ final class SimulatedRaft {
         return new Proposer() {
             @Override
             public CompletionStage<Outcome> propose(Command command, Origin origin) {
-                return SimulatedRaft.this.propose(node, command, -1);
+                return SimulatedRaft.this.propose(node, command, origin, -1);
             }
 
             @Override
             public CompletionStage<Outcome> propose(Command command, Origin origin, Term expectedTerm) {
-                return SimulatedRaft.this.propose(node, command, expectedTerm.number());
+                return SimulatedRaft.this.propose(node, command, origin, expectedTerm.number());
             }
         };
     }
 
-    private CompletionStage<Outcome> propose(SimulatedNode node, Command command, long expected) {
+    private CompletionStage<Outcome> propose(SimulatedNode node, Command command, Origin origin, long expected) {
         proposed.accept(node, command);
         CompletableFuture<Outcome> word = new CompletableFuture<>();
         if (!node.belief().isLeader()) {
@@ -388,16 +397,17 @@ final class SimulatedRaft {
                 () -> word.complete(new Outcome.Unknown("no word of the log in time")));
         // one after the other, as they came
         long at = node.nextAppend(world.now() + world.between(0, slipMax));
-        time.after(Duration.ofNanos(at - world.now()), () -> append(node, command, expected, word));
+        time.after(Duration.ofNanos(at - world.now()), () -> append(node, command, origin, expected, word));
         return word;
     }
 
-    private void append(SimulatedNode node, Command command, long expected, CompletableFuture<Outcome> word) {
+    private void append(
+            SimulatedNode node, Command command, Origin origin, long expected, CompletableFuture<Outcome> word) {
         boolean leads = leader == node.number() && isInPerson() && node.isRunning();
         if (leads && expected >= 0 && expected != term) {
             word.complete(new Outcome.NotLeader(""));
         } else if (leads) {
-            pending.add(new Pending(term, command, word, node));
+            pending.add(new Pending(term, command, origin, word, node));
             world.after(world.between(1, 5) * EventScheduler.MILLI, () -> {
                 if (leader == node.number() && isHealthy()) {
                     commit();

@@ -72,6 +72,7 @@ final class Simulation {
                 new EvictionDeadlineInvariant(scene),
                 new DisconnectDeadlineInvariant(scene),
                 new EpochOrderInvariant(),
+                new TableOrderInvariant(truth),
                 new StateDigestInvariant(truth),
                 new AcknowledgementInvariant(scene),
                 new TopicRetentionInvariant(truth),

@@ -46,6 +46,8 @@ import java.util.UUID;
 public final class TestNode {
     public static final History HISTORY = History.first(new UUID(0, 1));
 
+    public static final ControllerLimits UNLIMITED = new ControllerLimits(Long.MAX_VALUE, Long.MAX_VALUE);
+
     /** Ordinal of RocketMQ 5.3.3. */
     private static final int VERSION = 479;
 
@@ -117,12 +119,12 @@ public final class TestNode {
             watches.applied(before, changes, after);
         });
         controller = new Controller(
-                new Controller.Ports(log.window(), leadership, log, barrier, liveness, time, time, workers, metrics),
-                ControllerLimits.DEFAULT,
-                tableBytesMax);
+                new Controller.Ports(
+                        log.window(), leadership, log, barrier, liveness, time, time, Runnable::run, metrics),
+                new ControllerLimits(Long.MAX_VALUE, tableBytesMax));
         WriteSubmitter submitter = new WriteSubmitter(
                 new WriteSubmitter.Ports(
-                        Nodes.N1.id(), leadership, controller, forwarder, barrier, time, time, workers, metrics),
+                        Nodes.N1.id(), leadership, controller, forwarder, barrier, time, time, Runnable::run, metrics),
                 SubmitLimits.DEFAULT);
         HandlerDependencies dependencies = new HandlerDependencies(
                 new NodeInfo("test", HISTORY, Nodes.N1, 42, "1.0", List.of(Nodes.N1, Nodes.N2, Nodes.N3)),
