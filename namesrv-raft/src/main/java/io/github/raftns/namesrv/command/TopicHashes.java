@@ -24,18 +24,11 @@ public record TopicHashes(ByteString bytes) {
     }
 
     public static TopicHashes of(List<TopicName> topics) {
-        return of(topics.stream().mapToInt(TopicHashes::hash));
-    }
-
-    private static TopicHashes of(IntStream hashes) {
-        int[] sorted = hashes.sorted().distinct().toArray();
+        int[] sorted =
+                topics.stream().mapToInt(TopicHashes::hash).sorted().distinct().toArray();
         ByteBuffer bytes = ByteBuffer.allocate(sorted.length * Integer.BYTES);
         bytes.asIntBuffer().put(sorted);
         return new TopicHashes(ByteString.copyFrom(bytes));
-    }
-
-    public TopicHashes union(TopicHashes other) {
-        return of(IntStream.concat(IntStream.of(numbers()), IntStream.of(other.numbers())));
     }
 
     public int size() {

@@ -71,8 +71,7 @@ final class DelayedTables {
     static Registration additions(RouteView view, Registration older) {
         BrokerKey broker = older.broker().key();
         TopicTable table = older.table();
-        List<ReportedTopic> lacking = table.topics().stream()
-                .filter(topic -> view.topic(broker.name(), topic.name()) == null)
+        List<ReportedTopic> lacking = table.topics().missingFrom(view.topicsOf(broker.name())).stream()
                 .filter(topic -> {
                     Tombstone tombstone = view.tombstone(broker.name(), topic.name());
                     return tombstone == null || !tombstone.covers(broker.id(), table.version());

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.controller;
 
-import io.github.raftns.namesrv.command.TopicHashes;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
@@ -8,6 +7,7 @@ import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tracks the brokers whose registrations the {@link StorageQuota} is refusing, for {@code ns status} and {@code ns explain}. A refusal ends
- * when the broker gets in, unregisters, or has not been refused for {@link #CURRENT_FOR}.
+ * Tracks the brokers whose registrations the {@link StorageQuota} is refusing, for {@code ns status} and {@code ns
+ * explain}. A refusal ends when the broker gets in, unregisters, or has not been refused for {@link #CURRENT_FOR}.
  *
  * <p>The broker has certainly got in when a topic that was missing is routed. If another registration succeeds instead,
  * it may have a smaller table now, or may have sent a chunk. The first is assumed, until a new refusal shows the
@@ -30,8 +30,8 @@ final class RefusedBrokers {
     static final int NAMED_MAX = 10;
     private static final int BROKERS_MAX = 4_096;
 
-    /** Of all brokers together. They take four bytes each. */
-    private static final int TOPICS_MAX = 1 << 20;
+    /** The missing topics of all brokers together, about half a million. */
+    private static final int TOPIC_BYTES_MAX = 16 << 20;
 
     private enum State {
         REFUSED,
@@ -46,7 +46,7 @@ final class RefusedBrokers {
      * @param allMissing all such topics, also of the broker's earlier refusals, which may have been other chunks
      */
     private record Refused(
-            BrokerIdentity broker, String detail, TopicName missing, TopicHashes allMissing, long nanos, State state) {
+            BrokerIdentity broker, String detail, TopicName missing, TopicSet allMissing, long nanos, State state) {
         Refused presumedIn() {
             return new Refused(broker, detail, missing, allMissing, nanos, State.PRESUMED_IN);
         }
@@ -61,22 +61,20 @@ final class RefusedBrokers {
 
     synchronized void refused(RouteView view, Registration registration, String detail) {
         BrokerIdentity broker = registration.broker();
-        List<TopicName> missing = registration.table().topics().stream()
-                .map(ReportedTopic::name)
-                .filter(topic -> view.topic(broker.name(), topic) == null)
-                .toList();
+        TopicSet missing = registration.table().topics().missingFrom(view.topicsOf(broker.name()));
         removeEnded(view);
         Refused before = brokers.get(BrokerSender.of(broker));
         State state = before == null || before.state() == State.REFUSED ? State.REFUSED : State.PARTLY_REFUSED;
         if (before != null || brokers.size() < BROKERS_MAX) {
-            TopicHashes all = before == null ? TopicHashes.EMPTY : before.allMissing();
-            int kept = brokers.values().stream()
-                    .mapToInt(refused -> refused.allMissing().size())
+            TopicSet all = before == null ? TopicSet.EMPTY : before.allMissing();
+            long kept = brokers.values().stream()
+                    .mapToLong(refused -> refused.allMissing().bytes())
                     .sum();
-            if (kept + missing.size() <= TOPICS_MAX) {
-                all = all.union(TopicHashes.of(missing));
+            if (kept + missing.bytes() <= TOPIC_BYTES_MAX) {
+                all = missing.over(all);
             }
-            TopicName first = missing.isEmpty() ? null : missing.get(0);
+            TopicName first =
+                    missing.stream().findFirst().map(ReportedTopic::name).orElse(null);
             brokers.put(BrokerSender.of(broker), new Refused(broker, detail, first, all, clock.nanoTime(), state));
         }
     }

@@ -77,8 +77,7 @@ public record RegistrationDifference(
      * Diffs a registration that has been waiting.
      *
      * @param arrivedAt the leader's applied index when the registration arrived. Topics deleted after that stay deleted
-     *     whatever its data version, because while a table is written in parts the state has no version to compare it
-     *     with
+     *     whatever its data version
      */
     static RegistrationDifference between(
             RouteView view, Registration registration, LogIndex endedDeletions, LogIndex arrivedAt) {

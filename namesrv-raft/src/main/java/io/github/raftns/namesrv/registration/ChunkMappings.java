@@ -5,6 +5,7 @@ import io.github.raftns.rpc.codec.RegistrationBody;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicMapping;
+import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,13 +23,16 @@ final class ChunkMappings {
         if (body.strays().isEmpty()) {
             return body.table();
         }
-        List<ReportedTopic> topics = new ArrayList<>(body.table().topics().toList());
+        List<ReportedTopic> topics = new ArrayList<>();
         for (TopicMapping mapping : body.strays()) {
             ReportedTopic known = view.topic(broker, mapping.topic());
             if (known != null) {
                 topics.add(new ReportedTopic(known.config(), mapping));
             }
         }
-        return new TopicTable(body.table().version(), topics, body.table().filterServers());
+        return new TopicTable(
+                body.table().version(),
+                TopicSet.of(topics).over(body.table().topics()),
+                body.table().filterServers());
     }
 }

@@ -24,6 +24,7 @@ import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -160,27 +161,29 @@ public final class OmittedTopics {
         }
         boolean hasFormerTopics = view.group(broker.name()).row().hasFormerTopics();
         Master master = remember(member, pending, RegistrationDifference.revision(view, broker.name()));
-        Optional<List<TopicName>> omitted;
+        Optional<TopicSet> omitted;
         if (pending.context().header().marked()) {
             omitted = hasFormerTopics
                     ? ofNative(view, master, pending.context().header().marks(), registration)
                     : Optional.empty();
-        } else if (!hasFormerTopics && hasStaticTopics(registration.table())) {
+        } else if (!hasFormerTopics
+                && !view.hasOnly(broker.name(), registration.table())
+                && hasStaticTopics(registration.table())) {
             master.round = null; // as in stock, the setting does not apply to such a table
             omitted = Optional.empty();
         } else {
             omitted = ofStock(view, master, registration);
         }
         // Another node may have removed them during the round.
-        return omitted.map(topics -> topics.stream()
-                        .filter(topic -> view.topic(broker.name(), topic) != null)
+        return omitted.map(topics -> topics.names().stream()
+                        .filter(view.topicsOf(broker.name())::contains)
                         .toList())
                 .filter(topics -> hasFormerTopics || !topics.isEmpty())
                 .map(topics -> drop(view, broker, topics))
                 .orElseGet(() -> CompletableFuture.completedStage(null));
     }
 
-    private static Optional<List<TopicName>> ofStock(RouteView view, Master master, Registration registration) {
+    private static Optional<TopicSet> ofStock(RouteView view, Master master, Registration registration) {
         TableRound round = master.round;
         if (round != null) {
             round.add(registration.table());
@@ -198,8 +201,7 @@ public final class OmittedTopics {
         return round.omitted(master.splitsTable);
     }
 
-    private static Optional<List<TopicName>> ofNative(
-            RouteView view, Master master, Marks marks, Registration registration) {
+    private static Optional<TopicSet> ofNative(RouteView view, Master master, Marks marks, Registration registration) {
         TopicTable table = registration.table();
         // An older client gives no number. It creates a registration with its whole table, or with no topic.
         if (marks.topics() == null && (marks.epoch() != null || table.topics().isEmpty())) {
@@ -211,7 +213,7 @@ public final class OmittedTopics {
         BrokerKey broker = registration.broker().key();
         // A table that was delayed lacks the topics that the broker has since reported through another node.
         return whole && view.member(broker).dataVersion().equals(table.version())
-                ? Optional.of(parts.omitted(view.topicsOf(broker.name()).names()))
+                ? Optional.of(parts.omitted(view.topicsOf(broker.name())))
                 : Optional.empty();
     }
 

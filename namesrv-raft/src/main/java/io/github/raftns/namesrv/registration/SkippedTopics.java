@@ -9,13 +9,13 @@ import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,7 +61,7 @@ public final class SkippedTopics {
         }
         Map<SkippedTopic, Set<TopicName>> before = known(member);
         Map<SkippedTopic, Set<TopicName>> after = new LinkedHashMap<>(before);
-        List<ReportedTopic> topics = registration.table().topics().toList();
+        TopicSet topics = registration.table().topics();
         boolean whole = !topics.isEmpty() && view.hasOnly(broker.name(), registration.table());
         after.entrySet().removeIf(old -> !skipped.contains(old.getKey()) && (whole || hasMost(topics, old.getValue())));
         Set<TopicName> neighbours = sample(topics);
@@ -89,17 +89,13 @@ public final class SkippedTopics {
         return Set.of(new TopicName(broker.name().value()));
     }
 
-    private static Set<TopicName> sample(List<ReportedTopic> topics) {
-        int size = Math.min(NEIGHBOURS_MAX, topics.size());
-        return IntStream.range(0, size)
-                .mapToObj(i -> topics.get(i * topics.size() / size).name())
-                .collect(Collectors.toUnmodifiableSet());
+    /** The order of a set's topics follows a hash of their names, so the first ones are a fair sample. */
+    private static Set<TopicName> sample(TopicSet topics) {
+        return topics.stream().limit(NEIGHBOURS_MAX).map(ReportedTopic::name).collect(Collectors.toUnmodifiableSet());
     }
 
-    private static boolean hasMost(List<ReportedTopic> topics, Set<TopicName> neighbours) {
-        long found = topics.stream()
-                .filter(topic -> neighbours.contains(topic.name()))
-                .count();
+    private static boolean hasMost(TopicSet topics, Set<TopicName> neighbours) {
+        long found = neighbours.stream().filter(topics::contains).count();
         return topics.size() > 1 && 2 * found >= neighbours.size();
     }
 

@@ -3,14 +3,15 @@ package io.github.raftns.namesrv.registration;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Registration;
-import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Follows the registrations of a stock master until they add up to its whole topic table, and finds the topics that
@@ -23,18 +24,19 @@ import java.util.TreeSet;
  * thread at a time.
  */
 final class TableRound {
-    private static final List<String> SYSTEM_TOPICS = List.of("SELF_TEST_TOPIC", "OFFSET_MOVED_EVENT");
+    private static final List<TopicName> SYSTEM_TOPICS =
+            List.of(new TopicName("SELF_TEST_TOPIC"), new TopicName("OFFSET_MOVED_EVENT"));
 
-    private final List<String> namedTopics;
+    private final BrokerIdentity broker;
     private final TopicName first;
-    private final Set<TopicName> unreported;
-    private final Set<String> ownReported = new HashSet<>();
+    private final Set<TopicName> ownReported = new HashSet<>();
+    private TopicSet unreported;
     private int tables; // those that held the first own topic
     private boolean inChunks;
     private boolean surelyInChunks; // a single topic may also be a topic that was created again
 
-    private TableRound(BrokerIdentity broker, TopicName first, Set<TopicName> unreported) {
-        this.namedTopics = namedTopics(broker);
+    private TableRound(BrokerIdentity broker, TopicName first, TopicSet unreported) {
+        this.broker = broker;
         this.first = first;
         this.unreported = unreported;
     }
@@ -44,26 +46,17 @@ final class TableRound {
         BrokerIdentity broker = registration.broker();
         TopicTable table = registration.table();
         return firstOwnTopic(registration).map(first -> {
-            // Listing a name's topics walks those of all names, so avoid that in the usual case.
-            List<TopicName> held = view.hasOnly(broker.name(), table)
-                    ? List.of()
-                    : view.topicsOf(broker.name()).names();
-            TableRound round = new TableRound(broker, first, new TreeSet<>(held));
+            TableRound round = new TableRound(broker, first, view.topicsOf(broker.name()));
             round.add(table);
             return round;
         });
     }
 
     void add(TopicTable table) {
-        boolean hasFirst = false;
+        boolean hasFirst = table.topics().contains(first);
         int before = unreported.size();
-        for (ReportedTopic topic : table.topics()) {
-            unreported.remove(topic.name());
-            hasFirst |= topic.name().equals(first);
-            if (isOwn(namedTopics, topic.name())) {
-                ownReported.add(topic.name().value());
-            }
-        }
+        unreported = unreported.missingFrom(table.topics());
+        ownTopics(broker, table).forEach(ownReported::add);
         tables += hasFirst && table.topics().size() > 1 ? 1 : 0;
         // An update names only topics that are new or were in the table before it.
         inChunks |= !hasFirst && unreported.size() < before;
@@ -86,11 +79,11 @@ final class TableRound {
         return tables > 1 && !inChunks && unreported.isEmpty();
     }
 
-    /** Returns the omitted topics of a round that is over, sorted, or empty if it has shown no whole table. */
-    Optional<List<TopicName>> omitted(boolean splitsTable) {
-        boolean hasOwnTopics = ownReported.containsAll(namedTopics) || ownReported.containsAll(SYSTEM_TOPICS);
+    /** Returns the omitted topics of a round that is over, or empty if it has shown no whole table. */
+    Optional<TopicSet> omitted(boolean splitsTable) {
+        boolean hasOwnTopics = ownReported.containsAll(namedTopics(broker)) || ownReported.containsAll(SYSTEM_TOPICS);
         boolean whole = unreported.isEmpty() || (hasOwnTopics && (inChunks || !splitsTable));
-        return whole ? Optional.of(List.copyOf(unreported)) : Optional.empty();
+        return whole ? Optional.of(unreported) : Optional.empty();
     }
 
     /** Returns whether the registration has several topics, one of them an own topic, as no update has. */
@@ -99,19 +92,20 @@ final class TableRound {
     }
 
     private static Optional<TopicName> firstOwnTopic(Registration registration) {
-        List<ReportedTopic> topics = registration.table().topics().toList();
-        List<String> named = namedTopics(registration.broker());
-        return topics.stream()
-                .map(ReportedTopic::name)
-                .filter(topic -> topics.size() > 1 && isOwn(named, topic))
-                .findFirst();
+        return registration.table().topics().size() > 1
+                ? ownTopics(registration.broker(), registration.table()).min(Comparator.naturalOrder())
+                : Optional.empty();
     }
 
-    private static List<String> namedTopics(BrokerIdentity broker) {
-        return List.of(broker.name().value(), broker.cluster().value());
+    private static List<TopicName> namedTopics(BrokerIdentity broker) {
+        return List.of(
+                new TopicName(broker.name().value()),
+                new TopicName(broker.cluster().value()));
     }
 
-    private static boolean isOwn(List<String> namedTopics, TopicName topic) {
-        return namedTopics.contains(topic.value()) || SYSTEM_TOPICS.contains(topic.value());
+    /** Returns the broker's own topics that the table has. */
+    private static Stream<TopicName> ownTopics(BrokerIdentity broker, TopicTable table) {
+        return Stream.concat(namedTopics(broker).stream(), SYSTEM_TOPICS.stream())
+                .filter(table.topics()::contains);
     }
 }
