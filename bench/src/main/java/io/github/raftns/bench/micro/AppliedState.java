@@ -20,21 +20,13 @@ final class AppliedState {
     private final StateMachine machine = new StateMachine(store);
     private final RouteViewHolder views = new RouteViewHolder();
 
-    /** One entry: the state, its digest and the store. The view shows it after {@link #show}. */
-    AppliedBatch write(Registration registration) {
+    /** Applies one entry to the state, its digest and the store, and publishes the view. */
+    void apply(Registration registration) {
         Batch batch = machine.begin();
         LogIndex index = new LogIndex(machine.applied().index().value() + 1);
         batch.apply(index, TERM, new RegisterBroker(registration, null, true, 0));
-        return batch.commit();
-    }
-
-    RouteView show(AppliedBatch batch) {
-        views.publish(batch.applied(), batch.changes());
-        return views.view();
-    }
-
-    void apply(Registration registration) {
-        show(write(registration));
+        AppliedBatch applied = batch.commit();
+        views.publish(applied.applied(), applied.changes());
     }
 
     Reads rows() {

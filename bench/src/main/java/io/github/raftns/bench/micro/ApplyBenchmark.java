@@ -1,9 +1,7 @@
 package io.github.raftns.bench.micro;
 
 import io.github.raftns.bench.load.BrokerTable;
-import io.github.raftns.namesrv.machine.AppliedBatch;
 import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.rpc.model.Registration;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -24,30 +22,18 @@ public class ApplyBenchmark {
 
     private AppliedState state;
     private BrokerTable changing;
-    private AppliedBatch last;
 
     @Setup
     public void register() {
         state = new AppliedState();
         state.apply(BrokerTable.of(0, "orders", topics).said());
         changing = BrokerTable.of(0, "orders", 1);
-        last = state.write(next());
     }
 
-    private Registration next() {
+    @Benchmark
+    public RouteView changeOneTopic() {
         changing = changing.changed();
-        return changing.said();
-    }
-
-    @Benchmark
-    public AppliedBatch write() {
-        last = state.write(next());
-        return last;
-    }
-
-    /** The same change over and over, which costs the view as much as another. */
-    @Benchmark
-    public RouteView show() {
-        return state.show(last);
+        state.apply(changing.said());
+        return state.view();
     }
 }

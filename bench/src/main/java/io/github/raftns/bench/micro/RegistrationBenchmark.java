@@ -25,7 +25,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** What a registration costs before anything is proposed: to be recognised as a repeat or, with one topic changed, to be parsed and compared. */
+/**
+ * Measures what a registration costs before anything is proposed: recognising a repeat, parsing the table, and finding
+ * the one topic that has changed.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -69,7 +72,6 @@ public class RegistrationBenchmark {
         return decoder.decode(body.duplicate(), false, VERSION, request.bodyCrc32());
     }
 
-    /** Of the whole table. */
     @Benchmark
     public RegistrationDifference difference() {
         return RegistrationDifference.between(view, changed);
