@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.command.OriginCodec;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.Refusal;
+import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.replication.apply.Proposal;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.rpc.model.Term;
@@ -22,6 +23,8 @@ import java.util.function.Supplier;
 /** Proposes commands to this node's Raft log through a {@link ProposalWindow}. Thread-safe; never blocks. */
 final class LogProposer implements Proposer {
     private static final long ANY_TERM = -1;
+    /** As long as a broker waits for the reply. In a flood, a registration waits behind hundreds of others. */
+    private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(24);
 
     private final LiveNode node;
     private final int entryBytesMax;
@@ -75,12 +78,18 @@ final class LogProposer implements Proposer {
             // A proposal that timed out while it waited must not take effect after its caller's later writes.
             if (proposal.outcome().isDone() || !node.call(open -> open.apply(task))) {
                 proposal.reject();
+            } else if (command instanceof RegisterBroker) {
+                expireAfter(deadline, proposal); // only the wait in the window may take longer
             }
         });
         if (!entered) {
             return CompletableFuture.completedFuture(new Outcome.Overloaded("proposals in flight"));
         }
-        Timers.Timer timer = timers.after(deadline, proposal::expire);
+        return expireAfter(command instanceof RegisterBroker ? REGISTRATION_TIMEOUT : deadline, proposal);
+    }
+
+    private CompletionStage<Outcome> expireAfter(Duration timeout, Proposal proposal) {
+        Timers.Timer timer = timers.after(timeout, proposal::expire);
         return proposal.outcome().whenComplete((result, never) -> timer.cancel());
     }
 }

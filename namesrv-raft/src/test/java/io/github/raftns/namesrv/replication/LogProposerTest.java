@@ -8,11 +8,13 @@ import com.alipay.sofa.jraft.entity.Task;
 import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.cluster.NodeId;
+import io.github.raftns.namesrv.command.ChangePermission;
 import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -54,6 +56,23 @@ class LogProposerTest {
                 ReplicationTiming.DEFAULT,
                 ONE_AT_A_TIME);
         return new LogProposer(live, config, timers, Runnable::run, () -> "");
+    }
+
+    @Test
+    void onlyAQueuedRegistrationOutlastsTheProposalTimeout() {
+        CompletableFuture<Outcome> inLog =
+                proposer.propose(Brokers.register("first"), Origin.NONE).toCompletableFuture();
+        CompletableFuture<Outcome> registration =
+                proposer.propose(Brokers.register("second"), Origin.NONE).toCompletableFuture();
+        CompletableFuture<Outcome> other = proposer.propose(
+                        new ChangePermission(new BrokerName("first"), true, 0), Origin.NONE)
+                .toCompletableFuture();
+
+        timers.advance(ReplicationTiming.DEFAULT.proposalTimeout().multipliedBy(2));
+
+        assertThat(inLog.getNow(null)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(other.getNow(null)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(registration).isNotDone();
     }
 
     /** Its caller got an unknown outcome, and may have read the state since. */

@@ -9,7 +9,8 @@ import java.time.Duration;
  * @param electionDelayMax the random part on top of it
  * @param connectTimeout how long a forwarded write or a liveness message waits for a connection
  * @param rpcTimeout of a message to a peer
- * @param proposalTimeout after which the outcome of a proposal is reported as unknown
+ * @param proposalTimeout after which the outcome of a proposal is reported as unknown. For a registration it
+ *     starts when JRaft gets the entry
  * @param stallTimeout how long one write of the log, or the applying of one entry, may take a leader while proposals
  *     wait
  * @param snapshotInterval between snapshots taken by the clock
