@@ -56,6 +56,7 @@ class ClusterScriptIT {
                 "start --nodes many | --nodes needs a number",
                 "start --nodes 0 | --nodes must be 1 to 15",
                 "start --port 80 | --port must be 1024 to 45520",
+                "stop --dir= | --dir needs a value",
                 "start --frob | unknown option --frob",
                 "stop --follow | --follow applies only to 'log'"
             })
