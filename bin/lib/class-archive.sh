@@ -78,7 +78,7 @@ raft.clusterId=00000000-0000-0000-0000-000000000001
 raft.nodeId=$node
 raft.peers=$peers
 raft.profile=fast
-raft.dataDir=$home/data-$node
+raft.dataDir=$(as_property "$home/data-$node")
 raft.httpPort=$((port + 3 * node - 1))
 END
   done

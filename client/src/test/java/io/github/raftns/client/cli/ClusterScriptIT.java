@@ -236,6 +236,18 @@ class ClusterScriptIT {
     }
 
     @Test
+    void aDirectoryIsEscapedWhereANodeWouldReadACommentOrAnEscape() throws IOException, InterruptedException {
+        directory = directory.resolveSibling("a\\b #2");
+        cluster = new ClusterScript(ClusterScript.ofProject(), directory, scratch);
+
+        ClusterScript.Result started = cluster.run("start", "--nodes", "1", "--port", Integer.toString(port));
+
+        assertThat(started.code()).as(started.err()).isZero();
+        assertThat(Files.readAllLines(directory.resolve("node-1/node.properties")))
+                .contains("raft.dataDir=" + directory.getParent() + "/a\\\\b \\#2/node-1/data");
+    }
+
+    @Test
     void theScriptsWorkThroughSymbolicLinks() throws IOException, InterruptedException {
         Path link = Files.createSymbolicLink(scratch.resolve("cl"), ClusterScript.ofProject());
 
