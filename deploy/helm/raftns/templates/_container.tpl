@@ -14,6 +14,11 @@
 {{- toJson $variables -}}
 {{- end -}}
 
+{{/* Text as the value of a variable. Kubernetes would replace $(NAME) in it, and turns $$ into $. */}}
+{{- define "raftns.literal" -}}
+{{- replace "$" "$$" . | quote -}}
+{{- end -}}
+
 {{- define "raftns.heapMebibytes" -}}
 {{- mul (regexFind "[0-9]+" .Values.heap) (ternary 1024 1 (hasSuffix "g" .Values.heap)) -}}
 {{- end -}}

@@ -120,11 +120,11 @@ spec:
               value: {{ quote .Values.heap }}
             {{- with .Values.javaOptions }}
             - name: RAFTNS_JAVA_OPTS
-              value: {{ join " " . | quote }}
+              value: {{ join " " . | include "raftns.literal" }}
             {{- end }}
             {{- range $name, $value := include "raftns.configVariables" . | fromJson }}
             - name: {{ quote $name }}
-              value: {{ quote $value }}
+              value: {{ include "raftns.literal" $value }}
             {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}

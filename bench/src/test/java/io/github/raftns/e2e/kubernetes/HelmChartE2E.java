@@ -149,6 +149,17 @@ final class HelmChartE2E {
                 .isEqualTo("prometheus");
     }
 
+    @Test
+    void dollarSignsAreDoubledSoThatKubernetesPassesThemOn() throws Exception {
+        Manifests manifests = chart.set("config.productEnvName=$(RAFTNS_HEAP)")
+                .set("javaOptions={-Dtls.server.keyPassword=a$$b}")
+                .render();
+
+        assertThat(manifests.environment())
+                .containsEntry("RAFTNS_PRODUCT_ENV_NAME", "$$(RAFTNS_HEAP)")
+                .containsEntry("RAFTNS_JAVA_OPTS", "-Dtls.server.keyPassword=a$$$$b");
+    }
+
     /** Otherwise an upgrade that changes nothing would restart the pods, or give them another cluster id. */
     @Test
     void theSameValuesGiveTheSameManifests() throws Exception {
