@@ -58,6 +58,7 @@ class MetricsIT {
                 ListeningBroker port = new ListeningBroker().answeringWith(ResponseCode.SUCCESS)) {
             assertThat(cluster.counter(1, "raftns_controller_missing")).isEqualTo(1);
             assertThat(cluster.counter(1, "raftns_brokers_fenced")).isZero();
+            assertThat(cluster.status(1).getFencedBrokers()).isZero();
 
             assertThat(cluster.broker("b").at(port.address()).register(1).code())
                     .isZero();
@@ -66,6 +67,7 @@ class MetricsIT {
             port.answering(false);
 
             awaitValue(cluster, 1, "raftns_brokers_fenced", 1);
+            assertThat(cluster.status(1).getFencedBrokers()).isEqualTo(1);
         }
     }
 
