@@ -16,13 +16,18 @@ import java.util.List;
 record Chart(List<String> options) {
     static final Path DIRECTORY = TestJvm.projectDirectory().resolve("deploy/helm/raftns");
 
+    static final String CLUSTER_ID = "0b7e1c9e-5f0a-4c53-9d55-1d2f6a3b4c5d";
+
     private static final String RELEASE = "raftns";
+
+    /** Keeps what Helm remembers of an {@link ApiServer} out of the developer's home directory. */
+    private static final Path CACHE = TestJvm.projectDirectory().resolve("bench/target/kube-cache");
 
     /** Has only the values that a first installation requires. */
     static Chart forNewCluster() {
         return new Chart(List.of("--namespace", "mq"))
                 .set("image.repository=registry.example/raftns")
-                .set("clusterId=0b7e1c9e-5f0a-4c53-9d55-1d2f6a3b4c5d")
+                .set("clusterId=" + CLUSTER_ID)
                 .bootstrapFor(Duration.ofHours(1));
     }
 
@@ -35,9 +40,16 @@ record Chart(List<String> options) {
         return set("bootstrapUntil=" + Instant.now().plus(left).truncatedTo(ChronoUnit.SECONDS));
     }
 
-    Chart with(String option, String value) {
+    /** Lets the templates look objects up in this server, as in an upgrade. Leaves out the kinds that it lacks. */
+    Chart against(ApiServer server) {
+        return with("--kube-apiserver", server.url())
+                .with("--dry-run=server", "--disable-openapi-validation", "--take-ownership")
+                .set("podDisruptionBudget.enabled=false,networkPolicy.enabled=false");
+    }
+
+    Chart with(String... more) {
         List<String> all = new ArrayList<>(options);
-        all.addAll(List.of(option, value));
+        all.addAll(List.of(more));
         return new Chart(all);
     }
 
@@ -57,7 +69,8 @@ record Chart(List<String> options) {
 
     private String helm(List<String> wrapper, String... command) throws InterruptedException {
         List<String> words = new ArrayList<>(wrapper);
-        words.addAll(List.of("env", "KUBECONFIG=" + DIRECTORY.resolve("no-such-file"), "helm"));
+        words.addAll(
+                List.of("env", "KUBECONFIG=" + DIRECTORY.resolve("no-such-file"), "KUBECACHEDIR=" + CACHE, "helm"));
         words.addAll(List.of(command));
         words.add(DIRECTORY.toString());
         words.addAll(options);

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -225,6 +226,35 @@ final class HelmChartE2E {
     void foundingCannotBeAllowedForGood() {
         assertThatThrownBy(() -> chart.bootstrapFor(Duration.ofDays(8)).render())
                 .hasMessageContaining("is more than a week away");
+    }
+
+    @Test
+    void anUpgradeCannotChangeTheClusterId() throws Exception {
+        try (ApiServer server = new ApiServer(Chart.CLUSTER_ID, 3)) {
+            Chart upgrade = chart.against(server);
+
+            assertThatThrownBy(() -> upgrade.set("clusterId=11111111-2222-3333-4444-555555555555")
+                            .render())
+                    .hasMessageContaining("but the running cluster has " + Chart.CLUSTER_ID);
+            Manifests inUpperCase = upgrade.set("clusterId=" + Chart.CLUSTER_ID.toUpperCase(Locale.ROOT))
+                    .render();
+            assertThat(inUpperCase.environment()).containsEntry("RAFTNS_RAFT_CLUSTER_ID", Chart.CLUSTER_ID);
+        }
+    }
+
+    @Test
+    void anUpgradeDropsOnlyPodsThatAreNotReady() throws Exception {
+        try (ApiServer server = new ApiServer(Chart.CLUSTER_ID, 5)) {
+            Chart shrunk = chart.against(server).set("replicas=3");
+            server.putPod("raftns-2", true);
+            server.putPod("raftns-4", true);
+
+            assertThatThrownBy(shrunk::render)
+                    .hasMessageContaining("kubectl -n mq exec raftns-0 -- ns member remove raftns-4");
+
+            server.putPod("raftns-4", false);
+            assertThat(shrunk.render().statefulSet().text("spec", "replicas")).isEqualTo("3");
+        }
     }
 
     private static String projectVersion() throws IOException {
