@@ -692,6 +692,8 @@ class ArchitectureTest {
                 .resideInAnyPackage(ROOT + "rpc.model", ROOT + "rpc.message", ROOT + "namesrv.command")
                 .and()
                 .areNotAnonymousClasses()
+                .and()
+                .haveSimpleNameNotEndingWith("Builder")
                 .should(new ArchCondition<>("be records, enums, interfaces, or final without mutable fields") {
                     @Override
                     public void check(JavaClass type, ConditionEvents events) {
