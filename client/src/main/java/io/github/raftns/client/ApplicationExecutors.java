@@ -3,6 +3,9 @@ package io.github.raftns.client;
 import io.github.raftns.rpc.time.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Provides the executors on which one client runs the application's code, which may block. Listeners and the callbacks
@@ -10,6 +13,8 @@ import java.util.concurrent.Executor;
  * rejects a task. Any thread.
  */
 final class ApplicationExecutors {
+    private static final Logger LOG = LoggerFactory.getLogger(ApplicationExecutors.class);
+
     /** The most threads of each pool that run the application's code at once. */
     static final int THREADS_MAX = 256;
 
@@ -25,8 +30,8 @@ final class ApplicationExecutors {
     /** How long closing waits for each pool before it interrupts what still runs. */
     private static final Duration CLOSE_WAIT = Duration.ofMillis(500);
 
-    private final WorkerPool listenerPool = new WorkerPool("raftns-client-listener", THREADS_MAX);
-    private final WorkerPool callbackPool = new WorkerPool(CALLBACK_THREADS, THREADS_MAX);
+    private final GrowingThreadPool listenerPool = new GrowingThreadPool("raftns-client-listener", THREADS_MAX);
+    private final GrowingThreadPool callbackPool = new GrowingThreadPool(CALLBACK_THREADS, THREADS_MAX);
     private final Executor configured;
     private volatile boolean closed;
 
@@ -61,11 +66,19 @@ final class ApplicationExecutors {
             return own;
         }
         return task -> {
+            AtomicBoolean started = new AtomicBoolean();
             try {
-                configured.execute(task);
-            } catch (Throwable rejected) {
-                // Not on this thread: the task may wait for another reply, which only this thread could read.
-                own.execute(task);
+                configured.execute(() -> {
+                    started.set(true);
+                    task.run();
+                });
+            } catch (Throwable fault) {
+                if (started.get()) { // the executor has run it on this thread
+                    LOG.error("event=listener-failed listener={}", task, fault);
+                } else {
+                    // Not on this thread: the task may wait for another reply, which only this thread could read.
+                    own.execute(task);
+                }
             }
         };
     }

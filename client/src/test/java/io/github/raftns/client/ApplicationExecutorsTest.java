@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,20 @@ class ApplicationExecutorsTest {
         assertThat(threadOf(executors.callbacks())).startsWith("raftns-client-callback");
         assertThat(threadOf(executors.statusListeners())).startsWith("raftns-client-listener");
         executors.close();
+    }
+
+    @Test
+    void aTaskThatFailsOnADirectExecutorRunsOnce() {
+        ApplicationExecutors executors = new ApplicationExecutors(Runnable::run);
+        AtomicInteger runs = new AtomicInteger();
+
+        executors.callbacks().execute(() -> {
+            runs.incrementAndGet();
+            throw new IllegalStateException("the application's fault");
+        });
+        executors.close(); // waits for the client's pools
+
+        assertThat(runs).hasValue(1);
     }
 
     @Test

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(Waits.LIMIT_SECONDS)
-class WorkerPoolTest {
+class GrowingThreadPoolTest {
     private static final int WORKERS_MAX = 4;
     private static final Duration NEVER_REACHED = Duration.ofHours(1);
 
-    private final WorkerPool pool = new WorkerPool("test-pool", WORKERS_MAX);
+    private final GrowingThreadPool pool = new GrowingThreadPool("test-pool", WORKERS_MAX);
     private final Semaphore release = new Semaphore(0);
     private final Queue<Thread> started = new ConcurrentLinkedQueue<>();
     private final AtomicInteger interrupted = new AtomicInteger();

@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Any thread.
  */
-final class WorkerPool implements Executor {
-    private static final Logger LOG = LoggerFactory.getLogger(WorkerPool.class);
+final class GrowingThreadPool implements Executor {
+    private static final Logger LOG = LoggerFactory.getLogger(GrowingThreadPool.class);
 
     private static final long THREAD_IDLE_SECONDS = 10;
 
@@ -41,7 +41,7 @@ final class WorkerPool implements Executor {
     private boolean starting;
     private boolean limitLogged;
 
-    WorkerPool(String name, int workersMax) {
+    GrowingThreadPool(String name, int workersMax) {
         this.name = name;
         this.workersMax = workersMax;
         this.threads = new ThreadPoolExecutor(
