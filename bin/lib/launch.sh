@@ -25,7 +25,7 @@ die() {
 [[ $RAFTNS_HOME != *:* ]] || die "Java cannot load classes from a path with a colon; move or rename $RAFTNS_HOME"
 
 # In the C locale, which services and containers often have, Java cannot open a path with characters outside ASCII.
-if [[ $RAFTNS_HOME${HOME:-} == *[![:ascii:]]* && ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} =~ ^(C|POSIX)$ ]]; then
+if [[ $RAFTNS_HOME${HOME:-}$PWD$* == *[![:ascii:]]* && ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} =~ ^(C|POSIX)$ ]]; then
   export LC_ALL=C.UTF-8
 fi
 
@@ -84,6 +84,8 @@ node_command() {
   for word in "${users[@]}"; do
     if [[ $word == -XX:+Use*GC ]]; then
       collector=''
+    elif [[ $word == -Xmx* ]]; then
+      heap=${word#-Xmx} # or the JVM would not start with a maximum below the initial size
     fi
   done
   if ! has_huge_pages; then
