@@ -8,8 +8,11 @@ import java.util.SortedMap;
  * character.
  */
 public final class HeapBytes {
-    /** A topic of a broker: its name, numbers, and places in collections. */
-    private static final long TOPIC = 256;
+    /** What {@link TopicSetBuilder} holds of a topic besides its name. */
+    private static final long TOPIC = 64;
+
+    /** The copies of a name in a {@link TopicSetBuilder}: two in its growing buffer, and two while it builds. */
+    private static final long NAME_COPIES = 4;
 
     private static final long MAPPING = 224;
     private static final long MAPPED_QUEUE = 80;
@@ -22,9 +25,9 @@ public final class HeapBytes {
         return text == null ? 0 : TEXT + CHARACTER * text.length();
     }
 
-    /** Of one topic without a mapping. */
+    /** Returns the memory of one topic without a mapping, while its table is parsed. */
     public static long ofTopic(TopicName name) {
-        return TOPIC + CHARACTER * name.value().length();
+        return TOPIC + NAME_COPIES * name.value().length();
     }
 
     /** @param mapping null counts nothing */
