@@ -3,23 +3,19 @@ package io.github.raftns.namesrv.controller;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.testkit.CapturedLog;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 class ConflictLogTest {
     private static final Duration HEARTBEAT = Duration.ofSeconds(30);
@@ -32,31 +28,23 @@ class ConflictLogTest {
     private final ManualTime time = new ManualTime();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final ConflictLog conflicts = new ConflictLog(time, new NodeMetrics(meters));
-    private final Logger logger = (Logger) LoggerFactory.getLogger(ConflictLog.class);
-    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-
-    @BeforeEach
-    void listen() {
-        lines.start();
-        logger.addAppender(lines);
-    }
+    private final CapturedLog log = new CapturedLog(ConflictLog.class);
 
     @AfterEach
     void listenNoMore() {
-        logger.detachAppender(lines);
+        log.close();
     }
 
     @Test
     void theLineNamesBothBrokersTheirClustersAndAddresses() {
         conflicts.record(CLAIM, APPLIED);
 
-        assertThat(lines.list).singleElement().satisfies(line -> {
-            assertThat(line.getLevel()).isEqualTo(Level.WARN);
-            assertThat(line.getFormattedMessage())
-                    .isEqualTo("event=broker-name-conflict result=TAKEN_OVER"
-                            + " claimant=b/0 claimantCluster=c2 claimantAddress=h9:1"
-                            + " holder=b/0 holderCluster=c1 holderAddress=h0:1 seen=1 leftOut=0");
-        });
+        assertThat(log.messages(Level.WARN))
+                .singleElement()
+                .asString()
+                .isEqualTo("event=broker-name-conflict result=TAKEN_OVER"
+                        + " claimant=b/0 claimantCluster=c2 claimantAddress=h9:1"
+                        + " holder=b/0 holderCluster=c1 holderAddress=h0:1 seen=1 leftOut=0");
         assertThat(counted("taken_over")).isEqualTo(1);
     }
 
@@ -158,7 +146,7 @@ class ConflictLogTest {
     }
 
     private List<String> said() {
-        return lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+        return log.messages();
     }
 
     private double counted(String result) {

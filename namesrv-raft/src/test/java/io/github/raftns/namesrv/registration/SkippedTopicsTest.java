@@ -3,10 +3,6 @@ package io.github.raftns.namesrv.registration;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.RegisterBroker;
@@ -19,37 +15,29 @@ import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.SkippedTopicRow;
+import io.github.raftns.testkit.CapturedLog;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 class SkippedTopicsTest {
     /** Stands for a name of so many blanks as follow it, which the test's value types would refuse. */
     private static final String BLANK = "#blank#";
 
     private final TestNode node = new TestNode();
-    private final Logger logger = (Logger) LoggerFactory.getLogger(SkippedTopics.class);
-    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    private final CapturedLog log = new CapturedLog(SkippedTopics.class);
     private int counter;
-
-    @BeforeEach
-    void listen() {
-        lines.start();
-        logger.addAppender(lines);
-    }
 
     @AfterEach
     void stopListening() {
-        logger.detachAppender(lines);
+        log.close();
     }
 
-    /** Of the larger table only the changed topics are parsed. */
     @ParameterizedTest
     @ValueSource(ints = {3, 200})
     void aSkippedTopicIsLoggedOnceAndShownUntilTheTableLacksIt(int topics) throws Exception {
@@ -60,12 +48,10 @@ class SkippedTopicsTest {
             assertThat(shown()).containsExactly("");
             assertThat(node.log.window().view().topicCount()).isEqualTo(topics + more);
         }
-        assertThat(lines.list).singleElement().satisfies(line -> {
-            assertThat(line.getLevel()).isEqualTo(Level.WARN);
-            assertThat(line.getFormattedMessage())
-                    .contains(
-                            "event=topic-skipped", "address=b-0:10911 topic=\"\" reason=\"topic is missing or blank\"");
-        });
+        assertThat(log.messages(Level.WARN))
+                .singleElement()
+                .asString()
+                .contains("event=topic-skipped", "address=b-0:10911 topic=\"\" reason=\"topic is missing or blank\"");
 
         register(0, topics + 5);
         assertThat(shown()).isEmpty();
@@ -80,7 +66,7 @@ class SkippedTopicsTest {
             register(0, 0, BLANK + " ");
             assertThat(shown()).containsExactly("", " ");
         }
-        assertThat(lines.list).hasSize(2);
+        assertThat(log.messages()).hasSize(2);
 
         register(0, 20);
         assertThat(shown()).containsExactly(" ");
@@ -114,7 +100,7 @@ class SkippedTopicsTest {
         }
 
         assertThat(shown()).hasSize(SkippedTopic.NAMED_MAX);
-        assertThat(lines.list).hasSize(SkippedTopic.NAMED_MAX);
+        assertThat(log.messages()).hasSize(SkippedTopic.NAMED_MAX);
     }
 
     private void register(int from, int to, String... more) {
