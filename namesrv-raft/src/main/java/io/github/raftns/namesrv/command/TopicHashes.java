@@ -41,12 +41,6 @@ public record TopicHashes(ByteString bytes) {
         return IntStream.range(0, size()).anyMatch(index -> numbers.get(index) == hash);
     }
 
-    private int[] numbers() {
-        int[] numbers = new int[size()];
-        bytes.asReadOnlyByteBuffer().asIntBuffer().get(numbers);
-        return numbers;
-    }
-
     private static int hash(TopicName topic) {
         CRC32 crc = new CRC32();
         crc.update(topic.value().getBytes(StandardCharsets.UTF_8));

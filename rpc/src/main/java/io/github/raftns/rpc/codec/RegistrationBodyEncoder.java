@@ -4,6 +4,7 @@ import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicTable;
+import java.util.List;
 
 /**
  * Encodes the body of {@code REGISTER_BROKER} (code 103) as a 5.x broker sends it, plain JSON. Equal tables give equal
@@ -27,8 +28,9 @@ public final class RegistrationBodyEncoder {
                 .structure(DataVersionBody.text(table.version()))
                 .structure(",\"mappingDataVersion\":{\"counter\":0,\"stateVersion\":0,\"timestamp\":0}")
                 .structure(",\"topicConfigTable\":{");
+        List<ReportedTopic> topics = table.topics().toList();
         boolean first = true;
-        for (ReportedTopic topic : table.topics().toList()) {
+        for (ReportedTopic topic : topics) {
             if (!first) {
                 json.comma();
             }
@@ -38,7 +40,7 @@ public final class RegistrationBodyEncoder {
         }
         json.structure("},\"topicQueueMappingDetailMap\":{},\"topicQueueMappingInfoMap\":{");
         first = true;
-        for (ReportedTopic topic : table.topics().toList()) {
+        for (ReportedTopic topic : topics) {
             if (topic.mapping() != null) {
                 if (!first) {
                     json.comma();

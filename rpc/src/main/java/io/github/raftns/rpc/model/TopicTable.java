@@ -20,8 +20,4 @@ public record TopicTable(DataVersion version, TopicSet topics, FilterServers fil
     public TopicTable(DataVersion version, Collection<ReportedTopic> topics, FilterServers filterServers) {
         this(version, TopicSet.of(topics), filterServers);
     }
-
-    public TopicTable withTopics(TopicSet other) {
-        return new TopicTable(version, other, filterServers);
-    }
 }
