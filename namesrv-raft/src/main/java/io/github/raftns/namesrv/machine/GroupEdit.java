@@ -11,6 +11,7 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.store.Reads;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -118,9 +119,34 @@ final class GroupEdit {
     }
 
     List<Tombstone> tombstones() {
-        List<Tombstone> all = new ArrayList<>();
-        rows.scan(RowKeys.rowsOf(Table.TOMBSTONE, name), (key, value) -> all.add(RowValues.tombstone(key, value)));
-        return all;
+        return firstTombstones(Integer.MAX_VALUE);
+    }
+
+    /** Returns the tombstones of these topics. It walks the tombstones or the topics, whichever are fewer. */
+    List<Tombstone> tombstonesOf(TopicSet reported) {
+        List<Tombstone> first = firstTombstones(reported.size() + 1);
+        if (first.size() <= reported.size()) {
+            return first.stream()
+                    .filter(tombstone -> reported.contains(tombstone.topic()))
+                    .toList();
+        }
+        return reported.stream()
+                .flatMap(topic -> tombstone(topic.name()).stream())
+                .toList();
+    }
+
+    private Optional<Tombstone> tombstone(TopicName topic) {
+        byte[] key = RowKeys.tombstone(name, topic);
+        return Optional.ofNullable(rows.get(key)).map(value -> RowValues.tombstone(key, value));
+    }
+
+    private List<Tombstone> firstTombstones(int countMax) {
+        List<Tombstone> first = new ArrayList<>();
+        rows.scan(RowKeys.rowsOf(Table.TOMBSTONE, name), (key, value) -> {
+            first.add(RowValues.tombstone(key, value));
+            return first.size() < countMax;
+        });
+        return first;
     }
 
     void put(MemberRecord member) {

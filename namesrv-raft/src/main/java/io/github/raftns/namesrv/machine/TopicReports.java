@@ -24,14 +24,18 @@ final class TopicReports {
         if (!publishes(group, member, registration.actingMaster())) {
             return;
         }
+        if (!endedDeletions.equals(LogIndex.NONE)) {
+            group.tombstones().stream()
+                    .filter(tombstone -> tombstone.existedAt(endedDeletions))
+                    .forEach(tombstone -> group.removeTombstone(tombstone.topic()));
+        }
         TopicTable table = registration.table();
         List<TopicName> stillDeleted = new ArrayList<>();
-        for (Tombstone tombstone : group.tombstones()) {
-            boolean isReported = table.topics().contains(tombstone.topic());
-            if (tombstone.existedAt(endedDeletions) || (isReported && !tombstone.covers(member, table.version()))) {
-                group.removeTombstone(tombstone.topic());
-            } else if (isReported) {
+        for (Tombstone tombstone : group.tombstonesOf(table.topics())) {
+            if (tombstone.covers(member, table.version())) {
                 stillDeleted.add(tombstone.topic());
+            } else {
+                group.removeTombstone(tombstone.topic());
             }
         }
         group.topics().put(table.topics().without(stillDeleted));

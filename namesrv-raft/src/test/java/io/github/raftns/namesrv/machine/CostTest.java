@@ -91,6 +91,22 @@ class CostTest {
     }
 
     @Test
+    void aDifferenceDoesNotReadEveryTombstone() {
+        for (int i = 0; i < 50; i++) {
+            apply(new DeleteTopic(new TopicName("topic-" + i), null));
+        }
+        TopicName deleted = new TopicName("topic-9"); // the last in the order of the keys
+
+        apply(whole(registration(identity("c", "b7", 0, "h7"), version(1), topic(deleted.value(), 4))));
+        assertThat(store.visited).as("rows visited by scans").isLessThanOrEqualTo(4);
+        assertThat(StoredTopics.has(store, name("b7"), deleted)).isFalse();
+
+        apply(whole(registration(identity("c", "b7", 0, "h7"), version(2), topic(deleted.value(), 4))));
+        assertThat(store.visited).isLessThanOrEqualTo(4);
+        assertThat(StoredTopics.has(store, name("b7"), deleted)).isTrue();
+    }
+
+    @Test
     void aRenewalInAFullTableReadsEachOfItsBucketsOnce() {
         apply(whole(registration(identity("c", "b7", 0, "h7"), version(1), topics(TOPICS))));
 
