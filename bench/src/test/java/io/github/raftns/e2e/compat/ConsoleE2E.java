@@ -266,7 +266,7 @@ final class ConsoleE2E {
     }
 
     private void startCluster(int size) throws InterruptedException {
-        cluster = RaftnsCluster.start(lab, size, new ReadyzLeaderLookup(), Map.of("raft.tableBytesMax", "64m"));
+        cluster = RaftnsCluster.start(lab, size, new ReadyzLeaderLookup());
         cluster.awaitReady(PATIENCE);
         client = NameServerClient.connect(cluster.nameServers());
     }
