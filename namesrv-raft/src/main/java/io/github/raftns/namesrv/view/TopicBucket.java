@@ -29,6 +29,7 @@ final class TopicBucket {
     /** @param brokers sorted, and not empty */
     private record SharedChunk(TopicChunk chunk, List<BrokerName> brokers) {}
 
+    /** The newest comes first, because watches ask for every topic of a chunk as soon as it has come. */
     private final List<SharedChunk> chunks;
 
     /** The hashes of the topics of all chunks, ascending. They rule most unknown topics out without asking each chunk. */
@@ -66,7 +67,7 @@ final class TopicBucket {
         List<SharedChunk> more = new ArrayList<>(chunks);
         int at = indexOf(chunk);
         if (at < 0) {
-            more.add(new SharedChunk(chunk, List.of(broker)));
+            more.add(0, new SharedChunk(chunk, List.of(broker)));
             return new TopicBucket(more, hashesWith(chunk), topicCount + countMissing(chunk));
         }
         List<BrokerName> brokers = new ArrayList<>(chunks.get(at).brokers());
@@ -96,12 +97,12 @@ final class TopicBucket {
     /** Returns what each broker name reports of the topic, sorted by broker name. */
     List<TopicReport> reports(TopicName topic) {
         List<TopicReport> reports = new ArrayList<>();
-        if (mayHave(TopicChunk.hash(topic))) {
-            for (SharedChunk shared : chunks) {
-                ReportedTopic reported = shared.chunk().get(topic);
-                if (reported != null) {
-                    shared.brokers().forEach(broker -> reports.add(new TopicReport(broker, reported)));
-                }
+        int chunksLeft = occurrences(TopicChunk.hash(topic)); // at most so many have the topic
+        for (int at = 0; chunksLeft > 0 && at < chunks.size(); at++) {
+            ReportedTopic reported = chunks.get(at).chunk().get(topic);
+            if (reported != null) {
+                chunks.get(at).brokers().forEach(broker -> reports.add(new TopicReport(broker, reported)));
+                chunksLeft--;
             }
         }
         reports.sort(Comparator.comparing(TopicReport::broker));
@@ -161,6 +162,11 @@ final class TopicBucket {
 
     private boolean mayHave(int hash) {
         return Arrays.binarySearch(hashes, hash) >= 0;
+    }
+
+    private int occurrences(int hash) {
+        int first = firstAtLeast(hash, 0);
+        return (hash == Integer.MAX_VALUE ? hashes.length : firstAtLeast(hash + 1, first)) - first;
     }
 
     /** Counts the topics of a chunk that no broker name has here. */

@@ -79,6 +79,20 @@ class RouteViewScaleTest {
                 .isSameAs(body));
     }
 
+    @Test
+    void aTopicIsFoundInEveryChunkThatHasItHoweverOld() {
+        views.publish(
+                at(2), Rows.topics("broker-3", Rows.numbered("own-", TOPICS).over(table("broker-3"))));
+        views.publish(at(3), Rows.topics("broker-4", Rows.numbered("own-", 1).over(table("broker-4"))));
+
+        assertThat(views.view().brokersOf(new TopicName("topic-7"))).hasSize(BROKERS);
+        assertThat(views.view().brokersOf(new TopicName("own-0")))
+                .containsExactly(new BrokerName("broker-3"), new BrokerName("broker-4"));
+        assertThat(IntStream.range(0, BROKERS))
+                .allSatisfy(number -> assertThat(views.view().brokersOf(new TopicName("broker-" + number)))
+                        .containsExactly(new BrokerName("broker-" + number)));
+    }
+
     private EncodedBody route(TopicName topic) {
         return views.view().route(topic, true, null).orElseThrow();
     }
