@@ -181,6 +181,37 @@ class RowGoldenTest {
     }
 
     @Test
+    void everyBrokerNameOfFormatOneKeepsAllItsTopics() throws IOException {
+        byte[] value =
+                HexFormat.of().parseHex(golden("row-1-topic").lines().toList().get(1));
+        MemoryStore formatOne = new MemoryStore();
+        MemoryStore expected = new MemoryStore();
+        for (String broker : List.of("b", "b-1", "c")) {
+            List<ReportedTopic> topics = new ArrayList<>();
+            for (int i = 0; i < 300; i++) {
+                String topic = broker + "-" + i;
+                byte[] key = KeyBytes.of(Table.FORMAT_ONE_TOPIC)
+                        .closed(broker)
+                        .open(topic)
+                        .toByteArray();
+                formatOne.write(new WriteBatch().put(key, value));
+                topics.add(SmallWorld.topic(topic, 8));
+            }
+            for (TopicChunk chunk : TopicSet.of(topics).chunks()) {
+                byte[] key = RowKeys.topics(new BrokerName(broker), chunk.bucket());
+                expected.write(new WriteBatch().put(key, chunk.toByteArray()));
+            }
+        }
+
+        MemoryStore converted = new MemoryStore();
+        FirstState first = new FirstState(converted);
+        first.putAll(formatOne);
+        first.machine();
+
+        assertThat(Node.bytes(converted)).isEqualTo(Node.bytes(expected));
+    }
+
+    @Test
     void theAppliedPointIsWrittenAndReadAsEver() throws IOException {
         AppliedPoint point = new AppliedPoint(new LogIndex(300), new Term(2), new StateDigest(-1, 5));
         byte[] value = RowValues.of(point);

@@ -16,8 +16,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TopicSetTest {
-    /** The first six have two hash codes among them, and the others are not ASCII. */
-    private static final List<String> ODD_NAMES = List.of("AaAa", "AaBB", "BBAa", "BBBB", "Aa", "BB", "订单", "😀");
+    /** The first six have two hash codes among them. The others are not ASCII, and the last is as long as can be. */
+    private static final List<String> ODD_NAMES =
+            List.of("AaAa", "AaBB", "BBAa", "BBBB", "Aa", "BB", "订单", "😀", "单".repeat(Names.LENGTH_MAX));
 
     private static ReportedTopic topic(String name, int queues) {
         return ReportedTopic.of(new TopicConfig(new TopicName(name), queues, queues, Permission.of(6), 0));
