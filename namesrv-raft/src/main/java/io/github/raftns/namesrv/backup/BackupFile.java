@@ -42,7 +42,7 @@ import java.util.zip.ZipException;
 public final class BackupFile {
     static final int FORMAT = 1;
 
-    /** Far more than a row can have, as each comes from one request. */
+    /** Far more than the largest row, which holds the topics of one broker name in one of 128 buckets. */
     static final int FIELD_BYTES_MAX = 64 << 20;
 
     private static final byte[] MAGIC = "RAFTNSBK".getBytes(StandardCharsets.US_ASCII);

@@ -9,7 +9,7 @@
  *   <li>The apply loop opens a {@code Batch} on the {@code StateMachine} and passes it the {@code RegisterBroker}
  *       command.
  *   <li>{@code CommandApplier} dispatches the command to {@code BrokerRegistry}, which checks it and stores the broker.
- *       {@code TopicReports} stores its topics.
+ *       {@code TopicReports} decides which of its topics count, and {@code StoredTopics} merges them into the chunks.
  *   <li>Both write through a {@code GroupEdit}, which puts the rows of one broker name into the batch's
  *       {@code RowOverlay} and records a {@code RouteChange} for each row that changed.
  *   <li>{@code Batch.commit} writes the rows and the applied index to the store atomically and returns an

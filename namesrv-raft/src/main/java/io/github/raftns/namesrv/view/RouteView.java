@@ -99,8 +99,8 @@ public final class RouteView {
     }
 
     /**
-     * The body of a reply to {@code LOOKUP_ROUTE} (code 105). Encoded at the first ask after a change of the topic or
-     * of one of its groups; after that, a map lookup and a volatile read.
+     * The body of a reply to {@code LOOKUP_ROUTE} (code 105). Encoded at the first ask after a change in the topic's
+     * bucket or of one of its groups; after that, a map lookup and a volatile read.
      *
      * @param zone null for a client that did not ask for its zone only; the filtered body follows the client's dialect,
      *     where stock falls back to the legacy one

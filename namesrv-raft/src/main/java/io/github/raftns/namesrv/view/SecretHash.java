@@ -4,7 +4,7 @@ import java.security.SecureRandom;
 
 /**
  * Hashes names with a secret key, so that nobody outside this process can predict the hashes. Otherwise a client could
- * register a hundred thousand names that all fall into one shard, on every node and after every restart.
+ * make a hundred thousand broker names or tombstones fall into one shard, on every node and after every restart.
  *
  * <p>The characters, three at a time, are the coefficients of a polynomial, and the hash is its value at a secret point
  * modulo 2^61 - 1: two different names have the same value at a few points of 2^61, whatever they are (J. L. Carter and

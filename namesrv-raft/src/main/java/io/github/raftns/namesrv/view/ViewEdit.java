@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Applies a batch of changes to a {@link RouteView} and builds the next one. Costs are linear in the batch: each
- * group and namespace that it touches is copied once, however many of its rows change. Rows of one batch may come in
- * any order. The removal of a row that is not there changes nothing.
+ * Applies a batch of changes to a {@link RouteView} and builds the next one. Each group and namespace that the batch
+ * touches is copied once, however many of its rows change, and a {@link TopicBucket} once for each replaced chunk. Rows
+ * of one batch may come in any order. The removal of a row that is not there changes nothing.
  *
  * <p>Used by {@link RouteViewHolder} for one batch, on its thread.
  */

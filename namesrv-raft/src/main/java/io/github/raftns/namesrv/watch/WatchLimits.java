@@ -11,7 +11,8 @@ import java.time.Duration;
  *     {@code SYSTEM_BUSY}
  * @param topicsOfMessage topics in one message
  * @param goneMax topics without a route that are remembered, so that a watch can resume where it was
- * @param unseenMax changes that may wait for the watch thread; with more, every watch starts over
+ * @param unseenMax changes that may wait for the watch thread, a chunk counted once for each of its topics; with more,
+ *     every watch starts over
  * @param messagesOfSecond messages sent per second at most; each further 2 KiB of a message counts as another. Changes
  *     that come meanwhile are sent together
  * @param heartbeat a watcher that got no message for this long is sent the node's applied index
