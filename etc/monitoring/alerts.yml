@@ -113,8 +113,8 @@ groups:
         annotations:
           summary: The slowest 1 % of the commits of {{ $labels.job }} take {{ $value | humanizeDuration }}.
           description: >-
-            Brokers give a registration up after 3 s. Check the fsync time of each node, the network between the nodes,
-            and whether many brokers register at once.
+            Brokers before 5.0 give a registration up after 6 s. Check the fsync time of each node, the network between
+            the nodes, and whether many brokers register at once.
 
       - alert: RaftnsVersionsDiffer
         expr: count by (cluster, namespace, job) (count by (cluster, namespace, job, version) (raftns_build_info)) > 1
