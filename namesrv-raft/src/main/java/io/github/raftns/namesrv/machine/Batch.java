@@ -21,6 +21,8 @@ import java.util.TreeMap;
  * cannot be used again and has written nothing; nor has one that is never committed. Owned by the apply thread.
  */
 public final class Batch {
+    private static final long CHUNK_BYTES_MAX = 8 << 20;
+
     private final StateMachine machine;
     private final AppliedPoint start;
     private final RowOverlay rows;
@@ -28,6 +30,7 @@ public final class Batch {
     private final SortedMap<LogIndex, StateDigest> digests = new TreeMap<>();
     private final List<Event> events = new ArrayList<>();
     private AppliedPoint applied;
+    private long chunkBytes;
     private Phase phase = Phase.OPEN;
 
     Batch(StateMachine machine, RowOverlay rows, AppliedPoint start) {
@@ -57,14 +60,28 @@ public final class Batch {
         Entry entry = new Entry(index, term, rows, changes, new ArrayList<>());
         int earlierChanges = changes.size();
         Outcome outcome = content.command().accept(new CommandApplier(entry));
+        List<RouteChange> own = changes.subList(earlierChanges, changes.size());
+        for (RouteChange change : own) {
+            if (change instanceof RouteChange.TopicsReplaced topics) {
+                chunkBytes += topics.chunk().bytes();
+            }
+        }
         if (!content.origin().equals(Origin.NONE)) {
-            EventRules.of(content.command(), entry.groups(), changes.subList(earlierChanges, changes.size()))
+            EventRules.of(content.command(), entry.groups(), own)
                     .forEach(change -> events.add(EventTable.append(entry, content.origin(), change)));
         }
         applied = new AppliedPoint(index, term, rows.digest());
         digests.put(index, rows.digest());
         phase = Phase.OPEN;
         return outcome;
+    }
+
+    /**
+     * Returns whether the batch should be committed before another entry is applied. It holds every chunk of topics
+     * that it has written, however small its entries are: a deletion writes one for each broker name.
+     */
+    public boolean isFull() {
+        return chunkBytes >= CHUNK_BYTES_MAX;
     }
 
     /**

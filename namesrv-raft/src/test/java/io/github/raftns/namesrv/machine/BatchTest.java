@@ -13,6 +13,7 @@ import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.DeleteTopic;
 import io.github.raftns.namesrv.command.MarkState;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.store.StoreFault;
@@ -20,6 +21,7 @@ import io.github.raftns.store.WriteBatch;
 import io.github.raftns.store.memory.MemoryStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class BatchTest {
@@ -58,6 +60,24 @@ class BatchTest {
 
         assertThat(batch.apply(at(2), TERM, new DeleteTopic(new TopicName("t1"), null)))
                 .isEqualTo(new io.github.raftns.namesrv.command.Outcome.Applied(at(2), 1));
+    }
+
+    @Test
+    void smallEntriesThatRewriteLargeChunksFillABatch() {
+        ReportedTopic[] topics = IntStream.range(0, 5_000)
+                .mapToObj(number -> topic("t".repeat(500) + number, 4))
+                .toArray(ReportedTopic[]::new);
+        Batch batch = machine.begin();
+        batch.apply(at(1), TERM, whole(registration(identity("c", "a", 0, "h"), version(1), topics)));
+        assertThat(batch.isFull()).isFalse();
+
+        for (int i = 0; i < 500; i++) {
+            batch.apply(at(2L + i), TERM, new DeleteTopic(topics[i].name(), null));
+        }
+
+        assertThat(batch.isFull()).isTrue();
+        batch.commit();
+        assertThat(machine.begin().isFull()).isFalse();
     }
 
     @Test
