@@ -208,6 +208,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         } else {
             waiting.add(new Answer(header, response));
             waitingBytes += response.body().length();
+            regulateReading(); // under TLS, Netty reports that the channel is full only after this read
             fallBehind();
         }
     }

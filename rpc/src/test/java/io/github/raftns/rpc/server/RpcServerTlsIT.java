@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -209,9 +210,9 @@ class RpcServerTlsIT {
         start(selfSigned(TlsMode.PERMISSIVE));
         handler.inlineReply = Response.ok(EncodedBody.owning(new byte[1 << 20]));
         try (RawPeer peer = new RawPeer(TlsPeer.connect(server.port()))) {
-            for (int opaque = 1; opaque <= 200; opaque++) {
-                peer.send(lookup(opaque));
-            }
+            peer.send(IntStream.rangeClosed(1, 200)
+                    .mapToObj(RpcServerTlsIT::lookup)
+                    .toArray(RawFrame[]::new));
             handler.calls(1);
             await().during(Duration.ofMillis(100)).until(() -> handler.calls.size() < 100);
             for (int answered = 1; answered <= 200; answered++) {
