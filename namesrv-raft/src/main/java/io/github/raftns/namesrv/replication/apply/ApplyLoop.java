@@ -102,7 +102,7 @@ public final class ApplyLoop extends StateMachineAdapter {
     private long applyBatch(Iterator entries, BatchProgress progress) {
         Batch batch = state.begin();
         applyEntry(entries, batch, progress);
-        while (progress.mayGrow(limits) && advance(entries)) {
+        while (progress.mayGrow(limits) && !batch.isFull() && advance(entries)) {
             applyEntry(entries, batch, progress);
         }
         publish(batch.commit(), progress);

@@ -110,7 +110,7 @@ record Replay(Optional<StoredState> rows, LogPosition start, LogPosition end) {
                     new LogIndex(entry.getId().getIndex()),
                     new Term(entry.getId().getTerm()),
                     CommandCodec.decode(entry.getData()));
-            if (batchBytes >= BATCH_BYTES_MAX) {
+            if (batchBytes >= BATCH_BYTES_MAX || batch.isFull()) {
                 commit();
             }
         }
