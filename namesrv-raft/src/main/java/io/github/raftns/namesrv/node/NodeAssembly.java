@@ -376,6 +376,7 @@ final class NodeAssembly {
         }
         watchdog.watch("lease owner", HealthCheck.echo(task -> livenessTime.after(Duration.ZERO, task)));
         watchdog.watch("timer", HealthCheck.echo(task -> time.after(Duration.ZERO, task)));
+        watchdog.watch("controller", HealthCheck.echo(this::onControllerThread));
         watchdog.watch("apply", HealthCheck.of(replication.work().applying()));
         watchdog.watch("log write", HealthCheck.of(replication.work().logWrites()));
         watchdog.watch("state write", HealthCheck.of(replication.work().stateWrites()));

@@ -33,7 +33,6 @@ final class WarmUp {
     private static final int CONNECTIONS = 25;
     private static final int BATCHES = 4;
     private static final int TOPICS_MAX = 16;
-    /** Small enough for each registration to be read as soon as it is there. */
     private static final SyntheticBroker BROKER = new SyntheticBroker(250);
 
     private static final Duration TIME_MAX = Duration.ofMillis(1500);
