@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -36,7 +35,7 @@ final class TopicBucket {
     private final int[] hashes;
 
     private final int topicCount;
-    private final Map<TopicName, RouteBodies> routes = new ConcurrentHashMap<>();
+    private final BucketRoutes routes = new BucketRoutes();
 
     TopicBucket() {
         this(List.of(), new int[0], 0);
