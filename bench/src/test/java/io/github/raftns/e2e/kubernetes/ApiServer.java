@@ -3,6 +3,7 @@ package io.github.raftns.e2e.kubernetes;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -47,7 +48,7 @@ final class ApiServer implements AutoCloseable {
                  "metadata": {"annotations": {"raftns/cluster-id": "%s"}}, "spec": {"replicas": %s}}
                 """
                         .formatted(clusterId, replicas));
-        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
         server.start();
     }
