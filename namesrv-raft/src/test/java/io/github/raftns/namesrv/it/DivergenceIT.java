@@ -77,7 +77,8 @@ class DivergenceIT {
         assertThat(found.code()).as(found.output()).isEqualTo(1);
         for (int node : altered) {
             assertThat(found.output())
-                    .containsPattern("node " + node + " .* differs at index \\d+ in topic/exact/Exact");
+                    .containsPattern(
+                            "node " + node + " .* differs at index \\d+ in " + StateOnDisk.rowOf("exact", "Exact"));
         }
         for (int node : cluster.numbers()) {
             assertThat(cluster.knows(node, "Exact")).isTrue();

@@ -4,7 +4,11 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.github.raftns.namesrv.command.StateDigest;
 import io.github.raftns.namesrv.machine.StateRows;
 import io.github.raftns.namesrv.wire.RowWire;
-import io.github.raftns.namesrv.wire.ValueWire;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.TopicConfig;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.store.KeyValueStore;
 import io.github.raftns.store.WriteBatch;
 import io.github.raftns.store.checkpoint.StateDirectory;
@@ -23,18 +27,24 @@ final class StateOnDisk {
         directory = dataDirectory.resolve("state");
     }
 
-    /** Another value, which is as good as the right one, in a topic's row. */
-    void queues(String broker, String topic, int queues) throws InvalidProtocolBufferException {
-        String wanted = "topic/" + broker + "/" + topic;
+    /** Gives a topic other queue counts, which are as valid as the right ones. */
+    void queues(String broker, String topic, int queues) {
+        TopicName name = new TopicName(topic);
         try (StateDirectory state = StateDirectory.open(directory, RocksStore.opener(RocksSettings.defaults()))) {
             KeyValueStore store = state.current();
-            byte[] key = find(store, candidate -> StateRows.keyText(candidate).equals(wanted));
-            ValueWire.TopicSettings altered = ValueWire.TopicSettings.parseFrom(store.get(key)).toBuilder()
-                    .setReadQueues(queues)
-                    .setWriteQueues(queues)
-                    .build();
-            store.write(new WriteBatch().put(key, altered.toByteArray()));
+            byte[] key = find(store, candidate -> StateRows.keyText(candidate).equals(rowOf(broker, topic)));
+            TopicChunk stored = TopicChunk.parse(store.get(key));
+            TopicConfig config = stored.get(name).config();
+            TopicSet altered = TopicSet.of(
+                    ReportedTopic.of(new TopicConfig(name, queues, queues, config.permission(), config.systemFlags())));
+            store.write(new WriteBatch()
+                    .put(key, altered.chunk(stored.bucket()).over(stored).toByteArray()));
         }
+    }
+
+    /** Returns the key, as text, of the row that holds a broker's topic. */
+    static String rowOf(String broker, String topic) {
+        return "topics/" + broker + "/" + TopicChunk.bucketOf(new TopicName(topic));
     }
 
     /** Stores the digest of the rows as they are now, so that only a comparison with other nodes shows a change. */

@@ -39,10 +39,13 @@ final class FinalRoutesInvariant implements Invariant {
                 Set<TopicName> held = broker.holds(identity);
                 Set<TopicName> allowed = dropsOmitted && !broker.manner().isNative() ? held : broker.mayBeRouted();
                 List<TopicName> routed = view.topicsOf(identity.name()).names();
-                if (!routed.containsAll(held) || !allowed.containsAll(routed)) {
+                if (view.member(identity.key()) == null || !routed.containsAll(held) || !allowed.containsAll(routed)) {
                     differences.add(identity + " holds " + held + ", and its routes have " + routed);
                 } else if (view.group(identity.name()).row().hasFormerTopics()) {
                     differences.add(identity + " is still asked for its whole table");
+                } else if (view.member(identity.key()).dataVersion().counter()
+                        > broker.dataVersion().counter()) {
+                    differences.add(identity + " still has the data version of a former process");
                 }
             }
         }

@@ -108,7 +108,7 @@ class FoundingIT {
             assertThat(directory.state().promise()).isEmpty();
         }
         assertThat(rowsOf(path)).filteredOn(key -> key.startsWith("kv/")).hasSize(items);
-        assertThat(tablesOf(path)).contains("topic").doesNotContain("session");
+        assertThat(tablesOf(path)).contains("topics").doesNotContain("topic", "session");
         assertThat(checksums(path.resolve("set-aside/19700102T000000Z-format-1")))
                 .isEqualTo(files);
     }
@@ -141,7 +141,7 @@ class FoundingIT {
         assertThat(tablesOf(path))
                 .containsExactlyElementsOf(
                         brokers
-                                ? List.of("membership", "group", "kv", "member", "namespace", "setting", "topic")
+                                ? List.of("membership", "group", "kv", "member", "namespace", "topics", "setting")
                                 : List.of("membership", "kv", "namespace", "setting"));
         assertLeadsFrom(38 + Founding.INDEX_GAP);
     }
