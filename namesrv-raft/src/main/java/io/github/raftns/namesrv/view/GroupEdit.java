@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Applies a batch's changes to one broker name, in whatever order the rows come, and builds its next {@link GroupView}.
@@ -113,8 +113,10 @@ final class GroupEdit {
     GroupView freeze(ShardedMap<RowKey, Tombstone> tombstones) {
         TopicSet topics = replacedChunks.isEmpty()
                 ? topicsBefore
-                : TopicSet.ofChunks(IntStream.range(0, TopicChunk.BUCKETS)
-                        .mapToObj(this::chunk)
+                : TopicSet.ofChunks(Stream.concat(
+                                topicsBefore.chunks().stream()
+                                        .filter(chunk -> !replacedChunks.containsKey(chunk.bucket())),
+                                replacedChunks.values().stream())
                         .toList());
         if (row == null) {
             if (!members.isEmpty() || !topics.isEmpty() || tombstoneCount != 0) {

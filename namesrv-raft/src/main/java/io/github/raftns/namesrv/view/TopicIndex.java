@@ -14,14 +14,14 @@ import java.util.stream.Stream;
  */
 final class TopicIndex {
     static final TopicIndex EMPTY = new TopicIndex(
-            Stream.generate(TopicBucket::new).limit(TopicChunk.BUCKETS).toArray(TopicBucket[]::new));
+            Stream.generate(TopicBucket::new).limit(TopicChunk.BUCKETS).toArray(TopicBucket[]::new), 0);
 
     private final TopicBucket[] buckets;
     private final int size;
 
-    private TopicIndex(TopicBucket[] buckets) {
+    private TopicIndex(TopicBucket[] buckets, int size) {
         this.buckets = buckets;
-        this.size = Arrays.stream(buckets).mapToInt(TopicBucket::topicCount).sum();
+        this.size = size;
     }
 
     /** Returns the number of distinct topics. */
@@ -46,8 +46,10 @@ final class TopicIndex {
     /** Collects changes and builds the successor. It belongs to the thread that made it. */
     static final class Edit {
         private final TopicBucket[] buckets;
+        private int size;
 
         private Edit(TopicIndex origin) {
+            this.size = origin.size;
             this.buckets = origin.buckets.clone();
         }
 
@@ -55,13 +57,15 @@ final class TopicIndex {
         TopicChunk replace(BrokerName broker, int bucket, TopicChunk before, TopicChunk after) {
             TopicChunk shared = buckets[bucket].shared(after);
             if (!shared.equals(before)) {
-                buckets[bucket] = buckets[bucket].without(broker, before).with(broker, shared);
+                TopicBucket changed = buckets[bucket].without(broker, before).with(broker, shared);
+                size += changed.topicCount() - buckets[bucket].topicCount();
+                buckets[bucket] = changed;
             }
             return shared;
         }
 
         TopicIndex freeze() {
-            return new TopicIndex(buckets);
+            return new TopicIndex(buckets, size);
         }
     }
 }

@@ -1,12 +1,13 @@
 package io.github.raftns.rpc.model;
 
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.BinaryOperator;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,14 +19,20 @@ import java.util.stream.Stream;
  * operations on two sets compare bytes, and are far cheaper than a pass over {@link #stream}, which decodes each topic.
  */
 public final class TopicSet implements Iterable<ReportedTopic> {
-    public static final TopicSet EMPTY = ofChunks(List.of());
+    public static final TopicSet EMPTY = new TopicSet(List.of());
 
-    private final TopicChunk[] chunks;
+    /** Those that are not empty, by bucket. So the many sets of one or two topics cost no pass over all buckets. */
+    private final List<TopicChunk> chunks;
+
     private final int size;
 
-    private TopicSet(TopicChunk[] chunks) {
-        this.chunks = chunks;
-        this.size = Arrays.stream(chunks).mapToInt(TopicChunk::size).sum();
+    private TopicSet(List<TopicChunk> chunks) {
+        this.chunks = List.copyOf(chunks);
+        int topics = 0;
+        for (TopicChunk chunk : chunks) {
+            topics += chunk.size();
+        }
+        this.size = topics;
     }
 
     public static TopicSet of(ReportedTopic topic) {
@@ -51,16 +58,14 @@ public final class TopicSet implements Iterable<ReportedTopic> {
 
     /** @throws IllegalArgumentException when two chunks are of one bucket */
     public static TopicSet ofChunks(Collection<TopicChunk> chunks) {
-        TopicChunk[] byBucket = new TopicChunk[TopicChunk.BUCKETS];
-        Arrays.fill(byBucket, TopicChunk.EMPTY);
-        for (TopicChunk chunk : chunks) {
-            if (chunk.isEmpty()) {
-                continue;
+        List<TopicChunk> byBucket = new ArrayList<>(chunks);
+        byBucket.removeIf(TopicChunk::isEmpty);
+        byBucket.sort(Comparator.comparingInt(TopicChunk::bucket));
+        for (int at = 1; at < byBucket.size(); at++) {
+            int bucket = byBucket.get(at).bucket();
+            if (bucket == byBucket.get(at - 1).bucket()) {
+                throw new IllegalArgumentException("two chunks of topics are of bucket " + bucket);
             }
-            if (!byBucket[chunk.bucket()].isEmpty()) {
-                throw new IllegalArgumentException("two chunks of topics are of bucket " + chunk.bucket());
-            }
-            byBucket[chunk.bucket()] = chunk;
         }
         return new TopicSet(byBucket);
     }
@@ -75,21 +80,34 @@ public final class TopicSet implements Iterable<ReportedTopic> {
 
     /** Returns the bytes of all chunks together. */
     public long bytes() {
-        return Arrays.stream(chunks).mapToLong(TopicChunk::bytes).sum();
+        return chunks.stream().mapToLong(TopicChunk::bytes).sum();
     }
 
     public TopicChunk chunk(int bucket) {
-        return chunks[bucket];
+        int low = 0;
+        int high = chunks.size() - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            TopicChunk chunk = chunks.get(middle);
+            if (chunk.bucket() == bucket) {
+                return chunk;
+            } else if (chunk.bucket() < bucket) {
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return TopicChunk.EMPTY;
     }
 
     /** Returns the chunks that are not empty, by bucket. */
     public List<TopicChunk> chunks() {
-        return Arrays.stream(chunks).filter(chunk -> !chunk.isEmpty()).toList();
+        return chunks;
     }
 
     /** Returns null if there is no such topic. */
     public ReportedTopic get(TopicName topic) {
-        return chunks[TopicChunk.bucketOf(topic)].get(topic);
+        return chunk(TopicChunk.bucketOf(topic)).get(topic);
     }
 
     public boolean contains(TopicName topic) {
@@ -98,7 +116,7 @@ public final class TopicSet implements Iterable<ReportedTopic> {
 
     /** Returns the topics in an order that depends only on their names. */
     public Stream<ReportedTopic> stream() {
-        return Arrays.stream(chunks).flatMap(TopicChunk::stream);
+        return chunks.stream().flatMap(TopicChunk::stream);
     }
 
     /** Returns the topics in the order of {@link #stream}. */
@@ -119,41 +137,43 @@ public final class TopicSet implements Iterable<ReportedTopic> {
 
     /** Returns the topics that would change the known ones: those that are new, or have other values. */
     public TopicSet differenceFrom(TopicSet known) {
-        return combine(known, TopicChunk::differenceFrom);
+        return map(chunk -> chunk.differenceFrom(known.chunk(chunk.bucket())));
     }
 
     /** Returns the known topics with these added, each as {@link ReportedTopic#over} says. */
     public TopicSet over(TopicSet known) {
-        return combine(known, TopicChunk::over);
+        List<TopicChunk> all = new ArrayList<>(known.chunks);
+        all.removeIf(chunk -> !chunk(chunk.bucket()).isEmpty());
+        chunks.forEach(chunk -> all.add(chunk.over(known.chunk(chunk.bucket()))));
+        return ofChunks(all);
     }
 
     /** Returns the topics whose names the other set lacks. */
     public TopicSet missingFrom(TopicSet other) {
-        return combine(other, TopicChunk::missingFrom);
+        return map(chunk -> chunk.missingFrom(other.chunk(chunk.bucket())));
     }
 
     public TopicSet without(Collection<TopicName> names) {
-        TopicChunk[] fewer = chunks.clone();
-        names.stream()
-                .collect(Collectors.groupingBy(TopicChunk::bucketOf, Collectors.toSet()))
-                .forEach((Integer bucket, Set<TopicName> gone) -> fewer[bucket] = chunks[bucket].without(gone));
-        return new TopicSet(fewer);
+        Map<Integer, Set<TopicName>> gone =
+                names.stream().collect(Collectors.groupingBy(TopicChunk::bucketOf, Collectors.toSet()));
+        return map(chunk -> gone.containsKey(chunk.bucket()) ? chunk.without(gone.get(chunk.bucket())) : chunk);
     }
 
-    private TopicSet combine(TopicSet other, BinaryOperator<TopicChunk> operation) {
-        TopicChunk[] result = new TopicChunk[chunks.length];
-        Arrays.setAll(result, bucket -> operation.apply(chunks[bucket], other.chunks[bucket]));
-        return new TopicSet(result);
+    private TopicSet map(UnaryOperator<TopicChunk> operation) {
+        List<TopicChunk> results = new ArrayList<>(chunks);
+        results.replaceAll(operation);
+        results.removeIf(TopicChunk::isEmpty);
+        return new TopicSet(results);
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof TopicSet that && Arrays.equals(chunks, that.chunks);
+        return other instanceof TopicSet that && chunks.equals(that.chunks);
     }
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(chunks);
+        return chunks.hashCode();
     }
 
     @Override
