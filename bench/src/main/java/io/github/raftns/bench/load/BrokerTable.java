@@ -185,7 +185,11 @@ public final class BrokerTable {
         String entry = body.substring(body.indexOf('"' + first + "\":"), end)
                 .replace("QueueNums\":" + queuesOfFirstTopic(), "QueueNums\":" + QUEUES);
         StringBuilder rest = new StringBuilder();
-        otherTopics().forEach(other -> rest.append(',').append(entry.replace(first, other)));
+        // A third of a realistic table has one queue, like the retry topics of consumer groups.
+        String ofOneQueue = realistic ? entry.replace("QueueNums\":" + QUEUES, "QueueNums\":1") : entry;
+        for (String other : otherTopics()) {
+            rest.append(',').append((other.hashCode() % 3 == 0 ? ofOneQueue : entry).replace(first, other));
+        }
         return EncodedBody.utf8(rest.append(body, end, body.length()).toString());
     }
 

@@ -152,12 +152,33 @@ final class PlainJson {
         if (!skip('"')) {
             return false;
         }
-        while (at < end && text[at] != '"') {
-            if (text[at] < ' ' || text[at] == '\\') { // bytes beyond ASCII are negative
-                return false;
+        for (int next = at; next < end; next++) {
+            byte character = text[next];
+            if (character == '"') {
+                at = next + 1;
+                return true;
+            } else if (character < ' ' || character == '\\') { // bytes beyond ASCII are negative
+                break;
             }
-            at++;
         }
-        return skip('"');
+        return false;
+    }
+
+    /** Skips the text that has stood at an earlier place, if it stands here too. */
+    boolean skipRepeated(int from, int to) {
+        int behind = at + to - from;
+        if (behind <= end && Arrays.equals(text, from, to, text, at, behind)) {
+            at = behind;
+            return true;
+        }
+        return false;
+    }
+
+    int position() {
+        return at;
+    }
+
+    void returnTo(int position) {
+        at = position;
     }
 }

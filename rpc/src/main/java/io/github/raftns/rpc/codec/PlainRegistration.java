@@ -1,6 +1,7 @@
 package io.github.raftns.rpc.codec;
 
 import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.TopicNumbers;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,16 @@ final class PlainRegistration {
     private static final byte[] PERMISSION = PlainJson.ascii("perm");
     private static final byte[] SYSTEM_FLAGS = PlainJson.ascii("topicSysFlag");
 
+    private static final int PATTERNS_MAX = 8;
+
+    /**
+     * Holds where a topic's JSON stands before and behind its name, and what that says. The topics of a table mostly
+     * differ only in their names, and comparing the rest is several times as fast as parsing it.
+     */
+    private record Pattern(int from, int nameFrom, int nameEnd, int end, TopicNumbers numbers) {}
+
+    private final List<Pattern> patterns = new ArrayList<>(); // the latest first
+    private final byte[] text;
     private final PlainJson json;
     private final TableCollector table;
     private boolean saysFilterServers;
@@ -36,6 +47,7 @@ final class PlainRegistration {
     }
 
     private PlainRegistration(byte[] text, int from, int length, TableCollector table) {
+        this.text = text;
         this.json = new PlainJson(text, from, length);
         this.table = table;
     }
@@ -154,15 +166,41 @@ final class PlainRegistration {
             return true;
         }
         do {
-            if (!json.name() || !topic()) {
+            if (!json.name() || !(topicLikeAnEarlierOne() || topic())) {
                 return false;
             }
         } while (json.skip(','));
         return json.skip('}');
     }
 
+    /** Reads nothing unless the topic has one of the patterns. */
+    private boolean topicLikeAnEarlierOne() throws BodyException {
+        int from = json.position();
+        for (Pattern pattern : patterns) {
+            if (json.skipRepeated(pattern.from(), pattern.nameFrom())) {
+                int nameFrom = json.position();
+                if (json.skipString()) {
+                    int nameEnd = json.position();
+                    if (json.skipRepeated(pattern.nameEnd(), pattern.end())) {
+                        add(nameFrom, nameEnd, pattern.numbers());
+                        return true;
+                    }
+                }
+                json.returnTo(from);
+            }
+        }
+        return false;
+    }
+
+    /** The name's range includes its quotes. */
+    private void add(int nameFrom, int nameEnd, TopicNumbers numbers) throws BodyException {
+        table.topic(text, nameFrom + 1, nameEnd - nameFrom - 2, numbers);
+    }
+
     private boolean topic() throws BodyException {
-        String topic = null;
+        int from = json.position();
+        int nameFrom = -1;
+        int nameEnd = -1;
         long readQueues = TopicNumbers.QUEUES_WHEN_ABSENT;
         long writeQueues = TopicNumbers.QUEUES_WHEN_ABSENT;
         long permission = TopicNumbers.PERMISSION_WHEN_ABSENT;
@@ -175,8 +213,9 @@ final class PlainRegistration {
             if (!json.name()) {
                 return false;
             } else if (json.isNamed(TOPIC)) {
-                topic = json.string();
-                plain = topic != null;
+                nameFrom = json.position();
+                plain = json.skipString();
+                nameEnd = json.position();
             } else if (json.isNamed(READ_QUEUES)) {
                 readQueues = json.integer();
                 plain = readQueues != PlainJson.NONE;
@@ -196,10 +235,16 @@ final class PlainRegistration {
                 return false;
             }
         } while (json.skip(','));
-        if (topic == null || !json.skip('}')) {
+        if (nameFrom < 0 || !json.skip('}')) {
             return false;
         }
-        table.topic(topic, new TopicNumbers((int) readQueues, (int) writeQueues, (int) permission, (int) systemFlags));
+        TopicNumbers numbers =
+                new TopicNumbers((int) readQueues, (int) writeQueues, (int) permission, (int) systemFlags);
+        add(nameFrom, nameEnd, numbers);
+        if (patterns.size() == PATTERNS_MAX) {
+            patterns.remove(PATTERNS_MAX - 1);
+        }
+        patterns.add(0, new Pattern(from, nameFrom, nameEnd, json.position(), numbers));
         return true;
     }
 }

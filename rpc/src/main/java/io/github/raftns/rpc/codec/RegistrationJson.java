@@ -2,6 +2,7 @@ package io.github.raftns.rpc.codec;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.github.raftns.rpc.model.TopicNumbers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

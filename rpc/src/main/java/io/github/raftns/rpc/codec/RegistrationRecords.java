@@ -3,6 +3,7 @@ package io.github.raftns.rpc.codec;
 import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.model.TopicNumbers;
 import io.netty.buffer.Unpooled;
 import java.io.EOFException;
 import java.io.IOException;

@@ -8,9 +8,11 @@ import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicMapping;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicNumbers;
 import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicSetBuilder;
 import io.github.raftns.rpc.model.TopicTable;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -60,7 +62,7 @@ final class TableCollector {
             skip(name, refused.getMessage());
             return;
         }
-        reserve(HeapBytes.ofTopic(topic));
+        reserve(HeapBytes.ofTopic(name.length()));
         topics.add(ReportedTopic.of(new TopicConfig(
                 topic,
                 numbers.readQueues(),
@@ -68,6 +70,16 @@ final class TableCollector {
                 Permission.of(numbers.permission()),
                 numbers.systemFlags())));
         checkCount("topics", ++topicEntries, limits.topicsMax());
+    }
+
+    /** The same for a name that stands in an ASCII text. */
+    void topic(byte[] text, int nameFrom, int nameLength, TopicNumbers numbers) throws BodyException {
+        if (topics.addPlain(text, nameFrom, nameLength, numbers)) {
+            reserve(HeapBytes.ofTopic(nameLength));
+            checkCount("topics", ++topicEntries, limits.topicsMax());
+        } else {
+            topic(new String(text, nameFrom, nameLength, StandardCharsets.US_ASCII), numbers);
+        }
     }
 
     void skip(String name, String reason) throws BodyException {

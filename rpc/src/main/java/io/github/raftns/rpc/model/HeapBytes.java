@@ -26,8 +26,8 @@ public final class HeapBytes {
     }
 
     /** Returns the memory of one topic without a mapping, while its table is parsed. */
-    public static long ofTopic(TopicName name) {
-        return TOPIC + NAME_COPIES * name.value().length();
+    public static long ofTopic(int nameLength) {
+        return TOPIC + NAME_COPIES * nameLength;
     }
 
     /** @param mapping null counts nothing */

@@ -9,6 +9,7 @@ import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /**
  * Holds the topics of one bucket of a {@link TopicSet} in one byte array, ordered by {@linkplain #hash hash} and then
@@ -41,23 +42,24 @@ public final class TopicChunk {
      * @throws IllegalArgumentException unless the bytes are one or more valid topics of one bucket, in order
      */
     public static TopicChunk parse(byte[] records) {
-        Builder chunk = new Builder(records.length);
-        CodedInputStream in = CodedInputStream.newInstance(records);
-        try {
-            TopicName previous = null;
-            do {
-                int start = in.getTotalBytesRead();
-                TopicName name = TopicRecord.read(in).name();
-                if (previous != null && (bucketOf(previous) != bucketOf(name) || compare(previous, name) >= 0)) {
-                    throw new IllegalArgumentException("topic " + name + " is out of order in its chunk");
-                }
-                chunk.add(hash(name), records, start, in.getTotalBytesRead());
-                previous = name;
-            } while (!in.isAtEnd());
-        } catch (IOException malformed) {
-            throw new IllegalArgumentException("a chunk of topics is cut off or is not UTF-8", malformed);
+        Builder builder = new Builder(records.length);
+        do {
+            builder.addChecked(records);
+        } while (builder.length < records.length);
+        TopicChunk chunk = builder.build();
+        for (int index = 1; index < chunk.size(); index++) {
+            if (!chunk.followsItsPredecessor(index)) {
+                throw new IllegalArgumentException(
+                        "topic " + chunk.topicAt(index).name() + " is out of order in its chunk");
+            }
         }
-        return chunk.build();
+        return chunk;
+    }
+
+    private boolean followsItsPredecessor(int index) {
+        return hashes[index] == hashes[index - 1]
+                ? topicAt(index).name().compareTo(topicAt(index - 1).name()) > 0
+                : hashes[index] > hashes[index - 1] && bucketOf(hashes[index]) == bucket();
     }
 
     /** Returns the same number on every JVM, since the language specifies {@link String#hashCode}. */
@@ -73,9 +75,13 @@ public final class TopicChunk {
         return hash >>> BUCKET_SHIFT;
     }
 
-    private static int compare(TopicName one, TopicName other) {
-        int byHash = Integer.compare(hash(one), hash(other));
-        return byHash != 0 ? byHash : one.compareTo(other);
+    /** Returns the {@link #hash} of a name in ASCII. */
+    static int hash(byte[] name, int from, int length) {
+        int hash = 0;
+        for (int at = from; at < from + length; at++) {
+            hash = 31 * hash + name[at];
+        }
+        return hash * GOLDEN_RATIO;
     }
 
     /** Returns the bucket of a chunk that is not empty. */
@@ -232,7 +238,9 @@ public final class TopicChunk {
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(records);
+        CRC32C checksum = new CRC32C(); // ten times as fast as Arrays.hashCode
+        checksum.update(records);
+        return (int) checksum.getValue();
     }
 
     @Override
@@ -242,16 +250,35 @@ public final class TopicChunk {
 
     /** Appends records, which must come in the order of a chunk. */
     static final class Builder {
-        private static final int FIRST_CAPACITY = 16;
+        private static final int USUAL_RECORD_BYTES = 16;
 
         private byte[] records;
-        private int[] hashes = new int[FIRST_CAPACITY];
-        private int[] ends = new int[FIRST_CAPACITY];
+        private int[] hashes;
+        private int[] ends;
         private int size;
         private int length;
 
         Builder(int expectedBytes) {
             records = new byte[expectedBytes];
+            hashes = new int[1 + expectedBytes / USUAL_RECORD_BYTES];
+            ends = new int[hashes.length];
+        }
+
+        /** Checks and appends the record of the source that begins behind as many bytes as this builder has. */
+        private void addChecked(byte[] source) {
+            int start = length;
+            int end = start < source.length ? TopicRecord.endOfPlain(source, start) : -1;
+            if (end >= 0) {
+                add(hash(source, start + 1, source[start]), source, start, end);
+                return;
+            }
+            try {
+                CodedInputStream in = CodedInputStream.newInstance(source, start, source.length - start);
+                TopicName name = TopicRecord.read(in).name();
+                add(hash(name), source, start, start + in.getTotalBytesRead());
+            } catch (IOException malformed) {
+                throw new IllegalArgumentException("a chunk of topics is cut off or is not UTF-8", malformed);
+            }
         }
 
         void add(TopicChunk source, int index) {

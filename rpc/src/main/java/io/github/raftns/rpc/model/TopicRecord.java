@@ -12,7 +12,52 @@ import java.util.TreeMap;
  * and docs/reference/log-format.md describes them. Stateless.
  */
 final class TopicRecord {
+    private static final int NUMBERS = 4;
+
     private TopicRecord() {}
+
+    /** Returns whether these bytes are a name of printable ASCII whose length takes one byte, as nearly all are. */
+    static boolean isPlainName(byte[] bytes, int from, int length) {
+        if (length < 1 || length > Byte.MAX_VALUE || from + length > bytes.length) {
+            return false;
+        }
+        for (int at = from; at < from + length; at++) {
+            if (bytes[at] <= ' ') { // bytes beyond ASCII are negative
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Writes a topic that has a {@linkplain #isPlainName plain name} and no mapping. */
+    static void writePlain(byte[] name, int from, int length, TopicNumbers numbers, CodedOutputStream out)
+            throws IOException {
+        out.writeUInt32NoTag(length);
+        out.writeRawBytes(name, from, length);
+        out.writeSInt32NoTag(numbers.readQueues());
+        out.writeSInt32NoTag(numbers.writeQueues());
+        out.writeSInt32NoTag(numbers.permission());
+        out.writeSInt32NoTag(numbers.systemFlags());
+        out.writeBoolNoTag(false);
+    }
+
+    /**
+     * Checks a record without decoding it.
+     *
+     * @return the offset behind it if it has a plain name, numbers of one byte and no mapping; otherwise -1
+     */
+    static int endOfPlain(byte[] bytes, int start) {
+        int numbers = start + 1 + bytes[start];
+        if (!isPlainName(bytes, start + 1, bytes[start]) || numbers + NUMBERS >= bytes.length) {
+            return -1;
+        }
+        for (int at = numbers; at < numbers + NUMBERS; at++) {
+            if (bytes[at] < 0) {
+                return -1;
+            }
+        }
+        return bytes[numbers + NUMBERS] == 0 ? numbers + NUMBERS + 1 : -1;
+    }
 
     static void write(ReportedTopic topic, CodedOutputStream out) throws IOException {
         TopicConfig config = topic.config();

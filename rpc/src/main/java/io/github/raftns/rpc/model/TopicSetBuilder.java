@@ -29,16 +29,38 @@ public final class TopicSetBuilder {
     private int count;
 
     public void add(ReportedTopic topic) {
-        if (count == keys.length) {
-            keys = Arrays.copyOf(keys, 2 * count);
-            starts = Arrays.copyOf(starts, 2 * count + 1);
-        }
         try {
             TopicRecord.write(topic, out);
         } catch (IOException impossible) {
             throw new UncheckedIOException("the records are in memory", impossible);
         }
-        keys[count] = (long) TopicChunk.hash(topic.name()) << Integer.SIZE | count;
+        added(TopicChunk.hash(topic.name()));
+    }
+
+    /**
+     * Adds a topic without a mapping, whose name stands in a text, and makes no object for it.
+     *
+     * @return false, and adds nothing, unless the name is 1 to 127 printable ASCII characters
+     */
+    public boolean addPlain(byte[] text, int nameFrom, int nameLength, TopicNumbers numbers) {
+        if (!TopicRecord.isPlainName(text, nameFrom, nameLength)) {
+            return false;
+        }
+        try {
+            TopicRecord.writePlain(text, nameFrom, nameLength, numbers, out);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException("the records are in memory", impossible);
+        }
+        added(TopicChunk.hash(text, nameFrom, nameLength));
+        return true;
+    }
+
+    private void added(int hash) {
+        if (count == keys.length) {
+            keys = Arrays.copyOf(keys, 2 * count);
+            starts = Arrays.copyOf(starts, 2 * count + 1);
+        }
+        keys[count] = (long) hash << Integer.SIZE | count;
         starts[++count] = out.getTotalBytesWritten();
     }
 

@@ -54,13 +54,16 @@ class PlainRegistrationTest {
     }
 
     private static byte[] body(Random random) {
-        List<ReportedTopic> topics = IntStream.range(0, random.nextInt(4))
+        int variety = random.nextBoolean() ? 1 : 3; // so that topics have the settings of earlier ones, or not
+        List<ReportedTopic> topics = IntStream.range(0, random.nextInt(random.nextInt(10) == 0 ? 40 : 4))
                 .mapToObj(i -> ReportedTopic.of(new TopicConfig(
-                        new TopicName("%RETRY%group-" + i),
-                        random.nextInt(17),
-                        random.nextInt(17),
-                        new Permission(random.nextInt(8)),
-                        random.nextInt(4))))
+                        new TopicName(List.of("%RETRY%group-", "two words ", "n".repeat(126))
+                                        .get(random.nextInt(3))
+                                + i),
+                        8 + 60 * random.nextInt(variety),
+                        8 - 9 * random.nextInt(variety),
+                        new Permission(6 - random.nextInt(variety)),
+                        random.nextInt(variety))))
                 .toList();
         FilterServers filters = random.nextBoolean()
                 ? FilterServers.UNSAID
