@@ -10,8 +10,6 @@ import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,9 +37,6 @@ import java.util.function.BooleanSupplier;
  * <p>At most one attempt is in flight. The result is completed once, by whichever thread is first.
  */
 final class PendingWrite {
-    /** A busy leader gets a write at most this often, however long its sender waits. */
-    private static final int ATTEMPTS_PER_TIMEOUT = 4;
-
     private final WriteSubmitter.Ports ports;
     private final SubmitLimits limits;
     private final RetryScheduler retries;
@@ -139,10 +134,11 @@ final class PendingWrite {
         outcomeOnTimeout = new Outcome.Unknown("no response from the leader within " + timeout.toMillis() + " ms");
     }
 
+    /** A sender that waits long, as in a flood, waits for a slow leader, which copies would slow further. */
     private Duration attemptTimeout() {
         Duration left = timeLeft();
-        Duration attempt = Collections.max(List.of(limits.attemptTimeout(), timeout.dividedBy(ATTEMPTS_PER_TIMEOUT)));
-        return safeToRetry && left.compareTo(attempt) > 0 ? attempt : left;
+        boolean repeats = safeToRetry && timeout.compareTo(limits.leaderTimeout()) <= 0;
+        return repeats && left.compareTo(limits.attemptTimeout()) > 0 ? limits.attemptTimeout() : left;
     }
 
     private Duration timeLeft() {
