@@ -5,7 +5,6 @@ import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,7 +14,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * Holds the topics of one bucket for all broker names: each distinct chunk once, with the names that have it. Brokers of
@@ -26,24 +24,24 @@ import java.util.stream.IntStream;
  */
 final class TopicBucket {
     /** @param brokers sorted, and not empty */
-    private record SharedChunk(TopicChunk chunk, List<BrokerName> brokers) {}
+    private record SharedChunk(TopicChunk chunk, long tag, List<BrokerName> brokers) {
+        SharedChunk(TopicChunk chunk, List<BrokerName> brokers) {
+            this(chunk, ChunkFilter.tagOf(chunk), brokers);
+        }
+    }
 
-    /** The newest comes first, because watches ask for every topic of a chunk as soon as it has come. */
     private final List<SharedChunk> chunks;
-
-    /** The hashes of the topics of all chunks, ascending. They rule most unknown topics out without asking each chunk. */
-    private final int[] hashes;
-
+    private final ChunkFilter filter;
     private final int topicCount;
     private final BucketRoutes routes = new BucketRoutes();
 
     TopicBucket() {
-        this(List.of(), new int[0], 0);
+        this(List.of(), ChunkFilter.EMPTY, 0);
     }
 
-    private TopicBucket(List<SharedChunk> chunks, int[] hashes, int topicCount) {
+    private TopicBucket(List<SharedChunk> chunks, ChunkFilter filter, int topicCount) {
         this.chunks = chunks;
-        this.hashes = hashes;
+        this.filter = filter;
         this.topicCount = topicCount;
     }
 
@@ -66,13 +64,13 @@ final class TopicBucket {
         List<SharedChunk> more = new ArrayList<>(chunks);
         int at = indexOf(chunk);
         if (at < 0) {
-            more.add(0, new SharedChunk(chunk, List.of(broker)));
-            return new TopicBucket(more, hashesWith(chunk), topicCount + countMissing(chunk));
+            more.add(new SharedChunk(chunk, List.of(broker)));
+            return new TopicBucket(more, filter.with(chunk), topicCount + countMissing(chunk));
         }
         List<BrokerName> brokers = new ArrayList<>(chunks.get(at).brokers());
         brokers.add(-Collections.binarySearch(brokers, broker) - 1, broker);
         more.set(at, new SharedChunk(chunks.get(at).chunk(), brokers));
-        return new TopicBucket(more, hashes, topicCount);
+        return new TopicBucket(more, filter, topicCount);
     }
 
     /** Returns the bucket without the chunk that a broker name has here. */
@@ -86,22 +84,20 @@ final class TopicBucket {
         brokers.remove(broker);
         if (!brokers.isEmpty()) {
             fewer.set(at, new SharedChunk(chunks.get(at).chunk(), brokers));
-            return new TopicBucket(fewer, hashes, topicCount);
+            return new TopicBucket(fewer, filter, topicCount);
         }
         fewer.remove(at);
-        TopicBucket rest = new TopicBucket(fewer, hashesWithout(chunk), 0);
-        return new TopicBucket(fewer, rest.hashes, topicCount - rest.countMissing(chunk));
+        TopicBucket rest = new TopicBucket(fewer, filter.without(chunk), 0);
+        return new TopicBucket(fewer, rest.filter, topicCount - rest.countMissing(chunk));
     }
 
     /** Returns what each broker name reports of the topic, sorted by broker name. */
     List<TopicReport> reports(TopicName topic) {
         List<TopicReport> reports = new ArrayList<>();
-        int chunksLeft = occurrences(TopicChunk.hash(topic)); // at most so many have the topic
-        for (int at = 0; chunksLeft > 0 && at < chunks.size(); at++) {
-            ReportedTopic reported = chunks.get(at).chunk().get(topic);
+        for (SharedChunk shared : candidates(TopicChunk.hash(topic))) {
+            ReportedTopic reported = shared.chunk().get(topic);
             if (reported != null) {
-                chunks.get(at).brokers().forEach(broker -> reports.add(new TopicReport(broker, reported)));
-                chunksLeft--;
+                shared.brokers().forEach(broker -> reports.add(new TopicReport(broker, reported)));
             }
         }
         reports.sort(Comparator.comparing(TopicReport::broker));
@@ -110,10 +106,9 @@ final class TopicBucket {
 
     /** Returns whether one of the selected broker names has the topic. */
     boolean has(TopicName topic, Predicate<BrokerName> selected) {
-        return mayHave(TopicChunk.hash(topic))
-                && chunks.stream()
-                        .anyMatch(shared -> shared.chunk().get(topic) != null
-                                && shared.brokers().stream().anyMatch(selected));
+        return candidates(TopicChunk.hash(topic)).stream()
+                .anyMatch(shared -> shared.chunk().get(topic) != null
+                        && shared.brokers().stream().anyMatch(selected));
     }
 
     /** Returns each topic of the selected broker names once, as the first of those names reports it. */
@@ -151,6 +146,9 @@ final class TopicBucket {
     }
 
     private int indexOf(TopicChunk chunk) {
+        if (chunk.isEmpty() || (filter.tagsFor(chunk.hashAt(0)) & ChunkFilter.tagOf(chunk)) == 0) {
+            return -1;
+        }
         for (int at = 0; at < chunks.size(); at++) {
             if (chunks.get(at).chunk().equals(chunk)) {
                 return at;
@@ -159,60 +157,38 @@ final class TopicBucket {
         return -1;
     }
 
-    private boolean mayHave(int hash) {
-        return Arrays.binarySearch(hashes, hash) >= 0;
-    }
-
-    private int occurrences(int hash) {
-        int first = firstAtLeast(hash, 0);
-        return (hash == Integer.MAX_VALUE ? hashes.length : firstAtLeast(hash + 1, first)) - first;
+    /** Returns the chunks that have a topic with this hash, and a few others. */
+    private List<SharedChunk> candidates(int hash) {
+        long tags = filter.tagsFor(hash);
+        if (tags == 0) {
+            return List.of();
+        }
+        List<SharedChunk> candidates = new ArrayList<>();
+        for (SharedChunk shared : chunks) {
+            if ((shared.tag() & tags) != 0) {
+                candidates.add(shared);
+            }
+        }
+        return candidates;
     }
 
     /** Counts the topics of a chunk that no broker name has here. */
     private int countMissing(TopicChunk chunk) {
-        return (int) IntStream.range(0, chunk.size())
-                .filter(index -> !mayHave(chunk.hashAt(index))
-                        || chunks.stream().noneMatch(shared -> shared.chunk().hasNameOf(chunk, index)))
-                .count();
-    }
-
-    private int[] hashesWith(TopicChunk chunk) {
-        int[] more = new int[hashes.length + chunk.size()];
-        int from = 0;
+        int missing = 0;
         for (int index = 0; index < chunk.size(); index++) {
-            int to = firstAtLeast(chunk.hashAt(index), from);
-            System.arraycopy(hashes, from, more, from + index, to - from);
-            more[to + index] = chunk.hashAt(index);
-            from = to;
+            missing += hasNameOf(chunk, index) ? 0 : 1;
         }
-        System.arraycopy(hashes, from, more, from + chunk.size(), hashes.length - from);
-        return more;
+        return missing;
     }
 
-    private int[] hashesWithout(TopicChunk chunk) {
-        int[] fewer = new int[hashes.length - chunk.size()];
-        int from = 0;
-        for (int index = 0; index < chunk.size(); index++) {
-            int to = firstAtLeast(chunk.hashAt(index), from);
-            System.arraycopy(hashes, from, fewer, from - index, to - from);
-            from = to + 1;
-        }
-        System.arraycopy(hashes, from, fewer, from - chunk.size(), hashes.length - from);
-        return fewer;
-    }
-
-    /** Unlike {@link Arrays#binarySearch}, this finds the first of several equal hashes. */
-    private int firstAtLeast(int hash, int from) {
-        int low = from;
-        int high = hashes.length;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (hashes[middle] < hash) {
-                low = middle + 1;
-            } else {
-                high = middle;
+    private boolean hasNameOf(TopicChunk chunk, int index) {
+        long tags = filter.tagsFor(chunk.hashAt(index));
+        for (int at = 0; tags != 0 && at < chunks.size(); at++) {
+            SharedChunk shared = chunks.get(at);
+            if ((shared.tag() & tags) != 0 && shared.chunk().hasNameOf(chunk, index)) {
+                return true;
             }
         }
-        return low;
+        return false;
     }
 }
