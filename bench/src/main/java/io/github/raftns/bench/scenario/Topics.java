@@ -19,8 +19,9 @@ public record Topics(int brokers, int each, boolean shared) {
         return BrokerTable.topic(prefix(broker), number);
     }
 
+    /** The names are equally long either way, so that the two kinds differ only in what is shared. */
     private String prefix(int broker) {
-        return shared ? "topic" : "topic-of-" + broker;
+        return shared ? "topic" : String.format(Locale.ROOT, "t%04d", broker);
     }
 
     @Override
