@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.view.GroupView;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.client.RpcConnection;
@@ -8,6 +9,7 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.wire.LookupTopics;
@@ -94,8 +96,14 @@ final class WarmUp {
         marked.put(Marker.REQUEST, "1");
         List<OutgoingRequest> requests = new ArrayList<>();
         LookupTopics.Builder many = LookupTopics.newBuilder();
-        List<TopicName> topics = view.routedTopics();
-        for (TopicName topic : topics.subList(0, Math.min(topics.size(), TOPICS_MAX))) {
+        List<TopicName> topics = view.groups().stream()
+                .filter(GroupView::hasLiveMember)
+                .flatMap(group -> group.topics().stream().limit(TOPICS_MAX))
+                .map(ReportedTopic::name)
+                .distinct()
+                .limit(TOPICS_MAX)
+                .toList();
+        for (TopicName topic : topics) {
             SortedMap<String, String> fields = new TreeMap<>();
             fields.put("topic", topic.value());
             requests.add(OutgoingRequest.of(RequestCode.LOOKUP_ROUTE, fields));
