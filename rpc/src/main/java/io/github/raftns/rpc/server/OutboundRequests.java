@@ -3,6 +3,7 @@ package io.github.raftns.rpc.server;
 import io.github.raftns.rpc.codec.RequestEncoder;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.transport.FramePipeline;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.time.Duration;
@@ -79,7 +80,7 @@ final class OutboundRequests {
     }
 
     private void giveUp(int opaque) {
-        end(opaque, channel.config().isAutoRead() ? PeerAnswer.SILENT : PeerAnswer.UNKNOWN);
+        end(opaque, FramePipeline.isReading(channel) ? PeerAnswer.SILENT : PeerAnswer.UNKNOWN);
     }
 
     private void end(int opaque, PeerAnswer answer) {

@@ -3,6 +3,7 @@ package io.github.raftns.rpc.transport;
 import io.github.raftns.rpc.codec.FrameLimits;
 import io.github.raftns.rpc.codec.FrameParser;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPipeline;
@@ -34,6 +35,12 @@ public final class FramePipeline {
                 .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(READS_PER_TURN));
         pipeline.addLast(new IdleWatch(idleMax));
         pipeline.addLast(new FrameSplitter(new FrameParser(limits), budget));
+    }
+
+    /** Returns whether what the peer sends now is read. Call it on the channel's event loop. */
+    public static boolean isReading(Channel channel) {
+        FrameSplitter splitter = channel.pipeline().get(FrameSplitter.class);
+        return channel.config().isAutoRead() && splitter != null && !splitter.waitsForMemory();
     }
 
     /** Whoever reads a long answer slowly is not idle. */

@@ -179,7 +179,7 @@ final class FrameSplitter extends ChannelDuplexHandler {
         }
     }
 
-    private boolean waitsForMemory() {
+    boolean waitsForMemory() {
         return reservation != null && !reservation.isGranted();
     }
 

@@ -111,9 +111,11 @@ class FrameSplitterTest {
         waiter.read();
         waiter.runPendingTasks();
         assertThat(reads).hasValue(0);
+        assertThat(FramePipeline.isReading(waiter)).isFalse();
 
         holder.finish();
         waiter.runPendingTasks();
+        assertThat(FramePipeline.isReading(waiter)).isTrue();
         assertThat(reads).hasPositiveValue();
         waiter.finish();
     }
