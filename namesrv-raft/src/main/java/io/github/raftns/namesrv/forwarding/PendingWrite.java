@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,7 +29,7 @@ import java.util.function.BooleanSupplier;
  * Refused, Overloaded                     complete
  * NotLeader                               wait in the RetryScheduler, then attempt again
  * Unknown                                 the same if it is safe to retry; otherwise complete
- * none yet, and another node is elected   retry if that is safe; otherwise keep waiting
+ * none yet, and a new leader is elected   retry if that is safe; otherwise keep waiting
  * </pre>
  *
  * <p>When the deadline passes, no leader is known for too long, or the sender no longer wants the write, it completes
@@ -57,8 +58,8 @@ final class PendingWrite {
     /** The forwarded attempt that has no response yet, or null. */
     private final AtomicReference<Forwarded> inFlight = new AtomicReference<>();
 
-    /** One forwarded attempt. It is compared by identity. */
-    private record Forwarded(NodeId leader) {}
+    /** One forwarded attempt. {@link #inFlight} compares it by identity. */
+    private record Forwarded(NodeId leader, Term term) {}
 
     /** @param wanted whether the write may still take effect; checked before each attempt */
     PendingWrite(
@@ -105,7 +106,7 @@ final class PendingWrite {
         } else if (leader.isPresent()) {
             expectResponse();
             ports.metrics().forwarded();
-            Forwarded forwarded = new Forwarded(leader.get().id());
+            Forwarded forwarded = new Forwarded(leader.get().id(), leadership.term());
             inFlight.set(forwarded);
             retries.onForwarded(this);
             ports.forwarder().forward(leader.get(), request, attemptTimeout()).whenComplete((outcome, fault) -> {
@@ -115,16 +116,19 @@ final class PendingWrite {
                 }
             });
             // A leader change just before this point did not find this write among the forwarded ones.
-            ports.leadership().current().leader().ifPresent(current -> onLeaderChange(current.id()));
+            onLeaderChange(ports.leadership().current());
         } else {
             onOutcome(new Outcome.NotLeader(""), false);
         }
     }
 
-    /** Stops waiting for a former leader, which may hang, now that the given node is the leader. */
-    void onLeaderChange(NodeId leader) {
+    /** Stops waiting for the leader of a former term, which may hang or have restarted, once a leader is known. */
+    void onLeaderChange(Leadership now) {
         Forwarded before = inFlight.get();
-        if (safeToRetry && before != null && !before.leader().equals(leader) && inFlight.compareAndSet(before, null)) {
+        boolean replaced = before != null
+                && now.leader().isPresent()
+                && !before.equals(new Forwarded(now.leader().get().id(), now.term()));
+        if (safeToRetry && replaced && inFlight.compareAndSet(before, null)) {
             retries.onResponse(this);
             onOutcome(new Outcome.Unknown(before.leader() + " lost the leadership before it responded"), true);
         }
@@ -134,10 +138,9 @@ final class PendingWrite {
         outcomeOnTimeout = new Outcome.Unknown("no response from the leader within " + timeout.toMillis() + " ms");
     }
 
-    /** A sender that waits long, as in a flood, waits for a slow leader, which copies would slow further. */
     private Duration attemptTimeout() {
         Duration left = timeLeft();
-        boolean repeats = safeToRetry && timeout.compareTo(limits.leaderTimeout()) <= 0;
+        boolean repeats = safeToRetry && RetryPolicy.isCheapToRepeat(request);
         return repeats && left.compareTo(limits.attemptTimeout()) > 0 ? limits.attemptTimeout() : left;
     }
 

@@ -31,7 +31,15 @@ import io.github.raftns.namesrv.command.UnregisterBroker;
 final class RetryPolicy implements CommandHandler<Boolean> {
     private static final RetryPolicy RULE = new RetryPolicy();
 
+    private static final long CHEAP_TOPIC_BYTES_MAX = 4 << 10;
+
     private RetryPolicy() {}
+
+    /** Returns whether a request may be sent again just because the leader is slow. Tables would slow it further. */
+    static boolean isCheapToRepeat(ControllerRequest request) {
+        return !(request instanceof ControllerRequest.Register register)
+                || register.registration().table().topics().bytes() <= CHEAP_TOPIC_BYTES_MAX;
+    }
 
     static boolean isSafeToRetry(ControllerRequest request) {
         return request instanceof ControllerRequest.Direct direct

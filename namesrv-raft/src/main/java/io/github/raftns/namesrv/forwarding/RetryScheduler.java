@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.forwarding;
 
-import io.github.raftns.namesrv.cluster.NodeId;
+import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,9 +73,9 @@ final class RetryScheduler {
         forwarded.remove(write);
     }
 
-    /** The given node is now the leader: writes that wait for another node's response can be retried. */
-    void onLeaderChange(NodeId leader) {
-        List.copyOf(forwarded).forEach(write -> write.onLeaderChange(leader));
+    /** A leader is known: writes that wait for the response of a former one can be retried. */
+    void onLeaderChange(Leadership now) {
+        List.copyOf(forwarded).forEach(write -> write.onLeaderChange(now));
         if (!waiting.isEmpty()) {
             retryWithBackoff(FIRST_BACKOFF);
         }

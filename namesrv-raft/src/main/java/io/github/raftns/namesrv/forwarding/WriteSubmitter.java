@@ -57,7 +57,7 @@ public final class WriteSubmitter {
                         .leader()
                         .isPresent());
         ports.leadership()
-                .onChange(leadership -> leadership.leader().ifPresent(leader -> retries.onLeaderChange(leader.id())));
+                .onChange(leadership -> leadership.leader().ifPresent(leader -> retries.onLeaderChange(leadership)));
     }
 
     /** @param timeout how long the sender can wait */

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -245,6 +246,30 @@ class WriteSubmitterTest {
         assertThat(registration).isCompletedWithValue(APPLIED);
         assertThat(forwarder.forwarded()).hasSize(3);
         assertThat(deletion).isNotDone();
+    }
+
+    @Test
+    void aLeaderThatIsElectedAgainIsAskedAgain() {
+        leadership.publish(Nodes.follows(Nodes.N2, 1));
+        started.add(submit(REGISTRATION));
+
+        leadership.publish(Nodes.follows(Nodes.N2, 2));
+
+        assertThat(forwarder.forwarded()).hasSize(2);
+    }
+
+    @Test
+    void aLargeTableIsNotSentAgainToALeaderThatIsOnlySlow() {
+        String[] topics = IntStream.range(0, 1_000).mapToObj(i -> "topic-" + i).toArray(String[]::new);
+        leadership.publish(Nodes.follows(Nodes.N2, 1));
+
+        started.add(submit(REGISTRATION));
+        started.add(
+                submit(new ControllerRequest.Register(broker("c").with(topics).registration())));
+
+        assertThat(forwarder.forwarded())
+                .extracting(ScriptedForwarder.Forwarded::timeout)
+                .containsExactly(Duration.ofSeconds(2), Duration.ofSeconds(5));
     }
 
     @Test
