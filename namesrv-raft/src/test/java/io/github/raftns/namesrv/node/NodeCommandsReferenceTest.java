@@ -42,7 +42,7 @@ class NodeCommandsReferenceTest {
         Set<String> parsed = new TreeSet<>();
         CASE_BRANCH.matcher(clusterFunction("parse_arguments")).results().forEach(branch -> {
             for (String pattern : branch.group(1).split(" \\| ", -1)) {
-                parsed.add(pattern.replace("=*", ""));
+                parsed.add(pattern.split("=", 2)[0]);
             }
         });
         parsed.remove("-*"); // the branch for unknown options
