@@ -9,6 +9,7 @@ import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegisterBroker;
+import io.github.raftns.namesrv.command.RegistrationTimeouts;
 import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.metrics.OverloadSource;
 import io.github.raftns.namesrv.view.GroupView;
@@ -16,7 +17,6 @@ import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
-import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,9 +49,6 @@ import org.slf4j.LoggerFactory;
 final class RegistrationEvaluator {
     private static final Logger LOG = LoggerFactory.getLogger(RegistrationEvaluator.class);
 
-    /** No broker waits longer for its reply, so by then it may be gone. */
-    private static final Duration QUEUE_WAIT_MAX = Duration.ofSeconds(24);
-
     private final Controller.Ports ports;
     private final RefusedBrokers refusedBrokers;
     private final ConflictLog conflicts;
@@ -64,13 +61,18 @@ final class RegistrationEvaluator {
         this.conflicts = new ConflictLog(ports.clock(), ports.metrics());
     }
 
-    CompletionStage<Outcome> evaluate(RegistrationJob job) {
+    /** Runs a job that has reached the head of its queue, unless its sender has given it up by now. */
+    CompletionStage<Outcome> start(RegistrationJob job) {
+        long waited = ports.clock().nanoTime() - job.enteredNanos();
+        return waited > RegistrationTimeouts.of(job.registration()).toNanos()
+                ? shed("earlier registrations")
+                : evaluate(job);
+    }
+
+    private CompletionStage<Outcome> evaluate(RegistrationJob job) {
         Leadership leadership = ports.leadership().current();
         if (!leadership.isLeader()) {
             return completedStage(Controller.notLeader(leadership));
-        }
-        if (ports.clock().nanoTime() - job.enteredNanos() > QUEUE_WAIT_MAX.toNanos()) {
-            return shed("earlier registrations");
         }
         RouteView view = ports.views().view();
         if (job.isOrphaned(view)) {

@@ -17,6 +17,7 @@ import io.github.raftns.namesrv.command.OpenSession;
 import io.github.raftns.namesrv.command.PutKv;
 import io.github.raftns.namesrv.command.PutTopic;
 import io.github.raftns.namesrv.command.RegisterBroker;
+import io.github.raftns.namesrv.command.RegistrationTimeouts;
 import io.github.raftns.namesrv.command.SequencedWrite;
 import io.github.raftns.namesrv.command.UnfenceBroker;
 import io.github.raftns.namesrv.command.UnregisterBroker;
@@ -31,14 +32,12 @@ import io.github.raftns.namesrv.command.UnregisterBroker;
 final class RetryPolicy implements CommandHandler<Boolean> {
     private static final RetryPolicy RULE = new RetryPolicy();
 
-    private static final long CHEAP_TOPIC_BYTES_MAX = 4 << 10;
-
     private RetryPolicy() {}
 
     /** Returns whether a request may be sent again just because the leader is slow. Tables would slow it further. */
     static boolean isCheapToRepeat(ControllerRequest request) {
         return !(request instanceof ControllerRequest.Register register)
-                || register.registration().table().topics().bytes() <= CHEAP_TOPIC_BYTES_MAX;
+                || !RegistrationTimeouts.isLarge(register.registration());
     }
 
     static boolean isSafeToRetry(ControllerRequest request) {

@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
+import io.github.raftns.namesrv.command.RegistrationTimeouts;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.request.RequestContext;
@@ -71,7 +72,10 @@ public final class RegistrationSubmitter {
             return CompletableFuture.completedStage(new Outcome.NotLeader(""));
         }
         long now = clock.nanoTime();
-        long deadline = now + Math.max(pending.deadlineNanos() - now, MIN_TIMEOUT.toNanos());
+        long left = Math.min(
+                pending.deadlineNanos() - now,
+                RegistrationTimeouts.of(parsed.registration()).toNanos());
+        long deadline = now + Math.max(left, MIN_TIMEOUT.toNanos());
         return send(parsed, firstRequest(parsed, difference), deadline)
                 .thenCompose(outcome -> OvertakenRegistrations.isOvertaken(outcome)
                                 && pending.arrival().nativeBroker()

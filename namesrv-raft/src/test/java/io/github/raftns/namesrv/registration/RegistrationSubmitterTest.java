@@ -91,10 +91,13 @@ class RegistrationSubmitterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"412, 5", "413, 23"})
-    void theWaitForAWorkerAndForTheLeaderLastsAsLongAsTheBrokerWaits(int version, int seconds) {
+    @CsvSource({"412, 1000, 5", "413, 1000, 23", "413, 10, 7"})
+    void aLargeTableWaitsAsLongAsItsBrokerDoesAndASmallOneFiveSecondsForTheLeader(
+            int version, int topics, int seconds) {
+        Brokers table = BROKER.versioned(2)
+                .with(IntStream.range(0, topics).mapToObj(i -> "t" + i).toArray(String[]::new));
         node.workers.hold();
-        RecordedCall call = node.ask(TestNode.request(changed, 0), node.peer, null, version);
+        RecordedCall call = node.ask(TestNode.request(table, 0), node.peer, null, version);
         node.time.advance(Duration.ofSeconds(2));
         node.workers.release();
 
@@ -102,13 +105,6 @@ class RegistrationSubmitterTest {
         assertThat(call.isAnswered()).isFalse();
         node.time.advance(Duration.ofMillis(1));
         assertThat(call.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
-    }
-
-    @Test
-    void aBusyLeaderIsNotSentTheTableAgainEveryTwoSeconds() {
-        node.register(changed);
-
-        assertThat(node.forwarder.forwarded().get(0).timeout()).isGreaterThan(Duration.ofSeconds(5));
     }
 
     @Test
@@ -162,10 +158,11 @@ class RegistrationSubmitterTest {
 
     @Test
     void aChangeThatIsOverdueWhenItsTurnComesIsRefusedAndNotSent() {
-        node.register(changed);
-        RecordedCall second = node.register(changedAgain);
+        int ofShortTimeout = 412;
+        node.ask(TestNode.request(changed, 0), node.peer, null, ofShortTimeout);
+        RecordedCall second = node.ask(TestNode.request(changedAgain, 0), node.peer, null, ofShortTimeout);
 
-        node.time.advance(PendingRegistration.LONG_TIMEOUT);
+        node.time.advance(PendingRegistration.SHORT_TIMEOUT);
 
         assertThat(second.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         assertThat(forwardedRequests()).containsExactly(differing(1));
