@@ -51,10 +51,13 @@ final class SameProcessInvariant implements Invariant {
     }
 
     private boolean wasReachable(SimulatedBroker broker) {
-        long from = scene.world().now() - REMEMBERED;
+        // The leader decides at the first registration that it gets, and the one before that may have been lost.
+        long twoPeriods = 2 * broker.manner().registerMillis() * EventScheduler.MILLI;
+        long from = scene.world().now() - Math.max(REMEMBERED, twoPeriods);
         return broker.answersSince() <= from
                 && scene.nodes().stream()
-                        .allMatch(node -> scene.links().areOpen(node.number(), broker.place())
+                        .allMatch(node -> node.resumedAt() <= from
+                                && scene.links().areOpen(node.number(), broker.place())
                                 && scene.links().openSince(node.number(), broker.place()) <= from);
     }
 }
