@@ -17,10 +17,10 @@ import io.github.raftns.namesrv.command.OpenSession;
 import io.github.raftns.namesrv.command.PutKv;
 import io.github.raftns.namesrv.command.PutTopic;
 import io.github.raftns.namesrv.command.RegisterBroker;
-import io.github.raftns.namesrv.command.RegistrationTimeouts;
 import io.github.raftns.namesrv.command.SequencedWrite;
 import io.github.raftns.namesrv.command.UnfenceBroker;
 import io.github.raftns.namesrv.command.UnregisterBroker;
+import io.github.raftns.namesrv.leadership.RegistrationTimeouts;
 
 /**
  * Decides which requests may be sent again when the outcome of an earlier attempt is unknown.

@@ -9,7 +9,7 @@ import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegisterBroker;
-import io.github.raftns.namesrv.command.RegistrationTimeouts;
+import io.github.raftns.namesrv.leadership.RegistrationTimeouts;
 import io.github.raftns.namesrv.replication.apply.Proposal;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.rpc.model.Term;

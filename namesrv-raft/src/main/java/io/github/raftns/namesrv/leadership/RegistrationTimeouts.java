@@ -1,4 +1,4 @@
-package io.github.raftns.namesrv.command;
+package io.github.raftns.namesrv.leadership;
 
 import io.github.raftns.rpc.model.Registration;
 import java.time.Duration;
