@@ -6,10 +6,10 @@ import io.github.raftns.store.WriteBatch;
 import java.nio.file.Path;
 
 /** Passes everything on, for stores that do one thing differently. */
-class ForwardingStore implements KeyValueStore {
+public class ForwardingStore implements KeyValueStore {
     private final KeyValueStore target;
 
-    ForwardingStore(KeyValueStore target) {
+    protected ForwardingStore(KeyValueStore target) {
         this.target = target;
     }
 

@@ -60,9 +60,13 @@ class ApplyLoopTest {
     @BeforeEach
     void open() {
         state = ReplicatedState.open(directory.resolve("state"), stores);
+        loop = newLoop(new ReplicationLimits(1 << 20, 2 << 20, 8, 1 << 20, 8, 8, 4, 1 << 20, 1 << 20, 1_024, 1_000));
+    }
+
+    private ApplyLoop newLoop(ReplicationLimits limits) {
         HistoryCheck history = new HistoryCheck(state.applied());
         Member self = new Member(new NodeId("a"), new HostPort("a", 1), new HostPort("a", 2));
-        loop = new ApplyLoop(
+        return new ApplyLoop(
                 state,
                 history,
                 new Snapshots(state, history, Runnable::run, System::nanoTime),
@@ -74,7 +78,7 @@ class ApplyLoopTest {
                         completions::add),
                 new LeadershipEvents(new LeadershipWatch(), new PeerAddresses(), self),
                 faults,
-                new ReplicationLimits(1 << 20, 2 << 20, 8, 1 << 20, 8, 8, 4, 1 << 20, 1 << 20, 1_024, 1_000),
+                limits,
                 Membership.NEWEST_FEATURE_LEVEL,
                 new WatchedSection());
     }
@@ -116,6 +120,19 @@ class ApplyLoopTest {
         for (int i = 0; i < 10; i++) {
             assertThat(proposals.get(i).outcome()).isCompletedWithValue(new Outcome.Applied(new LogIndex(5 + i), 0));
         }
+    }
+
+    @Test
+    void smallEntriesThatRewriteLargeChunksEndTheirBatchEarly() {
+        Entries entries = new Entries(1);
+        Brokers.largeTableThenSmallDeletions().forEach(command -> entries.add(command, null));
+        newLoop(ReplicationLimits.DEFAULT).onApply(entries);
+
+        assertThat(state.applied().index()).isEqualTo(new LogIndex(501));
+        assertThat(entries.committed())
+                .as("told after the registration, and once among the deletions")
+                .hasSize(2)
+                .startsWith(1L);
     }
 
     @Test
