@@ -100,7 +100,7 @@ final class NodeAssembly {
     private final SystemTime watchTime;
 
     /** Separate, so that no write waits for the workers to parse. On a follower it only runs retries. */
-    private final SystemTime controllerTime;
+    final SystemTime controllerTime;
 
     final EventLoops loops;
     final WorkerPool workers;

@@ -31,12 +31,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks what the HTTP port and systemd see of a node whose disk hangs or is short of space. */
+/** Checks what the HTTP port and systemd see of a node that hangs or is short of disk space. */
 @Timeout(120)
 class WatchdogOfNodeIT {
     private static final UUID CLUSTER = UUID.fromString("5a0e6f0e-6c5f-4e9c-9a57-0d6f6d3c1b2b");
@@ -72,6 +73,21 @@ class WatchdogOfNodeIT {
             await().atMost(TIMEOUT).until(() -> get("/livez").statusCode() == 200);
         } finally {
             stores.goOn(); // before the node is closed, which would wait for it
+        }
+    }
+
+    @Test
+    void aControllerThreadThatHangsShowsInLivezUntilItGoesOn() throws Exception {
+        try (NameServerNode node = start("")) {
+            CompletableFuture<Void> released = new CompletableFuture<>();
+            node.replica().orElseThrow().parts().controllerTime.after(Duration.ZERO, released::join);
+            try {
+                await().atMost(TIMEOUT).until(() -> get("/livez").body().contains("\"part\":\"controller\""));
+                assertThat(get("/livez").statusCode()).isEqualTo(503);
+            } finally {
+                released.complete(null);
+            }
+            await().atMost(TIMEOUT).until(() -> get("/livez").statusCode() == 200);
         }
     }
 
