@@ -693,7 +693,9 @@ class ArchitectureTest {
                 .and()
                 .areNotAnonymousClasses()
                 .and()
-                .haveSimpleNameNotEndingWith("Builder")
+                .doNotHaveFullyQualifiedName(ROOT + "rpc.model.TopicSetBuilder")
+                .and()
+                .doNotHaveFullyQualifiedName(ROOT + "rpc.model.TopicChunk$Builder")
                 .should(new ArchCondition<>("be records, enums, interfaces, or final without mutable fields") {
                     @Override
                     public void check(JavaClass type, ConditionEvents events) {

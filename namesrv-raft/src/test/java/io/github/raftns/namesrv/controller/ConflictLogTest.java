@@ -39,7 +39,8 @@ class ConflictLogTest {
     void theLineNamesBothBrokersTheirClustersAndAddresses() {
         conflicts.record(CLAIM, APPLIED);
 
-        assertThat(log.messages(Level.WARN))
+        assertThat(log.messages())
+                .isEqualTo(log.messages(Level.WARN))
                 .singleElement()
                 .asString()
                 .isEqualTo("event=broker-name-conflict result=TAKEN_OVER"

@@ -48,7 +48,8 @@ class SkippedTopicsTest {
             assertThat(shown()).containsExactly("");
             assertThat(node.log.window().view().topicCount()).isEqualTo(topics + more);
         }
-        assertThat(log.messages(Level.WARN))
+        assertThat(log.messages())
+                .isEqualTo(log.messages(Level.WARN))
                 .singleElement()
                 .asString()
                 .contains("event=topic-skipped", "address=b-0:10911 topic=\"\" reason=\"topic is missing or blank\"");

@@ -55,15 +55,19 @@ class PlainRegistrationTest {
 
     private static byte[] body(Random random) {
         int variety = random.nextBoolean() ? 1 : 3; // so that topics have the settings of earlier ones, or not
+        int[] readQueues = random.ints(variety, -10, 130).toArray();
+        int[] writeQueues = random.ints(variety, -10, 130).toArray();
+        int[] permissions = random.ints(variety, 0, 16).toArray();
+        int[] systemFlags = random.ints(variety, 0, 4).toArray();
         List<ReportedTopic> topics = IntStream.range(0, random.nextInt(random.nextInt(10) == 0 ? 40 : 4))
                 .mapToObj(i -> ReportedTopic.of(new TopicConfig(
                         new TopicName(List.of("%RETRY%group-", "two words ", "n".repeat(126))
                                         .get(random.nextInt(3))
                                 + i),
-                        8 + 60 * random.nextInt(variety),
-                        8 - 9 * random.nextInt(variety),
-                        new Permission(6 - random.nextInt(variety)),
-                        random.nextInt(variety))))
+                        readQueues[random.nextInt(variety)],
+                        writeQueues[random.nextInt(variety)],
+                        new Permission(permissions[random.nextInt(variety)]),
+                        systemFlags[random.nextInt(variety)])))
                 .toList();
         FilterServers filters = random.nextBoolean()
                 ? FilterServers.UNSAID
