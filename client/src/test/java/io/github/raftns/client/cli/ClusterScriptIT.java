@@ -55,6 +55,8 @@ class ClusterScriptIT {
                 "start 1 | 'start' takes no node index",
                 "start --nodes many | --nodes needs a number",
                 "start --nodes 0 | --nodes must be 1 to 15",
+                "start --nodes=1=2 | --nodes needs a number, not '1=2'",
+                "start --wait=5 --port=80 | --port must be 1024 to 45520",
                 "start --port 80 | --port must be 1024 to 45520",
                 "stop --dir= | --dir needs a value",
                 "start --frob | unknown option --frob",
@@ -245,6 +247,20 @@ class ClusterScriptIT {
         assertThat(started.code()).as(started.err()).isZero();
         assertThat(Files.readAllLines(directory.resolve("node-1/node.properties")))
                 .contains("raft.dataDir=" + directory.getParent() + "/a\\\\b \\#2/node-1/data");
+    }
+
+    @Test
+    void aDirectoryInWhichANodeWouldReplaceAVariableRefusesTheStart() throws IOException, InterruptedException {
+        directory = directory.resolveSibling("${HOME}");
+        cluster = new ClusterScript(ClusterScript.ofProject(), directory, scratch);
+
+        ClusterScript.Result result = start();
+
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.err())
+                .isEqualToIgnoringNewLines("cluster: " + directory
+                        + " contains ${, which a node would read as the start of a variable; use another --dir");
+        assertThat(directory).doesNotExist();
     }
 
     @Test
