@@ -51,7 +51,7 @@ final class GroupEdit {
         this.before = readGroup(rows, name);
         this.membersBefore = readMembers(rows, name);
         this.members = new TreeMap<>(membersBefore);
-        this.topics = new StoredTopics(rows, name, this::write);
+        this.topics = new StoredTopics(rows, name, changes, before == null);
         this.cluster = before == null ? null : before.cluster();
         this.mask = before == null ? null : before.mask();
         this.masterUnregistered = before != null && before.masterUnregistered();

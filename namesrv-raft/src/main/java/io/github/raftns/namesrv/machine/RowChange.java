@@ -1,7 +1,6 @@
 package io.github.raftns.namesrv.machine;
 
 import io.github.raftns.namesrv.command.RouteChange;
-import io.github.raftns.rpc.model.TopicChunk;
 
 /** Converts a {@link RouteChange} to the row that it writes, and a stored row back to a change. Stateless. */
 final class RowChange {
@@ -64,9 +63,7 @@ final class RowChange {
 
         @Override
         public void on(RouteChange.TopicsReplaced change) {
-            TopicChunk chunk = change.chunk();
-            row = new Row(
-                    RowKeys.topics(change.broker(), change.bucket()), chunk.isEmpty() ? null : chunk.toByteArray());
+            row = new Row(RowKeys.topics(change.broker(), change.bucket()), RowValues.of(change.chunk()));
         }
 
         @Override

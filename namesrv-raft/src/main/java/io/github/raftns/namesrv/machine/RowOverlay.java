@@ -49,29 +49,33 @@ final class RowOverlay implements Reads {
 
     /** @return whether the row changed */
     boolean put(byte[] key, byte[] value) {
-        byte[] before = get(key);
-        if (before != null) {
-            if (Arrays.equals(before, value)) {
-                return false;
-            }
-            digest = digest.minus(hash.of(key, before));
-            totals = totals.minus(key, before);
-        }
-        digest = digest.plus(hash.of(key, value));
-        totals = totals.plus(key, value);
-        written.put(key, value);
-        return true;
+        return replace(key, get(key), value);
     }
 
     /** @return whether there was such a row */
     boolean remove(byte[] key) {
-        byte[] before = get(key);
-        if (before == null) {
+        return replace(key, get(key), null);
+    }
+
+    /**
+     * Writes a row that the caller has read, and returns whether it changed.
+     *
+     * @param before what {@link #get} returns
+     * @param after null removes the row
+     */
+    boolean replace(byte[] key, byte[] before, byte[] after) {
+        if (Arrays.equals(before, after)) {
             return false;
         }
-        digest = digest.minus(hash.of(key, before));
-        totals = totals.minus(key, before);
-        written.put(key, REMOVED);
+        if (before != null) {
+            digest = digest.minus(hash.of(key, before));
+            totals = totals.minus(key, before);
+        }
+        if (after != null) {
+            digest = digest.plus(hash.of(key, after));
+            totals = totals.plus(key, after);
+        }
+        written.put(key, after == null ? REMOVED : after);
         return true;
     }
 

@@ -179,6 +179,11 @@ final class RowValues {
                 new LogIndex(wire.getSince()), wire.getSinceMillis(), FenceCause.of(wire.getCause()));
     }
 
+    /** Returns null for an empty chunk, which has no row. */
+    static byte[] of(TopicChunk chunk) {
+        return chunk.isEmpty() ? null : chunk.toByteArray();
+    }
+
     static TopicChunk topics(byte[] key, byte[] value) {
         int bucket = RowKeys.brokerBucket(key).bucket();
         try {

@@ -9,7 +9,6 @@ import io.github.raftns.store.Reads;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -19,15 +18,20 @@ import java.util.stream.Stream;
 final class StoredTopics {
     private final RowOverlay rows;
     private final BrokerName name;
-    private final Consumer<RouteChange> writer;
+    private final List<RouteChange> changes;
+    private final boolean startedEmpty;
     private TopicSet put = TopicSet.EMPTY;
     private TopicSet removed = TopicSet.EMPTY;
 
-    /** @param writer writes a changed row to those rows */
-    StoredTopics(RowOverlay rows, BrokerName name, Consumer<RouteChange> writer) {
+    /**
+     * @param changes receives each row that is written
+     * @param startedEmpty whether the name is known to have no topics yet
+     */
+    StoredTopics(RowOverlay rows, BrokerName name, List<RouteChange> changes, boolean startedEmpty) {
         this.rows = rows;
         this.name = name;
-        this.writer = writer;
+        this.changes = changes;
+        this.startedEmpty = startedEmpty;
     }
 
     static boolean has(Reads rows, BrokerName name, TopicName topic) {
@@ -44,7 +48,7 @@ final class StoredTopics {
     void put(TopicSet reported) {
         TopicSet known = read(reported.chunks().stream().map(TopicChunk::bucket));
         TopicSet changed = reported.differenceFrom(known);
-        write(changed, changed.over(known));
+        write(changed, known, changed.over(known));
         put = changed.over(put);
     }
 
@@ -60,7 +64,7 @@ final class StoredTopics {
 
     private int remove(TopicSet known, TopicSet kept) {
         TopicSet gone = known.missingFrom(kept);
-        write(gone, kept);
+        write(gone, known, kept);
         removed = gone.over(removed);
         return gone.size();
     }
@@ -76,14 +80,21 @@ final class StoredTopics {
     }
 
     /** Writes the result's chunks of the buckets in which something changed. */
-    private void write(TopicSet changed, TopicSet result) {
+    private void write(TopicSet changed, TopicSet known, TopicSet result) {
         for (TopicChunk chunk : changed.chunks()) {
-            writer.accept(new RouteChange.TopicsReplaced(name, chunk.bucket(), result.chunk(chunk.bucket())));
+            int bucket = chunk.bucket();
+            TopicChunk after = result.chunk(bucket);
+            if (rows.replace(RowKeys.topics(name, bucket), RowValues.of(known.chunk(bucket)), RowValues.of(after))) {
+                changes.add(new RouteChange.TopicsReplaced(name, bucket, after));
+            }
         }
     }
 
     private TopicSet read(Stream<Integer> buckets) {
-        return TopicSet.ofChunks(buckets.map(bucket -> read(rows, name, bucket)).toList());
+        return startedEmpty && put.isEmpty()
+                ? TopicSet.EMPTY
+                : TopicSet.ofChunks(
+                        buckets.map(bucket -> read(rows, name, bucket)).toList());
     }
 
     private static TopicChunk read(Reads rows, BrokerName name, int bucket) {

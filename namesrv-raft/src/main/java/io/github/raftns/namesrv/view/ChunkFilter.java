@@ -4,14 +4,14 @@ import io.github.raftns.rpc.model.TopicChunk;
 
 /**
  * Tells which chunks of one {@link TopicBucket} may have a topic, so that a lookup need not ask hundreds of them. Each
- * chunk has one of 64 tags, and the filter has one number for each topic of each chunk: the topic's hash, without the
- * bits that all of the bucket share, followed by the chunk's tag. Immutable.
+ * chunk falls into one of 64 slots, and the filter has one number for each topic of each chunk: the topic's hash, without the
+ * bits that all of the bucket share, followed by the chunk's slot. Immutable.
  */
 final class ChunkFilter {
     static final ChunkFilter EMPTY = new ChunkFilter(new int[0]);
 
-    private static final int TAG_BITS = 6;
-    private static final int TAG_MASK = (1 << TAG_BITS) - 1;
+    private static final int SLOT_BITS = 6;
+    private static final int SLOT_MASK = (1 << SLOT_BITS) - 1;
 
     private final int[] keys; // ascending
 
@@ -19,19 +19,19 @@ final class ChunkFilter {
         this.keys = keys;
     }
 
-    /** Returns the tag of a chunk that is not empty, as one bit. */
-    static long tagOf(TopicChunk chunk) {
-        return 1L << (chunk.hashAt(0) & TAG_MASK);
+    /** Returns the slot of a chunk that is not empty, as one bit. */
+    static long slotOf(TopicChunk chunk) {
+        return 1L << (chunk.hashAt(0) & SLOT_MASK);
     }
 
-    /** Returns the tags of the chunks that have a topic with this hash, one bit each. */
-    long tagsFor(int hash) {
+    /** Returns the slots of the chunks that have a topic with this hash, one bit each. */
+    long slotsFor(int hash) {
         int first = key(hash, 0);
-        long tags = 0;
-        for (int at = firstAtLeast(first, 0); at < keys.length && keys[at] - first <= TAG_MASK; at++) {
-            tags |= 1L << (keys[at] & TAG_MASK);
+        long slots = 0;
+        for (int at = firstAtLeast(first); at < keys.length && keys[at] - first <= SLOT_MASK; at++) {
+            slots |= 1L << (keys[at] & SLOT_MASK);
         }
-        return tags;
+        return slots;
     }
 
     ChunkFilter with(TopicChunk chunk) {
@@ -39,7 +39,7 @@ final class ChunkFilter {
         int from = 0;
         for (int index = 0; index < chunk.size(); index++) {
             int key = key(chunk.hashAt(index), chunk.hashAt(0));
-            int to = firstAtLeast(key, from);
+            int to = firstAtLeast(key);
             System.arraycopy(keys, from, more, from + index, to - from);
             more[to + index] = key;
             from = to;
@@ -53,7 +53,7 @@ final class ChunkFilter {
         int[] fewer = new int[keys.length - chunk.size()];
         int from = 0;
         for (int index = 0; index < chunk.size(); index++) {
-            int to = firstAtLeast(key(chunk.hashAt(index), chunk.hashAt(0)), from);
+            int to = Math.max(from, firstAtLeast(key(chunk.hashAt(index), chunk.hashAt(0))));
             System.arraycopy(keys, from, fewer, from - index, to - from);
             from = to + 1;
         }
@@ -62,22 +62,19 @@ final class ChunkFilter {
     }
 
     /** The shift drops all but one of the seven bits that choose the bucket, and the mask drops that one. */
-    private static int key(int hash, int tag) {
-        return ((hash << TAG_BITS) & Integer.MAX_VALUE) | (tag & TAG_MASK);
+    private static int key(int hash, int slot) {
+        return ((hash << SLOT_BITS) & Integer.MAX_VALUE) | (slot & SLOT_MASK);
     }
 
-    /** Unlike {@link java.util.Arrays#binarySearch}, this finds the first of several equal keys. */
-    private int firstAtLeast(int key, int from) {
-        int low = from;
-        int high = keys.length;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (keys[middle] < key) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
+    /** Hashes are spread evenly, so a key is near the place that its value suggests. That spares a binary search. */
+    private int firstAtLeast(int key) {
+        int at = (int) ((long) key * keys.length / Integer.MAX_VALUE);
+        while (at > 0 && keys[at - 1] >= key) {
+            at--;
         }
-        return low;
+        while (at < keys.length && keys[at] < key) {
+            at++;
+        }
+        return at;
     }
 }

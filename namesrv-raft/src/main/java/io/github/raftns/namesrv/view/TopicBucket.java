@@ -24,16 +24,16 @@ import java.util.function.Predicate;
  */
 final class TopicBucket {
     /** @param brokers sorted, and not empty */
-    private record SharedChunk(TopicChunk chunk, long tag, List<BrokerName> brokers) {
+    private record SharedChunk(TopicChunk chunk, long slot, List<BrokerName> brokers) {
         SharedChunk(TopicChunk chunk, List<BrokerName> brokers) {
-            this(chunk, ChunkFilter.tagOf(chunk), brokers);
+            this(chunk, ChunkFilter.slotOf(chunk), brokers);
         }
     }
 
     private final List<SharedChunk> chunks;
     private final ChunkFilter filter;
     private final int topicCount;
-    private final BucketRoutes routes = new BucketRoutes();
+    private final RouteCache routes = new RouteCache();
 
     TopicBucket() {
         this(List.of(), ChunkFilter.EMPTY, 0);
@@ -146,7 +146,7 @@ final class TopicBucket {
     }
 
     private int indexOf(TopicChunk chunk) {
-        if (chunk.isEmpty() || (filter.tagsFor(chunk.hashAt(0)) & ChunkFilter.tagOf(chunk)) == 0) {
+        if (chunk.isEmpty() || (filter.slotsFor(chunk.hashAt(0)) & ChunkFilter.slotOf(chunk)) == 0) {
             return -1;
         }
         for (int at = 0; at < chunks.size(); at++) {
@@ -159,13 +159,13 @@ final class TopicBucket {
 
     /** Returns the chunks that have a topic with this hash, and a few others. */
     private List<SharedChunk> candidates(int hash) {
-        long tags = filter.tagsFor(hash);
-        if (tags == 0) {
+        long slots = filter.slotsFor(hash);
+        if (slots == 0) {
             return List.of();
         }
         List<SharedChunk> candidates = new ArrayList<>();
         for (SharedChunk shared : chunks) {
-            if ((shared.tag() & tags) != 0) {
+            if ((shared.slot() & slots) != 0) {
                 candidates.add(shared);
             }
         }
@@ -181,11 +181,12 @@ final class TopicBucket {
         return missing;
     }
 
+    /** Stops at the first chunk that has the name, where {@link #candidates} would list hundreds of nearly equal ones. */
     private boolean hasNameOf(TopicChunk chunk, int index) {
-        long tags = filter.tagsFor(chunk.hashAt(index));
-        for (int at = 0; tags != 0 && at < chunks.size(); at++) {
+        long slots = filter.slotsFor(chunk.hashAt(index));
+        for (int at = 0; slots != 0 && at < chunks.size(); at++) {
             SharedChunk shared = chunks.get(at);
-            if ((shared.tag() & tags) != 0 && shared.chunk().hasNameOf(chunk, index)) {
+            if ((shared.slot() & slots) != 0 && shared.chunk().hasNameOf(chunk, index)) {
                 return true;
             }
         }

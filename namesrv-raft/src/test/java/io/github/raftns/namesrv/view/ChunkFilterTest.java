@@ -19,7 +19,7 @@ class ChunkFilterTest {
     /** The hashes of the upper buckets are negative. */
     @ParameterizedTest
     @ValueSource(ints = {0, 63, 64, 127})
-    void itNamesExactlyTheTagsOfTheChunksThatHaveATopic(int bucket) {
+    void itNamesExactlyTheSlotsOfTheChunksThatHaveATopic(int bucket) {
         List<TopicName> names = IntStream.range(0, 20_000)
                 .mapToObj(number -> new TopicName("t" + number))
                 .filter(name -> TopicChunk.bucketOf(name) == bucket)
@@ -37,11 +37,11 @@ class ChunkFilterTest {
             }
 
             for (TopicName name : names) {
-                long tags = chunks.stream()
+                long slots = chunks.stream()
                         .filter(chunk -> chunk.get(name) != null)
-                        .mapToLong(ChunkFilter::tagOf)
+                        .mapToLong(ChunkFilter::slotOf)
                         .reduce(0, (some, other) -> some | other);
-                assertThat(filter.tagsFor(TopicChunk.hash(name))).isEqualTo(tags);
+                assertThat(filter.slotsFor(TopicChunk.hash(name))).isEqualTo(slots);
             }
         }
     }

@@ -30,7 +30,7 @@ final class PlainRegistration {
 
     /**
      * Holds where a topic's JSON stands before and behind its name, and what that says. The topics of a table mostly
-     * differ only in their names, and comparing the rest is several times as fast as parsing it.
+     * differ only in their names, so the rest is compared and not parsed again.
      */
     private record Pattern(int from, int nameFrom, int nameEnd, int end, TopicNumbers numbers) {}
 

@@ -238,7 +238,7 @@ public final class TopicChunk {
 
     @Override
     public int hashCode() {
-        CRC32C checksum = new CRC32C(); // ten times as fast as Arrays.hashCode
+        CRC32C checksum = new CRC32C(); // the processor computes it, where Arrays.hashCode goes byte by byte
         checksum.update(records);
         return (int) checksum.getValue();
     }

@@ -18,11 +18,12 @@ import java.util.TreeMap;
 public final class TopicSetBuilder {
     private static final int FIRST_CAPACITY = 16;
     private static final int BUFFER_BYTES = 256;
+    private static final int DIGITS = 1 << Byte.SIZE;
 
     private final ByteArrayOutputStream records = new ByteArrayOutputStream();
     private final CodedOutputStream out = CodedOutputStream.newInstance(records, BUFFER_BYTES);
 
-    /** Each topic's hash in the upper half and its number in the lower, so that sorting these sorts the topics. */
+    /** Each topic's hash in the upper half and its number in the lower. */
     private long[] keys = new long[FIRST_CAPACITY];
 
     private int[] starts = new int[FIRST_CAPACITY + 1]; // of each record by its number, and of the next one
@@ -67,11 +68,36 @@ public final class TopicSetBuilder {
     public TopicSet build() {
         try {
             out.flush();
-            Arrays.sort(keys, 0, count);
+            sortKeysByHash();
             return TopicSet.ofChunks(chunks(records.toByteArray()));
         } catch (IOException impossible) {
             throw new UncheckedIOException("the records are in memory", impossible);
         }
+    }
+
+    /** Sorts by radix, a byte at a time. {@link Arrays#sort} took a fifth of the time of parsing a table. */
+    private void sortKeysByHash() {
+        long[] sorted = new long[keys.length];
+        for (int shift = Integer.SIZE; count > 1 && shift < Long.SIZE; shift += Byte.SIZE) {
+            int[] next = new int[DIGITS + 1]; // where the next key with each digit goes
+            for (int at = 0; at < count; at++) {
+                next[digit(keys[at], shift) + 1]++;
+            }
+            for (int digit = 1; digit < DIGITS; digit++) {
+                next[digit] += next[digit - 1];
+            }
+            for (int at = 0; at < count; at++) {
+                sorted[next[digit(keys[at], shift)]++] = keys[at];
+            }
+            long[] spare = keys;
+            keys = sorted;
+            sorted = spare;
+        }
+    }
+
+    /** Hashes are signed, so the negative ones come first. */
+    private static int digit(long key, int shift) {
+        return (int) ((key ^ Long.MIN_VALUE) >>> shift) & (DIGITS - 1);
     }
 
     private List<TopicChunk> chunks(byte[] bytes) throws IOException {

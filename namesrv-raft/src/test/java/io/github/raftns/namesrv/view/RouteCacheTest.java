@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class BucketRoutesTest {
+class RouteCacheTest {
     private static final List<TopicName> TOPICS =
             IntStream.range(0, 100).mapToObj(i -> new TopicName("t" + i)).toList();
 
     @Test
     void aFullCacheKeepsTheLatestRouteAndAsManyOthersAsFit() {
-        BucketRoutes cache = new BucketRoutes(4_000);
+        RouteCache cache = new RouteCache(4_000);
 
         for (TopicName topic : TOPICS) {
             RouteBodies route = route(topic);
@@ -26,7 +26,7 @@ class BucketRoutesTest {
 
     @Test
     void aRouteThatIsReplacedTakesNoRoomFromOthers() {
-        BucketRoutes cache = new BucketRoutes(800);
+        RouteCache cache = new RouteCache(800);
         cache.put(TOPICS.get(0), route(TOPICS.get(0)));
 
         for (int i = 0; i < 5; i++) {
@@ -38,7 +38,7 @@ class BucketRoutesTest {
 
     @Test
     void aRouteThatIsLargerThanTheCacheIsKeptAlone() {
-        BucketRoutes cache = new BucketRoutes(1);
+        RouteCache cache = new RouteCache(1);
 
         TOPICS.forEach(topic -> cache.put(topic, route(topic)));
 

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * topics that it is made from, so the routes of a full table would not fit the heap. When the cache is full, arbitrary
  * routes make room, and are encoded again at their next lookup. Thread-safe; reading takes no lock.
  */
-final class BucketRoutes {
+final class RouteCache {
     /** The caches of all buckets together may take this part of the heap, counted for clients of one JSON dialect. */
     private static final int HEAP_SHARE = 4;
 
@@ -22,12 +22,12 @@ final class BucketRoutes {
     private final long bytesMax;
     private long bytes; // guarded by this
 
-    BucketRoutes() {
+    RouteCache() {
         this(Runtime.getRuntime().maxMemory() / HEAP_SHARE / TopicChunk.BUCKETS);
     }
 
     /** @param bytesMax one larger route is cached alone */
-    BucketRoutes(long bytesMax) {
+    RouteCache(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
