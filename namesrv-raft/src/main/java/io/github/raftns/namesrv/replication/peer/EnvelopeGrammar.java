@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 /**
  * Checks that a message uses only the part of the Hessian 2 grammar that the {@link Envelopes} need, before Hessian
  * reads it. That part is one class definition of an allowed name, its few field names, one instance, and values that
- * are numbers, strings, bytes or null. No lists, maps, references, remote objects or nested objects, so nothing can be
+ * are numbers, strings or null. No lists, maps, references, remote objects or nested objects, so nothing can be
  * deep, cyclic or larger than its frame.
  *
  * <p>One instance reads one message; not shared between threads.
@@ -22,16 +22,15 @@ final class EnvelopeGrammar {
         this.data = data;
     }
 
-    /**
-     * The envelope class that the bytes are an instance of.
-     *
-     * @throws CodecException when they are anything else
-     */
-    static Class<?> check(byte[] data) throws CodecException {
+    /** Describes the Hessian object at the start of a message. The envelope's content begins at its end. */
+    record Checked(Class<?> type, int end) {}
+
+    /** @throws CodecException unless the bytes begin with an instance of an envelope class */
+    static Checked check(byte[] data) throws CodecException {
         return new EnvelopeGrammar(data).envelope();
     }
 
-    private Class<?> envelope() throws CodecException {
+    private Checked envelope() throws CodecException {
         expect('O', "a class definition");
         String name = ascii(smallInt("class name", NAME_BYTES_MAX));
         Class<?> type = Envelopes.named(name).orElseThrow(() -> refused("class '" + name + "' is not an envelope"));
@@ -46,10 +45,7 @@ final class EnvelopeGrammar {
         for (int i = 0; i < fields; i++) {
             value();
         }
-        if (position != data.length) {
-            throw refused((data.length - position) + " bytes too many");
-        }
-        return type;
+        return new Checked(type, position);
     }
 
     private void value() throws CodecException {
@@ -58,8 +54,6 @@ final class EnvelopeGrammar {
             position++;
         } else if (isString(tag)) {
             string();
-        } else if (isBytes(tag)) {
-            bytes();
         } else {
             number();
         }
@@ -71,10 +65,6 @@ final class EnvelopeGrammar {
 
     private static boolean isString(int tag) {
         return tag <= 0x1f || tag == 'S' || tag == 's';
-    }
-
-    private static boolean isBytes(int tag) {
-        return in(tag, 0x20, 0x2f) || tag == 'B' || tag == 'b';
     }
 
     /** A number in any of its forms: the tag alone, or with one, two, four or eight bytes more. */
@@ -92,21 +82,6 @@ final class EnvelopeGrammar {
             skip(8);
         } else {
             throw refused("value of kind 0x" + Integer.toHexString(tag));
-        }
-    }
-
-    private void bytes() throws CodecException {
-        int tag = next();
-        while (tag == 'b') {
-            skip(length16());
-            tag = next();
-        }
-        if (tag == 'B') {
-            skip(length16());
-        } else if (in(tag, 0x20, 0x2f)) {
-            skip(tag - 0x20);
-        } else {
-            throw refused("chunk of bytes of kind 0x" + Integer.toHexString(tag));
         }
     }
 

@@ -9,13 +9,14 @@ import com.caucho.hessian.io.Hessian2Output;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
  * Replaces bolt's Hessian serializer, for the whole process, with one that accepts only the {@link Envelopes}. Hessian,
  * left to itself, makes objects of whatever class the bytes name; here the bytes must first pass
- * {@link EnvelopeGrammar}, which knows six classes, and Hessian then works with a factory that knows no others. An
+ * {@link EnvelopeGrammar}, which knows only those classes, and Hessian then works with a factory that knows no others. An
  * error is plain text in both directions, never an object; a reply that is refused is a failure for whoever waits for
  * it. Any thread.
  */
@@ -53,7 +54,11 @@ public final class EnvelopeSerializer implements Serializer {
         } catch (IOException broken) {
             throw new CodecException("cannot encode " + object.getClass().getSimpleName(), broken);
         }
-        return bytes.toByteArray();
+        byte[] content = ((Envelope) object).content();
+        return ByteBuffer.allocate(bytes.size() + content.length)
+                .put(bytes.toByteArray())
+                .put(content)
+                .array();
     }
 
     @Override
@@ -78,16 +83,21 @@ public final class EnvelopeSerializer implements Serializer {
             int length = Math.min(data.length - 1, TEXT_BYTES_MAX);
             return new RemoteFailure(new String(data, 1, length, StandardCharsets.UTF_8));
         }
-        Class<?> type = EnvelopeGrammar.check(data);
+        EnvelopeGrammar.Checked checked = EnvelopeGrammar.check(data);
+        Class<?> type = checked.type();
         if (!type.getName().equals(className)) {
             throw new CodecException(
                     "refused a message between nodes: a " + type.getSimpleName() + " in place of " + className);
         }
-        Hessian2Input input = new Hessian2Input(new ByteArrayInputStream(data));
+        Hessian2Input input = new Hessian2Input(new ByteArrayInputStream(data, 0, checked.end()));
         input.setSerializerFactory(factory);
         try {
-            Object envelope = input.readObject(type);
+            Envelope envelope = (Envelope) input.readObject(type);
             input.close();
+            if (!envelope.attach(Arrays.copyOfRange(data, checked.end(), data.length))) {
+                throw new CodecException("refused a message between nodes: the content of a " + type.getSimpleName()
+                        + " is not of the length that it announces");
+            }
             return envelope;
         } catch (IOException broken) {
             throw new CodecException("cannot decode " + type.getSimpleName(), broken);

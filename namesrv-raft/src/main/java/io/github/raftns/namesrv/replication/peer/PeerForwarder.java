@@ -40,7 +40,7 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerForwarder.class);
     private static final int SENDERS = 4;
     private static final int LIVENESS_QUEUED = 256;
-    private static final int ENVELOPE_BYTES_MAX = 64 << 10; // three bytes a chunk of 32 KiB, names, header
+    private static final int ENVELOPE_BYTES_MAX = 64 << 10; // its fields, the class names and bolt's header
 
     private final RpcClient client;
     private final String historyId;

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles one kind of request from the other nodes. A request that is for another history, has no content or cannot be
+ * Handles one kind of request from the other nodes. A request that is for another history or cannot be
  * decoded is refused with a text that says why. The answer is sent whenever it is there, on whichever thread brings it.
  * Runs on a bounded pool that it is given.
  *
@@ -65,10 +65,6 @@ abstract class PeerProcessor<Q extends PeerRequest> implements RpcProcessor<Q> {
 
     @Override
     public final void handleRequest(RpcContext context, Q request) {
-        if (request.content() == null) {
-            refuse(context, "the content is missing");
-            return;
-        }
         CompletionStage<byte[]> answer;
         try {
             answer = answer(request);

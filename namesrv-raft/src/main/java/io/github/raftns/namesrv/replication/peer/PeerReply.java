@@ -1,20 +1,17 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import java.io.Serializable;
-
 /** Carries the response to a {@link PeerRequest}: protobuf bytes, or the reason why the request was refused unread. */
-abstract class PeerReply implements Serializable {
+abstract class PeerReply extends Envelope {
     private static final long serialVersionUID = 1L;
 
     private String refusal;
-    private byte[] content;
 
     /** For Hessian alone, which fills the fields. */
     PeerReply() {}
 
     PeerReply(String refusal, byte[] content) {
+        super(content);
         this.refusal = refusal;
-        this.content = content;
     }
 
     /** Empty when the request was taken; null when the sender left it out. */
@@ -22,13 +19,8 @@ abstract class PeerReply implements Serializable {
         return refusal;
     }
 
-    /** Null when the sender left it out. */
-    byte[] content() {
-        return content;
-    }
-
     /** Whether the sender left nothing out. */
     boolean isWhole() {
-        return refusal != null && content != null;
+        return refusal != null;
     }
 }
