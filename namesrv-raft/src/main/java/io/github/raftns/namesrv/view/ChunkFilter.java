@@ -1,22 +1,32 @@
 package io.github.raftns.namesrv.view;
 
 import io.github.raftns.rpc.model.TopicChunk;
+import java.util.List;
 
 /**
  * Tells which chunks of one {@link TopicBucket} may have a topic, so that a lookup need not ask hundreds of them. Each
- * chunk falls into one of 64 slots, and the filter has one number for each topic of each chunk: the topic's hash, without the
- * bits that all of the bucket share, followed by the chunk's slot. Immutable.
+ * chunk falls into one of 64 slots, and the filter is a hash table with one number for each topic of each chunk: the
+ * topic's hash, without the bits that all of the bucket share, followed by the chunk's slot.
+ *
+ * <p>Like a Bloom filter it only grows, and may name too many chunks. So a bucket shares it with its successors, and
+ * a change copies nothing until the filter is full. Only the thread that builds views adds to it. Any thread may read,
+ * and finds at least what was added before its view was published.
  */
 final class ChunkFilter {
-    static final ChunkFilter EMPTY = new ChunkFilter(new int[0]);
-
     private static final int SLOT_BITS = 6;
     private static final int SLOT_MASK = (1 << SLOT_BITS) - 1;
 
-    private final int[] keys; // ascending
+    /** No key is 0, since each has its highest bit set. */
+    private static final int FREE = 0;
 
-    private ChunkFilter(int[] keys) {
-        this.keys = keys;
+    private final int[] keys;
+    private int room; // how many more keys fit
+
+    /** Makes a filter of these chunks, with room for as many topics again. It is never more than three quarters full. */
+    ChunkFilter(List<TopicChunk> chunks) {
+        room = 2 * chunks.stream().mapToInt(TopicChunk::size).sum();
+        keys = new int[room + room / 3 + 1];
+        chunks.forEach(this::tryAdd);
     }
 
     /** Returns the slot of a chunk that is not empty, as one bit. */
@@ -24,57 +34,49 @@ final class ChunkFilter {
         return 1L << (chunk.hashAt(0) & SLOT_MASK);
     }
 
-    /** Returns the slots of the chunks that have a topic with this hash, one bit each. */
+    /** Returns the slots of the chunks that have, or have had, a topic with this hash, one bit each. */
     long slotsFor(int hash) {
-        int first = key(hash, 0);
+        int wanted = key(hash, 0);
         long slots = 0;
-        for (int at = firstAtLeast(first); at < keys.length && keys[at] - first <= SLOT_MASK; at++) {
-            slots |= 1L << (keys[at] & SLOT_MASK);
+        for (int at = home(hash); keys[at] != FREE; at = next(at)) {
+            int key = keys[at];
+            if ((key & ~SLOT_MASK) == wanted) {
+                slots |= 1L << (key & SLOT_MASK);
+            }
         }
         return slots;
     }
 
-    ChunkFilter with(TopicChunk chunk) {
-        int[] more = new int[keys.length + chunk.size()];
-        int from = 0;
+    /** Adds a chunk's topics, unless the filter is too full for them. */
+    boolean tryAdd(TopicChunk chunk) {
+        if (chunk.size() > room) {
+            return false;
+        }
         for (int index = 0; index < chunk.size(); index++) {
             int key = key(chunk.hashAt(index), chunk.hashAt(0));
-            int to = firstAtLeast(key);
-            System.arraycopy(keys, from, more, from + index, to - from);
-            more[to + index] = key;
-            from = to;
+            int at = home(chunk.hashAt(index));
+            while (keys[at] != FREE && keys[at] != key) {
+                at = next(at);
+            }
+            if (keys[at] == FREE) {
+                keys[at] = key;
+                room--;
+            }
         }
-        System.arraycopy(keys, from, more, from + chunk.size(), keys.length - from);
-        return new ChunkFilter(more);
+        return true;
     }
 
-    /** The chunk must be in the filter. */
-    ChunkFilter without(TopicChunk chunk) {
-        int[] fewer = new int[keys.length - chunk.size()];
-        int from = 0;
-        for (int index = 0; index < chunk.size(); index++) {
-            int to = Math.max(from, firstAtLeast(key(chunk.hashAt(index), chunk.hashAt(0))));
-            System.arraycopy(keys, from, fewer, from - index, to - from);
-            from = to + 1;
-        }
-        System.arraycopy(keys, from, fewer, from - chunk.size(), keys.length - from);
-        return new ChunkFilter(fewer);
-    }
-
-    /** The shift drops all but one of the seven bits that choose the bucket, and the mask drops that one. */
+    /** The seven highest bits of a hash choose the bucket. The shift drops six, and the last is always set. */
     private static int key(int hash, int slot) {
-        return ((hash << SLOT_BITS) & Integer.MAX_VALUE) | (slot & SLOT_MASK);
+        return Integer.MIN_VALUE | (hash << SLOT_BITS) | (slot & SLOT_MASK);
     }
 
-    /** Hashes are spread evenly, so a key is near the place that its value suggests. That spares a binary search. */
-    private int firstAtLeast(int key) {
-        int at = (int) ((long) key * keys.length / Integer.MAX_VALUE);
-        while (at > 0 && keys[at - 1] >= key) {
-            at--;
-        }
-        while (at < keys.length && keys[at] < key) {
-            at++;
-        }
-        return at;
+    /** Returns where the search for a hash begins. */
+    private int home(int hash) {
+        return (int) (((long) (key(hash, 0) & Integer.MAX_VALUE) * keys.length) >>> (Integer.SIZE - 1));
+    }
+
+    private int next(int at) {
+        return at + 1 == keys.length ? 0 : at + 1;
     }
 }

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * Holds the topics of one bucket for all broker names: each distinct chunk once, with the names that have it. Brokers of
  * one cluster have mostly the same topics, so a bucket has few chunks however many names there are.
  *
- * <p>It is immutable, but for a cache of the routes that were asked for. A change makes a new bucket with an empty
+ * <p>It is immutable, but for its filter and a cache of the routes that were asked for. A change makes a new bucket with an empty
  * cache, and leaves the routes of the other buckets cached. Any thread may read it.
  */
 final class TopicBucket {
@@ -36,7 +36,7 @@ final class TopicBucket {
     private final RouteCache routes = new RouteCache();
 
     TopicBucket() {
-        this(List.of(), ChunkFilter.EMPTY, 0);
+        this(List.of(), new ChunkFilter(List.of()), 0);
     }
 
     private TopicBucket(List<SharedChunk> chunks, ChunkFilter filter, int topicCount) {
@@ -65,7 +65,8 @@ final class TopicBucket {
         int at = indexOf(chunk);
         if (at < 0) {
             more.add(new SharedChunk(chunk, List.of(broker)));
-            return new TopicBucket(more, filter.with(chunk), topicCount + countMissing(chunk));
+            int count = topicCount + countMissing(chunk);
+            return new TopicBucket(more, filter.tryAdd(chunk) ? filter : filterOf(more), count);
         }
         List<BrokerName> brokers = new ArrayList<>(chunks.get(at).brokers());
         brokers.add(-Collections.binarySearch(brokers, broker) - 1, broker);
@@ -87,8 +88,14 @@ final class TopicBucket {
             return new TopicBucket(fewer, filter, topicCount);
         }
         fewer.remove(at);
-        TopicBucket rest = new TopicBucket(fewer, filter.without(chunk), 0);
-        return new TopicBucket(fewer, rest.filter, topicCount - rest.countMissing(chunk));
+        if (fewer.isEmpty()) {
+            return new TopicBucket();
+        }
+        return new TopicBucket(fewer, filter, topicCount - new TopicBucket(fewer, filter, 0).countMissing(chunk));
+    }
+
+    private static ChunkFilter filterOf(List<SharedChunk> chunks) {
+        return new ChunkFilter(chunks.stream().map(SharedChunk::chunk).toList());
     }
 
     /** Returns what each broker name reports of the topic, sorted by broker name. */

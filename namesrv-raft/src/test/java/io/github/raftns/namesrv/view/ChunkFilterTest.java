@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicChunk;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -20,20 +22,16 @@ class ChunkFilterTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 63, 64, 127})
     void itNamesExactlyTheSlotsOfTheChunksThatHaveATopic(int bucket) {
-        List<TopicName> names = IntStream.range(0, 20_000)
-                .mapToObj(number -> new TopicName("t" + number))
-                .filter(name -> TopicChunk.bucketOf(name) == bucket)
-                .toList();
+        List<TopicName> names = namesOf(bucket);
         Random random = new Random(bucket);
         List<TopicChunk> chunks = new ArrayList<>();
-        ChunkFilter filter = ChunkFilter.EMPTY;
+        ChunkFilter filter = new ChunkFilter(chunks);
 
         for (int step = 0; step < 100; step++) {
-            if (!chunks.isEmpty() && random.nextInt(5) == 0) {
-                filter = filter.without(chunks.remove(random.nextInt(chunks.size())));
-            } else {
-                chunks.add(someOf(names, random));
-                filter = filter.with(chunks.get(chunks.size() - 1));
+            TopicChunk added = someOf(names, random);
+            chunks.add(added);
+            if (!filter.tryAdd(added)) {
+                filter = new ChunkFilter(chunks);
             }
 
             for (TopicName name : names) {
@@ -46,10 +44,37 @@ class ChunkFilterTest {
         }
     }
 
+    @Test
+    void aBucketIsNotChangedByTheSuccessorsThatShareItsFilter() {
+        List<TopicName> names = namesOf(0);
+        BrokerName first = new BrokerName("first");
+        TopicChunk own = chunkOf(names.subList(0, 10));
+        TopicBucket bucket = new TopicBucket().with(first, own);
+
+        TopicBucket successor = bucket.with(new BrokerName("second"), chunkOf(names.subList(8, 12)))
+                .without(first, own);
+
+        assertThat(names.stream().filter(name -> bucket.has(name, any -> true))).isEqualTo(names.subList(0, 10));
+        assertThat(names.stream().filter(name -> successor.has(name, any -> true)))
+                .isEqualTo(names.subList(8, 12));
+        assertThat(successor.with(first, own).topicCount()).isEqualTo(12);
+    }
+
+    private static List<TopicName> namesOf(int bucket) {
+        return IntStream.range(0, 20_000)
+                .mapToObj(number -> new TopicName("t" + number))
+                .filter(name -> TopicChunk.bucketOf(name) == bucket)
+                .toList();
+    }
+
     private static TopicChunk someOf(List<TopicName> names, Random random) {
-        List<ReportedTopic> topics = random.ints(5, 0, names.size())
-                .distinct()
-                .mapToObj(at -> ReportedTopic.of(new TopicConfig(names.get(at), 8, 8, Permission.of(6), 0)))
+        return chunkOf(
+                random.ints(5, 0, names.size()).distinct().mapToObj(names::get).toList());
+    }
+
+    private static TopicChunk chunkOf(List<TopicName> names) {
+        List<ReportedTopic> topics = names.stream()
+                .map(name -> ReportedTopic.of(new TopicConfig(name, 8, 8, Permission.of(6), 0)))
                 .toList();
         return TopicSet.of(topics).chunks().get(0);
     }
