@@ -9,7 +9,8 @@ import java.util.List;
  * topic's hash, without the bits that all of the bucket share, followed by the chunk's slot.
  *
  * <p>Like a Bloom filter it only grows, and may name too many chunks. So a bucket shares it with its successors, and
- * a change copies nothing until the filter is full. Only the thread that builds views adds to it. Any thread may read,
+ * a change copies nothing until the filter is full. Removals free no memory before then, or before the bucket is
+ * empty. Only the thread that builds views adds to it. Any thread may read,
  * and finds at least what was added before its view was published.
  */
 final class ChunkFilter {

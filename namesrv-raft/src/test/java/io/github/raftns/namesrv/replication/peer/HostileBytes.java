@@ -26,15 +26,21 @@ final class HostileBytes {
         return messages;
     }
 
-    /** An envelope whose bytes are given as something else. */
+    /** An envelope that has something else for the length of its content. */
     static byte[] inField(String envelope, byte[] value) {
-        return instance(envelope, text("c"), value);
+        return fields(envelope, text("c"), value);
     }
 
-    /** An envelope whose two fields are given as bytes. */
+    /** An envelope whose first field is given as bytes, followed by its content. */
     static byte[] instance(String envelope, byte[] first, byte[] content) {
-        String name = envelope.endsWith("Reply") ? "refusal" : "clusterId";
-        return concat(definition(envelope, name, "content"), new byte[] {'o', (byte) 0x90}, first, content);
+        ByteArrayOutputStream length = new ByteArrayOutputStream();
+        integer(length, content.length);
+        return concat(fields(envelope, first, length.toByteArray()), content);
+    }
+
+    private static byte[] fields(String envelope, byte[] first, byte[] contentBytes) {
+        String name = envelope.endsWith("Reply") ? "refusal" : "historyId";
+        return concat(definition(envelope, name, "contentBytes"), new byte[] {'o', (byte) 0x90}, first, contentBytes);
     }
 
     static byte[] object(String className, String... fields) {
