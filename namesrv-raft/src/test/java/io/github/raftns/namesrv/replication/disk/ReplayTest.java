@@ -10,7 +10,6 @@ import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
-import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import io.github.raftns.namesrv.cluster.LogPosition;
 import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.CommandCodec;
@@ -70,7 +69,7 @@ class ReplayTest {
         options.setGroupId("group");
         options.setConfigurationManager(new ConfigurationManager());
         options.setLogEntryCodecFactory(LogEntryV2CodecFactory.getInstance());
-        LogStorage log = new RocksDBLogStorage(logDirectory.toString(), new RaftOptions());
+        LogStorage log = new DurableStorages().createLogStorage(logDirectory.toString(), new RaftOptions());
         assertThat(log.init(options)).isTrue();
         try {
             assertThat(log.appendEntries(entries)).isEqualTo(entries.size());
