@@ -33,7 +33,7 @@ public enum Refusal {
     SESSION_EXPIRED(9),
     /** The leader needs the whole registration, of which it was sent only a difference. */
     BODY_REQUIRED(10),
-    /** An unregistration may have overtaken the registration. One that is still wanted is sent anew. */
+    /** An unregistration or a new epoch may have overtaken the registration. A running broker's is sent again. */
     OVERTAKEN(11);
 
     private final int number;

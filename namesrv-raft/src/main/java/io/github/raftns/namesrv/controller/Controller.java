@@ -167,7 +167,7 @@ public final class Controller implements ControllerApi {
     }
 
     private CompletionStage<Outcome> evaluate(RegistrationJob job) {
-        return evaluator.start(job).thenApply(outcome -> {
+        return evaluator.evaluate(job).thenApply(outcome -> {
             if (outcome.isSuccess()) {
                 refusedBrokers.accepted(job.registration());
             }

@@ -10,13 +10,13 @@ import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.leadership.Leadership;
-import io.github.raftns.namesrv.leadership.RegistrationTimeouts;
 import io.github.raftns.namesrv.metrics.OverloadSource;
 import io.github.raftns.namesrv.view.GroupView;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +36,7 @@ import org.slf4j.LoggerFactory;
  * the state machine would refuse it                   Refused, without a log entry
  * nothing differs, liveness confirms it               Unchanged
  * nothing differs, liveness says the broker is gone   evaluate again, three times; then Unknown
+ * something differs, and it precedes the epoch        Refused OVERTAKEN
  * something differs, or it is new                     propose the difference, and return the outcome
  * that is refused as BASE_MOVED                       evaluate again, three times; then propose the full
  *                                                     table without a base
@@ -49,6 +50,9 @@ import org.slf4j.LoggerFactory;
 final class RegistrationEvaluator {
     private static final Logger LOG = LoggerFactory.getLogger(RegistrationEvaluator.class);
 
+    /** No broker waits longer for its reply, so by then it may be gone. */
+    private static final Duration QUEUE_WAIT_MAX = Duration.ofSeconds(24);
+
     private final Controller.Ports ports;
     private final RefusedBrokers refusedBrokers;
     private final ConflictLog conflicts;
@@ -61,18 +65,13 @@ final class RegistrationEvaluator {
         this.conflicts = new ConflictLog(ports.clock(), ports.metrics());
     }
 
-    /** Runs a job that has reached the head of its queue, unless its sender has given it up by now. */
-    CompletionStage<Outcome> start(RegistrationJob job) {
-        long waited = ports.clock().nanoTime() - job.enteredNanos();
-        return waited > RegistrationTimeouts.of(job.registration()).toNanos()
-                ? shed("earlier registrations")
-                : evaluate(job);
-    }
-
-    private CompletionStage<Outcome> evaluate(RegistrationJob job) {
+    CompletionStage<Outcome> evaluate(RegistrationJob job) {
         Leadership leadership = ports.leadership().current();
         if (!leadership.isLeader()) {
             return completedStage(Controller.notLeader(leadership));
+        }
+        if (ports.clock().nanoTime() - job.enteredNanos() > QUEUE_WAIT_MAX.toNanos()) {
+            return shed("earlier registrations");
         }
         RouteView view = ports.views().view();
         if (job.isOrphaned(view)) {
@@ -165,6 +164,9 @@ final class RegistrationEvaluator {
 
     private CompletionStage<Outcome> propose(RegistrationJob job, RouteView view, RegisterBroker command) {
         BrokerIdentity broker = job.registration().broker();
+        if (job.precedesEpoch(view)) {
+            return refused(Refusal.OVERTAKEN, broker.key() + " at " + broker.address());
+        }
         recordHeartbeat(job); // also before the write: a pending eviction would enter the log right behind it
         Origin origin = new Origin(command.leaderTimeMillis(), broker.address().value(), "");
         return ports.proposer().propose(command, origin).thenCompose(outcome -> {

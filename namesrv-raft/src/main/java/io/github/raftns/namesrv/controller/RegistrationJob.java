@@ -90,6 +90,14 @@ final class RegistrationJob {
         return isUpdate() ? null : arrival.sentAfter();
     }
 
+    /** Whether the broker's epoch began after the registration arrived, so that it may be from a former process. */
+    boolean precedesEpoch(RouteView view) {
+        MemberRecord member = view.member(registration.broker().key());
+        return member != null
+                && sentAfter() != null
+                && member.epoch().index() > sentAfter().node().value();
+    }
+
     /** Whether the state has changed since the difference was computed, which makes it unusable. */
     boolean hasStaleBase(RouteView view) {
         return isDifference()

@@ -20,7 +20,6 @@ import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.command.SequencedWrite;
 import io.github.raftns.namesrv.command.UnfenceBroker;
 import io.github.raftns.namesrv.command.UnregisterBroker;
-import io.github.raftns.namesrv.leadership.RegistrationTimeouts;
 
 /**
  * Decides which requests may be sent again when the outcome of an earlier attempt is unknown.
@@ -32,12 +31,14 @@ import io.github.raftns.namesrv.leadership.RegistrationTimeouts;
 final class RetryPolicy implements CommandHandler<Boolean> {
     private static final RetryPolicy RULE = new RetryPolicy();
 
+    private static final long CHEAP_TOPIC_BYTES_MAX = 4 << 10;
+
     private RetryPolicy() {}
 
     /** Returns whether a request may be sent again just because the leader is slow. Tables would slow it further. */
     static boolean isCheapToRepeat(ControllerRequest request) {
         return !(request instanceof ControllerRequest.Register register)
-                || !RegistrationTimeouts.isLarge(register.registration());
+                || register.registration().table().topics().bytes() <= CHEAP_TOPIC_BYTES_MAX;
     }
 
     static boolean isSafeToRetry(ControllerRequest request) {

@@ -58,10 +58,11 @@ record ParsedRegistration(PendingRegistration pending, Registration registration
     /** Returns the arrival of the registration, for a request that this node sends to the leader now. */
     Arrival arrival(RouteView view) {
         Arrival arrival = pending.arrival();
-        return OvertakenRegistrations.sentAt(
-                view,
-                new Arrival(
-                        arrival.newConnection(), arrival.nativeBroker(), endedDeletions(view), arrival.sentAfter()));
+        return new Arrival(
+                arrival.newConnection(),
+                arrival.nativeBroker(),
+                endedDeletions(view),
+                OvertakenRegistrations.sentAfter(pending));
     }
 
     private LogIndex endedDeletions(RouteView view) {

@@ -132,12 +132,13 @@ public final class RegisterBrokerHandler {
             refuse(context, broker);
             return;
         }
+        SentAfter sentAfter =
+                new SentAfter(context.view().at().index(), context.connection().sentAfter());
         context.releaseView();
         // Copy the body: the receive buffer is reused once this method returns.
         AtomicReference<ByteBuffer> body = new AtomicReference<>(
                 ByteBuffer.allocate(bytes).put(request.body().duplicate()).flip());
         GrowingPermit granted = permit.get();
-        SentAfter sentAfter = new SentAfter(LogIndex.NONE, context.connection().sentAfter());
         // From here on other threads use the context.
         queues.add(sender, context.peer(), entry -> {
             boolean newConnection =

@@ -6,7 +6,6 @@ import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
-import io.github.raftns.namesrv.leadership.RegistrationTimeouts;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.namesrv.view.RouteViewHolder;
@@ -72,16 +71,8 @@ public final class RegistrationSubmitter {
             return CompletableFuture.completedStage(new Outcome.NotLeader(""));
         }
         long now = clock.nanoTime();
-        long left = Math.min(
-                pending.deadlineNanos() - now,
-                RegistrationTimeouts.of(parsed.registration()).toNanos());
-        long deadline = now + Math.max(left, MIN_TIMEOUT.toNanos());
-        return send(parsed, firstRequest(parsed, difference), deadline)
-                .thenCompose(outcome -> OvertakenRegistrations.isOvertaken(outcome)
-                                && pending.arrival().nativeBroker()
-                        ? OvertakenRegistrations.admitRetry(context.peer(), submitter, views)
-                                .thenApply(admitted -> outcome)
-                        : CompletableFuture.completedStage(outcome));
+        long deadline = now + Math.max(pending.deadlineNanos() - now, MIN_TIMEOUT.toNanos());
+        return send(parsed, firstRequest(parsed, difference), deadline);
     }
 
     private ControllerRequest firstRequest(ParsedRegistration parsed, RegistrationDifference difference) {
@@ -98,39 +89,51 @@ public final class RegistrationSubmitter {
     private CompletionStage<Outcome> send(ParsedRegistration parsed, ControllerRequest request, long deadline) {
         return submitter
                 .submit(request, timeLeft(deadline), parsed.pending()::isWanted)
-                .thenCompose(outcome -> needsWholeTable(parsed.pending(), request, outcome)
-                        ? catchUpAndSendWhole(parsed, deadline)
-                        : CompletableFuture.completedStage(outcome));
-    }
-
-    private static boolean needsWholeTable(PendingRegistration pending, ControllerRequest request, Outcome outcome) {
-        if (!(request instanceof ControllerRequest.Register sent && outcome instanceof Outcome.Refused refused)) {
-            return false;
-        }
-        return switch (refused.reason()) {
-            case BASE_MOVED, BODY_REQUIRED -> sent.base() != null;
-            case OVERTAKEN -> !pending.arrival().nativeBroker() && pending.isWanted(); // see OvertakenRegistrations
-            default -> false;
-        };
-    }
-
-    /** Another node has usually brought the same change. If this node stays behind, the leader finds that out. */
-    private CompletionStage<Outcome> catchUpAndSendWhole(ParsedRegistration parsed, long deadline) {
-        return submitter
-                .catchUp(timeLeft(deadline))
-                .handle((caughtUp, late) -> late == null)
-                .thenCompose(caughtUp -> {
-                    RouteView view = views.view();
-                    return caughtUp
-                                    && parsed.differenceFrom(view).isEmpty()
-                                    && renewals.canAnswerLocally(parsed.pending(), view)
-                            ? CompletableFuture.completedStage(
-                                    new Outcome.Unchanged(view.at().index()))
-                            : send(
-                                    parsed,
-                                    new ControllerRequest.Register(parsed.registration(), null, parsed.arrival(view)),
-                                    deadline);
+                .thenCompose(outcome -> {
+                    if (OvertakenRegistrations.isOvertaken(outcome)) {
+                        return catchUp(deadline)
+                                .thenCompose(caughtUp -> caughtUp
+                                        ? sendAgainIfStillRunning(parsed, outcome, deadline)
+                                        : CompletableFuture.completedStage(outcome));
+                    }
+                    return needsWholeTable(request, outcome)
+                            ? catchUp(deadline).thenCompose(caughtUp -> sendWhole(parsed, caughtUp, deadline))
+                            : CompletableFuture.completedStage(outcome);
                 });
+    }
+
+    private static boolean needsWholeTable(ControllerRequest request, Outcome outcome) {
+        return request instanceof ControllerRequest.Register sent
+                && sent.base() != null
+                && outcome instanceof Outcome.Refused refused
+                && (refused.reason() == Refusal.BASE_MOVED || refused.reason() == Refusal.BODY_REQUIRED);
+    }
+
+    private CompletionStage<Outcome> sendAgainIfStillRunning(
+            ParsedRegistration parsed, Outcome refusal, long deadline) {
+        PendingRegistration pending = parsed.pending();
+        return OvertakenRegistrations.probeAfter(
+                        views.view().at().index(), pending.context().peer())
+                .thenCompose(answered -> answered && !pending.arrival().nativeBroker() && pending.isWanted()
+                        ? sendWhole(parsed, true, deadline)
+                        : CompletableFuture.completedStage(refusal));
+    }
+
+    /** Another node has usually brought the same change. If this node is behind, the leader finds that out. */
+    private CompletionStage<Outcome> sendWhole(ParsedRegistration parsed, boolean caughtUp, long deadline) {
+        RouteView view = views.view();
+        return caughtUp && parsed.differenceFrom(view).isEmpty() && renewals.canAnswerLocally(parsed.pending(), view)
+                ? CompletableFuture.completedStage(
+                        new Outcome.Unchanged(view.at().index()))
+                : send(
+                        parsed,
+                        new ControllerRequest.Register(parsed.registration(), null, parsed.arrival(view)),
+                        deadline);
+    }
+
+    /** Returns whether this node has applied, in time, all that was committed before the call. */
+    private CompletionStage<Boolean> catchUp(long deadline) {
+        return submitter.catchUp(timeLeft(deadline)).handle((caughtUp, late) -> late == null);
     }
 
     private Duration timeLeft(long deadline) {

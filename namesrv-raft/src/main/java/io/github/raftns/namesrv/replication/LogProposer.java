@@ -9,7 +9,6 @@ import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegisterBroker;
-import io.github.raftns.namesrv.leadership.RegistrationTimeouts;
 import io.github.raftns.namesrv.replication.apply.Proposal;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.rpc.model.Term;
@@ -24,6 +23,8 @@ import java.util.function.Supplier;
 /** Proposes commands to this node's Raft log through a {@link ProposalWindow}. Thread-safe; never blocks. */
 final class LogProposer implements Proposer {
     private static final long ANY_TERM = -1;
+    /** As long as a broker waits for the reply. In a flood, a registration waits behind hundreds of others. */
+    private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(24);
 
     private final LiveNode node;
     private final int entryBytesMax;
@@ -84,7 +85,7 @@ final class LogProposer implements Proposer {
         if (!entered) {
             return CompletableFuture.completedFuture(new Outcome.Overloaded("proposals in flight"));
         }
-        return expireAfter(command instanceof RegisterBroker ? RegistrationTimeouts.LARGE : deadline, proposal);
+        return expireAfter(command instanceof RegisterBroker ? REGISTRATION_TIMEOUT : deadline, proposal);
     }
 
     private CompletionStage<Outcome> expireAfter(Duration timeout, Proposal proposal) {

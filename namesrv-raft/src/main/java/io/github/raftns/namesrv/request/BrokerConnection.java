@@ -51,7 +51,7 @@ public final class BrokerConnection {
     private boolean closeSuggestsFailure;
     private CompletionStage<Boolean> senderProbe; // null until the sender is probed
     private long senderProbeNanos;
-    private LogIndex sentAfter = LogIndex.NONE;
+    private volatile LogIndex sentAfter = LogIndex.NONE; // written by the event loop
 
     /** Returns the peer's state, or null if it has never sent a broker request, as producers and consumers do not. */
     public static BrokerConnection find(Peer peer) {
@@ -162,7 +162,10 @@ public final class BrokerConnection {
         return missedTopics;
     }
 
-    /** Returns a log index that was committed before the peer sent the request that is being read now. */
+    /**
+     * Returns a log index after which the peer has answered a probe, and so has sent what is read from now on. May be
+     * called from any thread.
+     */
     public LogIndex sentAfter() {
         return sentAfter;
     }

@@ -22,11 +22,18 @@ import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.server.PeerAnswer;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that no registration outlives the unregistration behind it, and that a broker can still register again. */
+/**
+ * Tests that no registration outlives the unregistration behind it or undoes its successor's, and that a running broker
+ * can still register.
+ */
 class OvertakenRegistrationsTest {
     private static final Brokers BROKER = broker("b").with("t1", "t2");
     private static final Request UNREGISTER = new UnregisterBrokerRequest(BROKER.identity());
@@ -155,6 +162,56 @@ class OvertakenRegistrationsTest {
         assertThat(node.register(BROKER).answer().code()).isZero();
         assertThat(node.log.entries()).hasSize(3);
         assertThat(brokers()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTableThatComesAfterItsSuccessorsIsRefusedThoughItsConnectionStillSeemsOpen(boolean nativeBroker) {
+        slow.answers(PeerAnswer.SILENT);
+        node.workers.hold();
+        RecordedCall late = nativeBroker ? registerNative(BROKER, slow) : node.ask(TestNode.request(BROKER, 0), slow);
+
+        node.log.append(new RegisterBroker(successor().with("t1").registration(), null, true, 0));
+        releaseWorkers();
+
+        assertThat(late.answer().remark()).contains("restart of its broker");
+        assertThat(topics()).containsExactly("t1");
+        assertThat(node.log.entries()).hasSize(1);
+    }
+
+    @Test
+    void aChunkThatAnotherNodeHasOvertakenGetsInOnceItsBrokerHasAnsweredAProbe() {
+        node.workers.hold();
+        RecordedCall late = node.register(BROKER.with("t2"));
+
+        node.log.append(new RegisterBroker(BROKER.with("t1").registration(), null, true, 0));
+        releaseWorkers();
+
+        assertThat(late.answer().code()).isZero();
+        assertThat(topics()).containsExactly("t1", "t2");
+    }
+
+    @Test
+    void theSameTableThroughAnotherNodeNeedsNoProbe() {
+        node.peer.answers(PeerAnswer.SILENT);
+        node.workers.hold();
+        RecordedCall late = node.register(BROKER);
+
+        node.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
+        releaseWorkers();
+
+        assertThat(late.answer().code()).isZero();
+    }
+
+    private void releaseWorkers() {
+        node.workers.release();
+        node.time.advance(Duration.ZERO); // liveness has a thread of its own
+    }
+
+    private List<String> topics() {
+        return node.log.window().view().topicsOf(BROKER.identity().name()).names().stream()
+                .map(TopicName::value)
+                .toList();
     }
 
     private static Brokers successor() {

@@ -91,13 +91,10 @@ class RegistrationSubmitterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"412, 1000, 5", "413, 1000, 23", "413, 10, 7"})
-    void aLargeTableWaitsAsLongAsItsBrokerDoesAndASmallOneFiveSecondsForTheLeader(
-            int version, int topics, int seconds) {
-        Brokers table = BROKER.versioned(2)
-                .with(IntStream.range(0, topics).mapToObj(i -> "t" + i).toArray(String[]::new));
+    @CsvSource({"412, 5", "413, 23"})
+    void theWaitForAWorkerAndForTheLeaderLastsAsLongAsTheBrokerWaits(int version, int seconds) {
         node.workers.hold();
-        RecordedCall call = node.ask(TestNode.request(table, 0), node.peer, null, version);
+        RecordedCall call = node.ask(TestNode.request(changed, 0), node.peer, null, version);
         node.time.advance(Duration.ofSeconds(2));
         node.workers.release();
 
@@ -105,6 +102,13 @@ class RegistrationSubmitterTest {
         assertThat(call.isAnswered()).isFalse();
         node.time.advance(Duration.ofMillis(1));
         assertThat(call.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+    }
+
+    @Test
+    void aBusyLeaderIsNotSentTheTableAgainEveryTwoSeconds() {
+        node.register(large());
+
+        assertThat(node.forwarder.forwarded().get(0).timeout()).isGreaterThan(Duration.ofSeconds(5));
     }
 
     @Test
@@ -158,11 +162,10 @@ class RegistrationSubmitterTest {
 
     @Test
     void aChangeThatIsOverdueWhenItsTurnComesIsRefusedAndNotSent() {
-        int ofShortTimeout = 412;
-        node.ask(TestNode.request(changed, 0), node.peer, null, ofShortTimeout);
-        RecordedCall second = node.ask(TestNode.request(changedAgain, 0), node.peer, null, ofShortTimeout);
+        node.register(changed);
+        RecordedCall second = node.register(changedAgain);
 
-        node.time.advance(PendingRegistration.SHORT_TIMEOUT);
+        node.time.advance(PendingRegistration.LONG_TIMEOUT);
 
         assertThat(second.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         assertThat(forwardedRequests()).containsExactly(differing(1));
