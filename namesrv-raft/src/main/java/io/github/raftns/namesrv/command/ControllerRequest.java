@@ -12,6 +12,7 @@ import java.util.Objects;
 public sealed interface ControllerRequest
         permits ControllerRequest.Register,
                 ControllerRequest.Update,
+                ControllerRequest.Offer,
                 ControllerRequest.Confirm,
                 ControllerRequest.Direct {
     /**
@@ -54,6 +55,17 @@ public sealed interface ControllerRequest
         /** One that ends no deletion. */
         public Update(Registration changes, Epoch epoch) {
             this(changes, epoch, Arrival.USUAL);
+        }
+    }
+
+    /**
+     * Names a new broker's registration by its fingerprint, and writes nothing. {@code Unchanged} means that the leader
+     * has received the same from the broker, that the state at that index has all of it, and that the broker's lease
+     * is renewed. {@code Refused} means that the registration itself must be sent.
+     */
+    record Offer(BrokerKey broker, long fingerprintHigh, long fingerprintLow) implements ControllerRequest {
+        public Offer {
+            Objects.requireNonNull(broker, "broker");
         }
     }
 

@@ -30,6 +30,12 @@ public final class ControllerRequestCodec {
             envelope.setUpdate(ControllerRequestWire.Update.newBuilder()
                     .setChanges(RegistrationCodec.toWire(update.changes()))
                     .setEpoch(update.epoch().index()));
+        } else if (request instanceof ControllerRequest.Offer offer) {
+            envelope.setOffer(ControllerRequestWire.Offer.newBuilder()
+                    .setBrokerName(offer.broker().name().value())
+                    .setBrokerId(offer.broker().id().value())
+                    .setFingerprintHigh(offer.fingerprintHigh())
+                    .setFingerprintLow(offer.fingerprintLow()));
         } else if (request instanceof ControllerRequest.Confirm confirm) {
             envelope.setConfirm(ControllerRequestWire.Confirm.newBuilder()
                     .setBrokerName(confirm.broker().name().value())
@@ -104,6 +110,18 @@ public final class ControllerRequestCodec {
                 RegistrationCodec.fromWire(wire.getRegistration()), CommandCodec.fromWire(wire.getBase()), arrival);
     }
 
+    private static ControllerRequest offer(ControllerRequestWire.Offer wire) {
+        StrictWire.known(wire);
+        StrictWire.present(wire.hasBrokerName(), "Offer.broker_name");
+        StrictWire.present(wire.hasBrokerId(), "Offer.broker_id");
+        StrictWire.present(wire.hasFingerprintHigh(), "Offer.fingerprint_high");
+        StrictWire.present(wire.hasFingerprintLow(), "Offer.fingerprint_low");
+        return new ControllerRequest.Offer(
+                ValueCodec.key(wire.getBrokerName(), wire.getBrokerId()),
+                wire.getFingerprintHigh(),
+                wire.getFingerprintLow());
+    }
+
     private static ControllerRequest confirm(ControllerRequestWire.Confirm wire) {
         StrictWire.known(wire);
         StrictWire.present(wire.hasBrokerName(), "Confirm.broker_name");
@@ -124,6 +142,7 @@ public final class ControllerRequestCodec {
                     RegistrationCodec.fromWire(envelope.getRegister()), null, arrival);
             case UPDATE -> update(envelope.getUpdate(), arrival);
             case DIFFERENCE -> difference(envelope.getDifference(), arrival);
+            case OFFER -> offer(envelope.getOffer());
             case CONFIRM -> confirm(envelope.getConfirm());
             case DIRECT -> new ControllerRequest.Direct(
                     CommandCodec.fromWire(envelope.getDirect()), envelope.getRequester());

@@ -31,7 +31,7 @@ public enum Refusal {
      * forgotten.
      */
     SESSION_EXPIRED(9),
-    /** The leader needs the whole registration, of which it was sent only a difference. */
+    /** The leader needs the whole registration, of which it was sent only a difference or an offer. */
     BODY_REQUIRED(10),
     /** An unregistration or a new epoch may have overtaken the registration. A running broker's is sent again. */
     OVERTAKEN(11);

@@ -31,6 +31,7 @@ import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.WallClock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -65,12 +66,14 @@ public final class Controller implements ControllerApi {
             Proposer proposer,
             ReadBarrier barrier,
             LeaderLiveness liveness,
+            PendingTables pendingTables,
             MonotonicClock clock,
             WallClock wallClock,
             Executor thread,
             NodeMetrics metrics) {
         private Ports withProposer(Proposer other) {
-            return new Ports(views, leadership, other, barrier, liveness, clock, wallClock, thread, metrics);
+            return new Ports(
+                    views, leadership, other, barrier, liveness, pendingTables, clock, wallClock, thread, metrics);
         }
     }
 
@@ -117,6 +120,11 @@ public final class Controller implements ControllerApi {
         }
         if (request instanceof ControllerRequest.Confirm confirm) {
             return confirm(confirm);
+        }
+        if (request instanceof ControllerRequest.Offer offer) {
+            return ports.pendingTables()
+                    .resultOf(offer, ports.views().view().member(offer.broker()) == null)
+                    .thenComposeAsync(storedAt -> answer(offer, storedAt), ports.thread());
         }
         if (request instanceof ControllerRequest.Direct direct) {
             return direct.command() instanceof UnregisterBroker unregister
@@ -180,6 +188,19 @@ public final class Controller implements ControllerApi {
             refusedBrokers.unregistered(BrokerSender.of(broker));
             return adminCommands.handle(request);
         });
+    }
+
+    /** Confirms an offered registration that the leader's own copy has stored at this index. */
+    private CompletionStage<Outcome> answer(ControllerRequest.Offer offer, Optional<LogIndex> storedAt) {
+        MemberRecord member = ports.views().view().member(offer.broker());
+        if (storedAt.isEmpty()
+                || member == null
+                || member.epoch().index() > storedAt.get().value()) {
+            return CompletableFuture.completedStage(
+                    new Outcome.Refused(Refusal.BODY_REQUIRED, "the leader has not stored that table"));
+        }
+        return confirm(new ControllerRequest.Confirm(member.key(), member.epoch(), true))
+                .thenApply(confirmed -> confirmed.isSuccess() ? new Outcome.Unchanged(storedAt.get()) : confirmed);
     }
 
     /** A confirmation waits for the broker's unregistration, so that the broker is not acknowledged and then lost. */

@@ -35,10 +35,14 @@ final class RetryPolicy implements CommandHandler<Boolean> {
 
     private RetryPolicy() {}
 
-    /** Returns whether a request may be sent again just because the leader is slow. Tables would slow it further. */
+    /**
+     * Returns whether a request may be sent again just because the leader is slow. Tables would slow it further, and an
+     * offer takes as long as its table.
+     */
     static boolean isCheapToRepeat(ControllerRequest request) {
-        return !(request instanceof ControllerRequest.Register register)
-                || register.registration().table().topics().bytes() <= CHEAP_TOPIC_BYTES_MAX;
+        return request instanceof ControllerRequest.Register register
+                ? register.registration().table().topics().bytes() <= CHEAP_TOPIC_BYTES_MAX
+                : !(request instanceof ControllerRequest.Offer);
     }
 
     static boolean isSafeToRetry(ControllerRequest request) {

@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param adminTimeout how long an unregister or admin request waits for a leader; their senders wait 3 s or more
  * @param nativeTimeout the same for requests of the native client
  * @param attemptTimeout how long one attempt of a request that is safe to retry waits for the leader's response, unless
- *     it carries a large table
+ *     it carries or offers a large table
  * @param retryInterval how soon a waiting request is retried if the leader does not change
  */
 public record SubmitLimits(

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.handler;
 
 import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.command.EventHistory;
+import io.github.raftns.namesrv.controller.PendingTables;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.health.IsolationMonitor;
@@ -40,6 +41,7 @@ public record HandlerDependencies(
         Supplier<NodeCondition> condition,
         ClusterAdministration admin,
         WriteSubmitter submitter,
+        PendingTables pendingTables,
         ReadBarrier readBarrier,
         BrokerActivity liveness,
         IsolationMonitor isolation,

@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.registration.RegistrationReplies;
 import io.github.raftns.namesrv.registration.RegistrationSubmitter;
 import io.github.raftns.namesrv.registration.SkippedTopics;
 import io.github.raftns.namesrv.registration.StaleRequestGuard;
+import io.github.raftns.namesrv.registration.TableOffers;
 import io.github.raftns.namesrv.registration.UnregisterBrokerHandler;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.RequestContextFactory;
@@ -108,6 +109,18 @@ public final class HandlerWiring {
                 skippedTopics,
                 omittedTopics,
                 replies);
+        TableOffers offers = new TableOffers(
+                new TableOffers.Ports(
+                        node.views(),
+                        node.leadership(),
+                        node.submitter(),
+                        node.pendingTables(),
+                        fingerprints,
+                        omittedTopics,
+                        processor,
+                        replies,
+                        node.clock()),
+                limits.offeredBytesMin());
         return new RegisterBrokerHandler(
                 contexts,
                 node.admission(),
@@ -119,7 +132,7 @@ public final class HandlerWiring {
                 omittedTopics,
                 fingerprints,
                 node.clock(),
-                processor,
+                offers,
                 replies);
     }
 

@@ -9,6 +9,7 @@ import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.controller.Controller;
 import io.github.raftns.namesrv.controller.ControllerLimits;
+import io.github.raftns.namesrv.controller.PendingTables;
 import io.github.raftns.namesrv.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.handler.HandlerDependencies;
@@ -122,6 +123,7 @@ final class NodeAssembly {
     final AddressList addresses;
     private final BrokerProbe probe;
     final LivenessService liveness;
+    private final PendingTables pendingTables;
     final Controller controller;
     private final WriteSubmitter submitter;
     final IdleSessions idleSessions;
@@ -191,6 +193,7 @@ final class NodeAssembly {
         marked = new MarkedStates(replication.digests(), time);
         loopLag = new EventLoopLagMonitor(loops.threads(), time);
         liveness = newLivenessService();
+        pendingTables = new PendingTables(time);
         controller = newController();
         submitter = newWriteSubmitter();
         idleSessions = new IdleSessions(
@@ -233,6 +236,7 @@ final class NodeAssembly {
                         replication.proposer(),
                         replication.barrier(),
                         liveness,
+                        pendingTables,
                         time,
                         time,
                         this::onControllerThread,
@@ -317,6 +321,7 @@ final class NodeAssembly {
                         this::condition,
                         context.admin(),
                         submitter,
+                        pendingTables,
                         replication.barrier(),
                         liveness,
                         isolation,
@@ -339,6 +344,7 @@ final class NodeAssembly {
                         HandlerLimits.DEFAULT.unknownTopicHold(),
                         HandlerLimits.DEFAULT.renewalFreshness(),
                         HandlerLimits.DEFAULT.cachedFingerprints(),
+                        HandlerLimits.DEFAULT.offeredBytesMin(),
                         SessionLimits.DEFAULT.idle()));
     }
 

@@ -37,6 +37,8 @@ import org.slf4j.LoggerFactory;
  * 1. this class, on the event loop
  *      fingerprint is cached -------> success, without parsing                          RENEWAL_RECOGNISED
  *      no admission permit ---------> SYSTEM_BUSY                                       FAILED
+ *    TableOffers, on a follower: offer a new broker's table by its fingerprint
+ *      the leader has stored it ----> success, without parsing                          RENEWAL_RECOGNISED
  * 2. RegistrationProcessor, on a worker: parse, and diff against the route view
  *      no memory for the table -----> SYSTEM_BUSY                                       FAILED
  *      malformed body --------------> SYSTEM_ERROR                                      REFUSED
@@ -71,7 +73,7 @@ public final class RegisterBrokerHandler {
     private final OmittedTopics omittedTopics;
     private final FingerprintCache fingerprints;
     private final MonotonicClock clock;
-    private final RegistrationProcessor processor;
+    private final TableOffers offers;
     private final RegistrationReplies replies;
 
     public RegisterBrokerHandler(
@@ -85,7 +87,7 @@ public final class RegisterBrokerHandler {
             OmittedTopics omittedTopics,
             FingerprintCache fingerprints,
             MonotonicClock clock,
-            RegistrationProcessor processor,
+            TableOffers offers,
             RegistrationReplies replies) {
         this.contexts = contexts;
         this.admission = admission;
@@ -97,7 +99,7 @@ public final class RegisterBrokerHandler {
         this.omittedTopics = omittedTopics;
         this.fingerprints = fingerprints;
         this.clock = clock;
-        this.processor = processor;
+        this.offers = offers;
         this.replies = replies;
     }
 
@@ -191,7 +193,7 @@ public final class RegisterBrokerHandler {
     private void start(PendingRegistration pending) {
         // Inside a stage, so that an exception also lets the next request start.
         CompletableFuture.completedStage(pending)
-                .thenCompose(processor::process)
+                .thenCompose(offers::process)
                 .whenComplete((done, fault) -> finish(pending, fault));
     }
 

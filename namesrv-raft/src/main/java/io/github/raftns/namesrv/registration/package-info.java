@@ -9,6 +9,7 @@
  *       LeaseRenewals} requires the leader's confirmation.
  *   <li>{@code BrokerRequestQueues} makes it wait for the broker's earlier requests.
  *   <li>{@code StaleRequestGuard} rejects the request if its sender went away during a pause of this node.
+ *   <li>{@code TableOffers} lets a follower leave a new broker's table to the leader.
  *   <li>{@code RegistrationProcessor} parses the body and diffs it against the route view.
  *   <li>{@code RegistrationSubmitter} hands the diff to the {@code WriteSubmitter}, which takes it to the leader.
  *   <li>{@code OmittedTopics} removes the topics that a whole table omits, where that is wanted.

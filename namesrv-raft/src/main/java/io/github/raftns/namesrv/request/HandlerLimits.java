@@ -13,6 +13,7 @@ import java.time.Duration;
  * @param renewalFreshness a node that is at most this far behind the leader may acknowledge an unchanged registration
  *     itself; any other node asks the leader
  * @param cachedFingerprints how many fingerprints of unchanged registrations are cached, for all brokers together
+ * @param offeredBytesMin a follower offers a new broker's body of this size to the leader before it parses it
  * @param sessionIdle how long a session may stay unused before it can be evicted; reported to the client that opens one
  */
 public record HandlerLimits(
@@ -20,6 +21,7 @@ public record HandlerLimits(
         Duration unknownTopicHold,
         Duration renewalFreshness,
         int cachedFingerprints,
+        int offeredBytesMin,
         Duration sessionIdle) {
     /** How many chunks of one broker's split registration a node remembers, and so recognises when they repeat. */
     public static final int CHUNKS_MAX = 128;
@@ -29,5 +31,6 @@ public record HandlerLimits(
             Duration.ofSeconds(2),
             Duration.ofSeconds(1),
             262_144,
+            64 << 10,
             SessionLimits.DEFAULT.idle());
 }

@@ -243,7 +243,10 @@ public final class Vocabulary {
         Arbitrary<ControllerRequest> confirm = Combinators.combine(names(), numbers(), counts())
                 .as((name, id, epoch) -> new ControllerRequest.Confirm(
                         new BrokerKey(new BrokerName(name), new BrokerId(id)), new Epoch(epoch)));
-        return Arbitraries.oneOf(register, difference, update, direct, confirm);
+        Arbitrary<ControllerRequest> offer = Combinators.combine(names(), numbers(), numbers(), numbers())
+                .as((name, id, high, low) ->
+                        new ControllerRequest.Offer(new BrokerKey(new BrokerName(name), new BrokerId(id)), high, low));
+        return Arbitraries.oneOf(register, difference, update, direct, confirm, offer);
     }
 
     static Arbitrary<Outcome> outcomes() {

@@ -36,6 +36,7 @@ class AdminCommandProcessorTest {
             log,
             barrier,
             new StandingLiveness(),
+            new PendingTables(new ManualTime()),
             time,
             time,
             Runnable::run,

@@ -58,6 +58,7 @@ class ControllerConfirmationTest {
                         log,
                         new ScriptedBarrier(),
                         liveness,
+                        new PendingTables(new ManualTime()),
                         time,
                         time,
                         new ManualWorkers(),

@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.handler.WorkerPool;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.testing.InMemoryLog;
+import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
 import io.github.raftns.namesrv.testing.StandingLiveness;
@@ -105,6 +106,7 @@ class ControllerRaceTest {
                         onItsThread,
                         new ScriptedBarrier(),
                         new StandingLiveness(),
+                        new PendingTables(new ManualTime()),
                         () -> 0,
                         () -> 0,
                         thread,

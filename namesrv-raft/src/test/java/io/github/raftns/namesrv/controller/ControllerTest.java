@@ -609,6 +609,7 @@ class ControllerTest {
                         log,
                         barrier,
                         new StandingLiveness(),
+                        new PendingTables(new ManualTime()),
                         time,
                         time,
                         thread,

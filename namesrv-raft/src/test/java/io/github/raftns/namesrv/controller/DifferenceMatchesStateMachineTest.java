@@ -24,6 +24,7 @@ import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
+import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
 import io.github.raftns.namesrv.testing.StandingLiveness;
@@ -204,6 +205,7 @@ class DifferenceMatchesStateMachineTest {
                         log,
                         new ScriptedBarrier(),
                         new StandingLiveness(),
+                        new PendingTables(new ManualTime()),
                         () -> 0,
                         () -> TIME,
                         Runnable::run,

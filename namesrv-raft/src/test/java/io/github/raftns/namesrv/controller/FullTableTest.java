@@ -47,6 +47,7 @@ class FullTableTest {
                         log,
                         new ScriptedBarrier(),
                         new StandingLiveness(),
+                        new PendingTables(new ManualTime()),
                         time,
                         time,
                         Runnable::run,

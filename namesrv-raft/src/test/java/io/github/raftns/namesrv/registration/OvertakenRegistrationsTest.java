@@ -21,6 +21,7 @@ import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.FilterServers;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.server.PeerAnswer;
@@ -193,11 +194,12 @@ class OvertakenRegistrationsTest {
 
     @Test
     void theSameTableThroughAnotherNodeNeedsNoProbe() {
+        Brokers table = BROKER.filters(FilterServers.of(List.of()));
         node.peer.answers(PeerAnswer.SILENT);
         node.workers.hold();
-        RecordedCall late = node.register(BROKER);
+        RecordedCall late = node.register(table);
 
-        node.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
+        node.log.append(new RegisterBroker(table.registration(), null, true, 0));
         releaseWorkers();
 
         assertThat(late.answer().code()).isZero();

@@ -181,6 +181,8 @@ final class GroundTruth implements PeerTrafficListener {
     public void forwarded(ControllerRequest request) {
         if (request instanceof ControllerRequest.Confirm confirm) {
             echoes.put(confirm.broker(), world.now());
+        } else if (request instanceof ControllerRequest.Offer offer) {
+            echoes.put(offer.broker(), world.now());
         } else if (request instanceof ControllerRequest.Register register) {
             echoes.put(register.registration().broker().key(), world.now());
         } else if (request instanceof ControllerRequest.Update update) {

@@ -226,6 +226,7 @@ enum PlantedBug {
                     real.unknownTopicHold(),
                     Duration.ofDays(1),
                     real.cachedFingerprints(),
+                    real.offeredBytesMin(),
                     real.sessionIdle());
         }
     }),

@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.controller.Controller;
+import io.github.raftns.namesrv.controller.PendingTables;
 import io.github.raftns.namesrv.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.handler.HandlerDependencies;
@@ -259,6 +260,18 @@ final class SimulatedNode {
         applyCommitted();
     }
 
+    /** The simulated tables are small. So that they are offered too, all nodes but the last offer any size. */
+    private HandlerLimits handlerLimits() {
+        HandlerLimits usual = HandlerLimits.DEFAULT;
+        return new HandlerLimits(
+                usual.maxStaleness(),
+                usual.unknownTopicHold(),
+                usual.renewalFreshness(),
+                usual.cachedFingerprints(),
+                member().equals(members.get(members.size() - 1)) ? usual.offeredBytesMin() : 0,
+                usual.sessionIdle());
+    }
+
     private void build() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         NodeMetrics metrics = new NodeMetrics(registry);
@@ -286,9 +299,20 @@ final class SimulatedNode {
                         time,
                         metrics),
                 overrides.limits(LIMITS));
+        PendingTables pendingTables = new PendingTables(time);
         controller = overrides.desk(
                 new Controller(
-                        new Controller.Ports(views, leadership, proposer, barrier, liveness, time, time, here, metrics),
+                        new Controller.Ports(
+                                views,
+                                leadership,
+                                proposer,
+                                barrier,
+                                liveness,
+                                pendingTables,
+                                time,
+                                time,
+                                here,
+                                metrics),
                         TestNode.UNLIMITED),
                 proposer,
                 views);
@@ -319,6 +343,7 @@ final class SimulatedNode {
                             throw new AssertionError("no cluster command is sent here");
                         },
                         submitter,
+                        pendingTables,
                         barrier,
                         liveness,
                         isolation,
@@ -337,7 +362,7 @@ final class SimulatedNode {
                         time,
                         here,
                         metrics),
-                overrides.door(HandlerLimits.DEFAULT));
+                overrides.door(handlerLimits()));
         liveness.start();
         time.every(PauseDetector.BEAT, pauses::beat);
         time.every(IsolationMonitor.INTERVAL, isolation::check);

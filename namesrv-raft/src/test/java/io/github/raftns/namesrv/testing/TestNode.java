@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.admission.AdmissionLimits;
 import io.github.raftns.namesrv.cluster.History;
 import io.github.raftns.namesrv.controller.Controller;
 import io.github.raftns.namesrv.controller.ControllerLimits;
+import io.github.raftns.namesrv.controller.PendingTables;
 import io.github.raftns.namesrv.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.handler.HandlerDependencies;
@@ -118,9 +119,19 @@ public final class TestNode {
             deletions.applied(changes);
             watches.applied(before, changes, after);
         });
+        PendingTables pendingTables = new PendingTables(time);
         controller = new Controller(
                 new Controller.Ports(
-                        log.window(), leadership, log, barrier, liveness, time, time, Runnable::run, metrics),
+                        log.window(),
+                        leadership,
+                        log,
+                        barrier,
+                        liveness,
+                        pendingTables,
+                        time,
+                        time,
+                        Runnable::run,
+                        metrics),
                 new ControllerLimits(Long.MAX_VALUE, tableBytesMax));
         WriteSubmitter submitter = new WriteSubmitter(
                 new WriteSubmitter.Ports(
@@ -135,6 +146,7 @@ public final class TestNode {
                 () -> condition,
                 (request, requester, fromLoopback) -> admin.handle(request, requester, fromLoopback),
                 submitter,
+                pendingTables,
                 barrier,
                 activity,
                 isolation,

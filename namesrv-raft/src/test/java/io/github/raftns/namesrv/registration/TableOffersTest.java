@@ -1,0 +1,167 @@
+package io.github.raftns.namesrv.registration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.admission.AdmissionLimits;
+import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.command.ExpireBroker;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.RegisterBroker;
+import io.github.raftns.namesrv.controller.PendingTables;
+import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.testing.RecordedCall;
+import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.FilterServers;
+import io.github.raftns.rpc.model.Registration;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests how a follower leaves a new broker's table to the leader, with a leader and a follower that talk by hand. */
+class TableOffersTest {
+    private static final Brokers BROKER = Brokers.broker("b")
+            .filters(FilterServers.of(List.of()))
+            .with(IntStream.range(0, 1_000)
+                    .mapToObj(number -> "topic-" + number)
+                    .toArray(String[]::new));
+
+    private final TestNode leader = new TestNode();
+    private final TestNode follower = new TestNode();
+
+    @BeforeEach
+    void follow() {
+        follower.leadership.publish(Nodes.follows(Nodes.N2, 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFollowerNeitherParsesNorForwardsWhatTheLeaderReceivesToo(boolean offerComesFirst) {
+        follower.workers.hold();
+        leader.workers.hold();
+        RecordedCall call = follower.register(BROKER);
+        if (!offerComesFirst) {
+            leader.register(BROKER);
+        }
+        CompletableFuture<Outcome> outcome = deliverOffer();
+        if (offerComesFirst) {
+            leader.register(BROKER);
+        }
+        leader.time.advance(PendingTables.ARRIVAL_TIMEOUT.multipliedBy(3));
+        assertThat(outcome).isNotDone();
+
+        leader.workers.release();
+        leader.time.advance(Duration.ZERO);
+        storeOnFollower();
+        answerOffer(outcome);
+
+        assertThat(call.answer().code()).isZero();
+        assertThat(follower.register(BROKER).answer().code()).as("the repeat").isZero();
+        assertThat(follower.forwarder.forwarded()).hasSize(1);
+    }
+
+    @Test
+    void aTableThatTheLeaderDoesNotReceiveIsSentAfterASecond() {
+        follower.register(BROKER);
+        CompletableFuture<Outcome> outcome = deliverOffer();
+
+        leader.time.advance(PendingTables.ARRIVAL_TIMEOUT);
+        answerOffer(outcome);
+
+        assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
+    }
+
+    @Test
+    void anotherTableOfTheBrokerDoesNotAnswerTheOffer() {
+        follower.register(BROKER);
+        CompletableFuture<Outcome> outcome = deliverOffer();
+
+        leader.register(BROKER.versioned(2));
+        leader.time.advance(PendingTables.ARRIVAL_TIMEOUT);
+        assertThat(outcome).as("while the leader still receives tables").isNotDone();
+        leader.time.advance(PendingTables.ARRIVAL_TIMEOUT);
+        answerOffer(outcome);
+
+        assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
+    }
+
+    @Test
+    void anOfferDoesNotWaitOnceTheLeaderHasTheBroker() {
+        follower.register(BROKER);
+        leader.register(BROKER);
+
+        answerOffer(deliverOffer());
+
+        assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
+    }
+
+    @Test
+    void aTableThatTheLeaderHasRefusedIsNotAcknowledged() {
+        TestNode full = new TestNode(AdmissionLimits.DEFAULT, 1);
+        follower.register(BROKER);
+        CompletionStage<Outcome> outcome = full.controller.handle(offer());
+
+        assertThat(full.register(BROKER).answer().code()).isNotZero();
+        answerOffer(outcome.toCompletableFuture());
+
+        assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
+    }
+
+    @Test
+    void aFollowerComparesTheTableItselfIfTheBrokerNameHasChangedSince() {
+        RecordedCall call = follower.register(BROKER);
+        CompletableFuture<Outcome> outcome = deliverOffer();
+        leader.register(BROKER);
+        storeOnFollower();
+        follower.log.append(new ExpireBroker(BROKER.identity().key(), new Epoch(1), follower.log.term()));
+
+        answerOffer(outcome);
+
+        assertThat(call.isAnswered()).isFalse();
+        assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
+    }
+
+    @Test
+    void aFollowerThatBecomesTheLeaderRegistersTheTableItself() {
+        RecordedCall call = follower.register(BROKER);
+
+        follower.leadership.publish(Nodes.leads(Nodes.N1, 2));
+        follower.time.advance(PendingTables.ARRIVAL_TIMEOUT.multipliedBy(2));
+
+        assertThat(call.answer().code()).isZero();
+        assertThat(follower.log.window().view().brokerCount()).isOne();
+    }
+
+    private ControllerRequest offer() {
+        ControllerRequest first = follower.forwarder.forwarded().get(0).intent();
+        assertThat(first).isInstanceOf(ControllerRequest.Offer.class);
+        return first;
+    }
+
+    private CompletableFuture<Outcome> deliverOffer() {
+        return leader.controller.handle(offer()).toCompletableFuture();
+    }
+
+    private void answerOffer(CompletableFuture<Outcome> outcome) {
+        assertThat(outcome).isDone();
+        follower.forwarder.forwarded().get(0).word().complete(outcome.join());
+    }
+
+    private void storeOnFollower() {
+        follower.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
+    }
+
+    private Registration lastForwardedTable() {
+        assertThat(follower.forwarder.forwarded()).hasSize(2);
+        return ((ControllerRequest.Register)
+                        follower.forwarder.forwarded().get(1).intent())
+                .registration();
+    }
+}
