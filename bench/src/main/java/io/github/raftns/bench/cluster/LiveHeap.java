@@ -1,37 +1,24 @@
 package io.github.raftns.bench.cluster;
 
-import com.sun.tools.attach.AttachNotSupportedException;
-import com.sun.tools.attach.VirtualMachine;
-import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryMXBean;
-import javax.management.remote.JMXConnector;
-import javax.management.remote.JMXConnectorFactory;
-import javax.management.remote.JMXServiceURL;
+import io.github.raftns.bench.lab.process.Command;
+import io.github.raftns.bench.lab.process.TestJvm;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Measures the live heap of another JVM on this machine, through its management agent. */
+/** Measures the live heap of another JVM on this machine, by its class histogram. */
 final class LiveHeap {
+    private static final Pattern TOTAL = Pattern.compile("^Total +\\d+ +(\\d+)$", Pattern.MULTILINE);
+
     private LiveHeap() {}
 
-    /** Returns the bytes in use after a full collection. */
-    @SuppressWarnings("BanJNDI") // what it reads comes from a child of ours
-    static long of(long pid) {
-        try (JMXConnector connector = JMXConnectorFactory.connect(startAgent(pid))) {
-            MemoryMXBean memory =
-                    ManagementFactory.getPlatformMXBean(connector.getMBeanServerConnection(), MemoryMXBean.class);
-            memory.gc();
-            return memory.getHeapMemoryUsage().getUsed();
-        } catch (AttachNotSupportedException | IOException failure) {
-            throw new IllegalStateException("cannot read the heap size of process " + pid, failure);
+    /** Returns the bytes of all objects after a full collection. */
+    static long of(long pid) throws InterruptedException {
+        String jcmd = TestJvm.javaHome().resolve("bin/jcmd").toString();
+        String histogram = Command.run(jcmd, Long.toString(pid), "GC.class_histogram");
+        Matcher total = TOTAL.matcher(histogram);
+        if (!total.find()) {
+            throw new IllegalStateException("jcmd printed no heap size for process " + pid + ": " + histogram);
         }
-    }
-
-    private static JMXServiceURL startAgent(long pid) throws AttachNotSupportedException, IOException {
-        VirtualMachine machine = VirtualMachine.attach(Long.toString(pid));
-        try {
-            return new JMXServiceURL(machine.startLocalManagementAgent());
-        } finally {
-            machine.detach();
-        }
+        return Long.parseLong(total.group(1));
     }
 }

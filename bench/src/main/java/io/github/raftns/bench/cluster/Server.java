@@ -80,7 +80,7 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
     }
 
     /** Returns the bytes that the first process has on its heap after a full collection. */
-    public final long liveHeapBytes() {
+    public final long liveHeapBytes() throws InterruptedException {
         return LiveHeap.of(processes().get(0).current().pid());
     }
 
