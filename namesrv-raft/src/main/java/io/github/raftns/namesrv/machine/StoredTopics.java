@@ -83,9 +83,10 @@ final class StoredTopics {
     private void write(TopicSet changed, TopicSet known, TopicSet result) {
         for (TopicChunk chunk : changed.chunks()) {
             int bucket = chunk.bucket();
-            TopicChunk after = result.chunk(bucket);
-            if (rows.replace(RowKeys.topics(name, bucket), RowValues.of(known.chunk(bucket)), RowValues.of(after))) {
-                changes.add(new RouteChange.TopicsReplaced(name, bucket, after));
+            RouteChange change = new RouteChange.TopicsReplaced(name, bucket, result.chunk(bucket));
+            RowChange.Row row = RowChange.row(change);
+            if (rows.replace(row.key(), RowValues.of(known.chunk(bucket)), row.value())) {
+                changes.add(change);
             }
         }
     }

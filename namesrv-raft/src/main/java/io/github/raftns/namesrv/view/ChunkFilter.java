@@ -8,10 +8,10 @@ import java.util.List;
  * chunk falls into one of 64 slots, and the filter is a hash table with one number for each topic of each chunk: the
  * topic's hash, without the bits that all of the bucket share, followed by the chunk's slot.
  *
- * <p>Like a Bloom filter it only grows, and may name too many chunks. So a bucket shares it with its successors, and
- * a change copies nothing until the filter is full. Removals free no memory before then, or before the bucket is
- * empty. Only the thread that builds views adds to it. Any thread may read,
- * and finds at least what was added before its view was published.
+ * <p>Like a Bloom filter it only grows, and may name too many chunks. So a bucket shares it with its successors, and a
+ * change copies nothing until the filter is full. Removals free no memory before then, or before the bucket is empty.
+ * Only the thread that builds views adds to it. Any thread may read, and finds at least what was added before its view
+ * was published.
  */
 final class ChunkFilter {
     private static final int SLOT_BITS = 6;
@@ -21,12 +21,12 @@ final class ChunkFilter {
     private static final int FREE = 0;
 
     private final int[] keys;
-    private int room; // how many more keys fit
+    private int remainingCapacity;
 
-    /** Makes a filter of these chunks, with room for as many topics again. It is never more than three quarters full. */
+    /** Makes a filter of these chunks, which can take as many topics again. It is never more than three quarters full. */
     ChunkFilter(List<TopicChunk> chunks) {
-        room = 2 * chunks.stream().mapToInt(TopicChunk::size).sum();
-        keys = new int[room + room / 3 + 1];
+        remainingCapacity = 2 * chunks.stream().mapToInt(TopicChunk::size).sum();
+        keys = new int[remainingCapacity + remainingCapacity / 3 + 1];
         chunks.forEach(this::tryAdd);
     }
 
@@ -39,7 +39,7 @@ final class ChunkFilter {
     long slotsFor(int hash) {
         int wanted = key(hash, 0);
         long slots = 0;
-        for (int at = home(hash); keys[at] != FREE; at = next(at)) {
+        for (int at = startIndex(hash); keys[at] != FREE; at = next(at)) {
             int key = keys[at];
             if ((key & ~SLOT_MASK) == wanted) {
                 slots |= 1L << (key & SLOT_MASK);
@@ -50,18 +50,18 @@ final class ChunkFilter {
 
     /** Adds a chunk's topics, unless the filter is too full for them. */
     boolean tryAdd(TopicChunk chunk) {
-        if (chunk.size() > room) {
+        if (chunk.size() > remainingCapacity) {
             return false;
         }
         for (int index = 0; index < chunk.size(); index++) {
             int key = key(chunk.hashAt(index), chunk.hashAt(0));
-            int at = home(chunk.hashAt(index));
+            int at = startIndex(chunk.hashAt(index));
             while (keys[at] != FREE && keys[at] != key) {
                 at = next(at);
             }
             if (keys[at] == FREE) {
                 keys[at] = key;
-                room--;
+                remainingCapacity--;
             }
         }
         return true;
@@ -73,7 +73,7 @@ final class ChunkFilter {
     }
 
     /** Returns where the search for a hash begins. */
-    private int home(int hash) {
+    private int startIndex(int hash) {
         return (int) (((long) (key(hash, 0) & Integer.MAX_VALUE) * keys.length) >>> (Integer.SIZE - 1));
     }
 

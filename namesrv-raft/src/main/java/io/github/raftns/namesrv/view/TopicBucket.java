@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Holds the topics of one bucket for all broker names: each distinct chunk once, with the names that have it. Brokers of
- * one cluster have mostly the same topics, so a bucket has few chunks however many names there are.
+ * Holds the topics of one bucket for all broker names: each distinct chunk once, with the names that have it. Brokers
+ * of one cluster have mostly the same topics, so a bucket has few chunks however many names there are.
  *
- * <p>It is immutable, but for its filter and a cache of the routes that were asked for. A change makes a new bucket with an empty
- * cache, and leaves the routes of the other buckets cached. Any thread may read it.
+ * <p>It is immutable, but for its filter and a cache of the routes that were asked for. A change makes a new bucket
+ * with an empty cache, and leaves the routes of the other buckets cached. Any thread may read it.
  */
 final class TopicBucket {
     /** @param brokers sorted, and not empty */
@@ -188,7 +188,7 @@ final class TopicBucket {
         return missing;
     }
 
-    /** Stops at the first chunk that has the name, where {@link #candidates} would list hundreds of nearly equal ones. */
+    /** Stops at the first chunk that has the name, where {@link #candidates} would list hundreds. */
     private boolean hasNameOf(TopicChunk chunk, int index) {
         long slots = filter.slotsFor(chunk.hashAt(index));
         for (int at = 0; slots != 0 && at < chunks.size(); at++) {

@@ -10,7 +10,9 @@ import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -58,6 +60,26 @@ class ChunkFilterTest {
         assertThat(names.stream().filter(name -> successor.has(name, any -> true)))
                 .isEqualTo(names.subList(8, 12));
         assertThat(successor.with(first, own).topicCount()).isEqualTo(12);
+    }
+
+    @Test
+    void aBucketHasExactlyTheTopicsOfItsChunksWhileTheyComeAndGo() {
+        List<TopicName> names = namesOf(0);
+        Random random = new Random(1);
+        Map<BrokerName, TopicChunk> chunks = new HashMap<>();
+        TopicBucket bucket = new TopicBucket();
+        for (int step = 0; step < 500; step++) {
+            BrokerName broker = new BrokerName("b" + random.nextInt(20));
+            TopicChunk former = chunks.remove(broker);
+            if (former == null) {
+                chunks.put(broker, someOf(names, random));
+            }
+            bucket = former == null ? bucket.with(broker, chunks.get(broker)) : bucket.without(broker, former);
+            for (TopicName name : names) {
+                assertThat(bucket.has(name, any -> true))
+                        .isEqualTo(chunks.values().stream().anyMatch(chunk -> chunk.get(name) != null));
+            }
+        }
     }
 
     private static List<TopicName> namesOf(int bucket) {

@@ -75,7 +75,7 @@ public final class TopicSetBuilder {
         }
     }
 
-    /** Sorts by radix, a byte at a time. {@link Arrays#sort} took a fifth of the time of parsing a table. */
+    /** Sorts by radix, a byte at a time, which for thousands of hashes is much faster than {@link Arrays#sort}. */
     private void sortKeysByHash() {
         long[] sorted = new long[keys.length];
         for (int shift = Integer.SIZE; count > 1 && shift < Long.SIZE; shift += Byte.SIZE) {

@@ -15,8 +15,8 @@ import java.util.Arrays;
 
 /**
  * Replaces bolt's Hessian serializer, for the whole process, with one that accepts only the {@link Envelopes}. Hessian,
- * left to itself, makes objects of whatever class the bytes name; here the bytes must first pass
- * {@link EnvelopeGrammar}, which knows only those classes, and Hessian then works with a factory that knows no others. An
+ * left to itself, makes objects of whatever class the bytes name; here the bytes must first pass {@link
+ * EnvelopeGrammar}, which knows only those classes, and Hessian then works with a factory that knows no others. An
  * error is plain text in both directions, never an object; a reply that is refused is a failure for whoever waits for
  * it. Any thread.
  */

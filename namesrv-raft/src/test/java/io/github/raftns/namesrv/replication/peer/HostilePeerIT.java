@@ -164,7 +164,7 @@ class HostilePeerIT {
             for (byte[] lie : List.of(
                     HostileBytes.object(LivenessQueryReply.class.getName()),
                     HostileBytes.object(ForwardReply.class.getName()),
-                    HostileBytes.object(LivenessQueryReply.class.getName(), "content"),
+                    HostileBytes.object(LivenessQueryReply.class.getName(), "refusal"),
                     HostileBytes.instance(
                             LivenessQueryReply.class.getName(), HostileBytes.text(""), new byte[] {1, 2, 3}))) {
                 rogue.answerWith(0, LivenessQueryReply.class.getName(), lie);
