@@ -13,15 +13,19 @@ import java.util.concurrent.CompletionStage;
 /**
  * Tracks the tables of new brokers that this node is registering itself. A stock broker sends the same bytes to every
  * node, so on the leader a follower's {@linkplain ControllerRequest.Offer offer} waits here for the result of the
- * leader's own copy. Admission control on the nodes bounds the entries. Thread-safe.
+ * leader's own copy. Thread-safe.
  */
 public final class PendingTables {
     /** An offer waits for this node's copy until no table has come for this long: in a flood a node reads hundreds. */
     public static final Duration ARRIVAL_TIMEOUT = Duration.ofSeconds(1);
 
+    /** After this many of those timeouts it ends in any case, and leaves its node the time to send the table. */
+    private static final int ARRIVAL_CHECKS_MAX = 10;
+
     private static final class Table {
         private final CompletableFuture<Optional<LogIndex>> result = new CompletableFuture<>();
         private boolean received; // guarded by the tables
+        private int checks; // guarded by the tables
     }
 
     private final Timers timers;
@@ -67,7 +71,8 @@ public final class PendingTables {
         if (awaited.received) {
             return;
         }
-        if (receivedCount == countBefore) {
+        awaited.checks++;
+        if (receivedCount == countBefore || awaited.checks == ARRIVAL_CHECKS_MAX) {
             end(offer, Optional.empty());
         } else {
             checkLater(offer, awaited, receivedCount);

@@ -116,6 +116,7 @@ public final class HandlerWiring {
                         node.submitter(),
                         node.pendingTables(),
                         fingerprints,
+                        skippedTopics,
                         omittedTopics,
                         processor,
                         replies,

@@ -33,6 +33,7 @@ public final class TableOffers {
             WriteSubmitter submitter,
             PendingTables pendingTables,
             FingerprintCache fingerprints,
+            SkippedTopics skippedTopics,
             OmittedTopics omittedTopics,
             RegistrationProcessor processor,
             RegistrationReplies replies,
@@ -76,20 +77,23 @@ public final class TableOffers {
                 .whenComplete((answered, fault) -> ports.pendingTables().end(offer, storedAt(pending)));
     }
 
+    /** A table with skipped topics is left to each node, so that each can name them. */
     private Optional<LogIndex> storedAt(PendingRegistration pending) {
         RouteView view = ports.views().view();
-        LogIndex revision =
-                RegistrationDifference.revision(view, pending.broker().name());
-        return ports.fingerprints().isUnchanged(pending.broker().key(), revision, pending.fingerprint())
-                ? Optional.of(view.at().index())
-                : Optional.empty();
+        BrokerKey broker = pending.broker().key();
+        LogIndex revision = RegistrationDifference.revision(view, broker.name());
+        boolean stored = ports.fingerprints().isUnchanged(broker, revision, pending.fingerprint())
+                && ports.skippedTopics().of(view.member(broker)).isEmpty();
+        return stored ? Optional.of(view.at().index()) : Optional.empty();
     }
 
     /** Runs on the connection's event loop. After a success this node has applied the index of the outcome. */
     private CompletionStage<Void> onOutcome(PendingRegistration pending, Outcome outcome) {
         if (outcome instanceof Outcome.Unchanged stored && isSettled(pending, stored.index())) {
             ports.replies().recognised(pending.context(), pending.request());
-        } else if (outcome.isSuccess() || outcome instanceof Outcome.Refused) {
+        } else if (outcome.isSuccess()
+                || outcome instanceof Outcome.Refused
+                || ports.clock().nanoTime() - pending.deadlineNanos() < 0) {
             return ports.processor().process(pending);
         } else {
             ports.replies().answer(pending.context(), pending.broker(), outcome);

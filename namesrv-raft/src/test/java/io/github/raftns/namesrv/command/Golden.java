@@ -211,6 +211,7 @@ final class Golden {
                 "intent-1-confirm",
                 new ControllerRequest.Confirm(
                         new BrokerKey(new BrokerName("broker-a"), new BrokerId(-1)), new Epoch(300)));
+        requests.put("intent-2-offer", new ControllerRequest.Offer(BROKER.key(), -1, 7));
         return requests;
     }
 

@@ -11,6 +11,7 @@ import io.github.raftns.namesrv.command.FenceBroker;
 import io.github.raftns.namesrv.command.FenceCause;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.command.UnregisterBroker;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
@@ -350,8 +351,11 @@ class RegisterBrokerHandlerTest {
 
         Response ofLeader = node.ask(tooLarge).answer();
         node.leadership.publish(Nodes.follows(Nodes.N2, 2));
+        RecordedCall atFollower = node.ask(tooLarge);
+        node.forwarder.forwarded().get(0).word().complete(new Outcome.Refused(Refusal.BODY_REQUIRED, "to the offer"));
 
-        assertThat(node.ask(tooLarge).answer()).isEqualTo(ofLeader);
+        assertThat(atFollower.answer()).isEqualTo(ofLeader);
+        assertThat(node.forwarder.forwarded()).hasSize(1);
         assertThat(ofLeader.code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
         assertThat(ofLeader.remark()).contains("too large", "32000 topics", "enableSplitRegistration");
         assertThat(RegistrationSubmitter.TOPIC_BYTES_MAX).isLessThan(ReplicationLimits.DEFAULT.entryBytesMax());

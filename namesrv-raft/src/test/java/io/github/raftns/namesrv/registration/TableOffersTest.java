@@ -27,11 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a follower leaves a new broker's table to the leader, with a leader and a follower that talk by hand. */
 class TableOffersTest {
-    private static final Brokers BROKER = Brokers.broker("b")
-            .filters(FilterServers.of(List.of()))
-            .with(IntStream.range(0, 1_000)
-                    .mapToObj(number -> "topic-" + number)
-                    .toArray(String[]::new));
+    private static final Brokers BROKER = withTopics("b");
 
     private final TestNode leader = new TestNode();
     private final TestNode follower = new TestNode();
@@ -93,6 +89,28 @@ class TableOffersTest {
     }
 
     @Test
+    void anOfferEndsAfterTenSecondsThoughOtherTablesKeepComing() {
+        follower.register(BROKER);
+        CompletableFuture<Outcome> outcome = deliverOffer();
+        for (int second = 0; second < 10; second++) {
+            assertThat(outcome).isNotDone();
+            leader.register(withTopics("other-" + second));
+            leader.time.advance(PendingTables.ARRIVAL_TIMEOUT);
+        }
+        answerOffer(outcome);
+
+        assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
+    }
+
+    @Test
+    void aTableIsSentIfTheLeaderWasTooBusyForItsOffer() {
+        follower.register(BROKER);
+        answerOffer(CompletableFuture.completedFuture(new Outcome.Overloaded("forwarded requests")));
+
+        assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
+    }
+
+    @Test
     void anOfferDoesNotWaitOnceTheLeaderHasTheBroker() {
         follower.register(BROKER);
         leader.register(BROKER);
@@ -137,6 +155,14 @@ class TableOffersTest {
 
         assertThat(call.answer().code()).isZero();
         assertThat(follower.log.window().view().brokerCount()).isOne();
+    }
+
+    private static Brokers withTopics(String name) {
+        return Brokers.broker(name)
+                .filters(FilterServers.of(List.of()))
+                .with(IntStream.range(0, 1_000)
+                        .mapToObj(number -> "topic-" + number)
+                        .toArray(String[]::new));
     }
 
     private ControllerRequest offer() {
