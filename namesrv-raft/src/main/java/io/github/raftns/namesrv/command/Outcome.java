@@ -8,25 +8,26 @@ import java.util.Objects;
  * {@link Unchanged} mean success.
  */
 public sealed interface Outcome
-        permits Outcome.Applied,
-                Outcome.Unchanged,
-                Outcome.Refused,
-                Outcome.NotLeader,
-                Outcome.Overloaded,
-                Outcome.Unknown {
+        permits Outcome.Success, Outcome.Refused, Outcome.NotLeader, Outcome.Overloaded, Outcome.Unknown {
+    /** The state reflects the request. */
+    sealed interface Success extends Outcome permits Applied, Unchanged {
+        /** Returns an index at which it does. */
+        LogIndex index();
+    }
+
     /**
      * Committed, applied and visible in the view of the node that says so.
      *
      * @param count what the command counts (topics touched by a permission change or a deletion), 0 otherwise
      */
-    record Applied(LogIndex index, long count) implements Outcome {
+    record Applied(LogIndex index, long count) implements Success {
         public Applied {
             Objects.requireNonNull(index, "index");
         }
     }
 
     /** The state at this index is already as requested; nothing was logged. */
-    record Unchanged(LogIndex index) implements Outcome {
+    record Unchanged(LogIndex index) implements Success {
         public Unchanged {
             Objects.requireNonNull(index, "index");
         }
@@ -67,6 +68,6 @@ public sealed interface Outcome
 
     /** Whether the state reflects the request. */
     default boolean isSuccess() {
-        return this instanceof Applied || this instanceof Unchanged;
+        return this instanceof Success;
     }
 }

@@ -14,9 +14,12 @@ import io.github.raftns.namesrv.metrics.OverloadSource;
 import io.github.raftns.namesrv.view.GroupView;
 import io.github.raftns.namesrv.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,10 +56,15 @@ final class RegistrationEvaluator {
     /** No broker waits longer for its reply, so by then it may be gone. */
     private static final Duration QUEUE_WAIT_MAX = Duration.ofSeconds(24);
 
+    private record FormerProcess(BrokerIdentity broker, Epoch epoch, boolean suspected) {}
+
     private final Controller.Ports ports;
     private final RefusedBrokers refusedBrokers;
     private final ConflictLog conflicts;
     private final DelayedTables delayedTables = new DelayedTables();
+
+    /** When liveness was asked about each process that it has found to have ended. */
+    private final Map<FormerProcess, Long> endedProcesses = new HashMap<>();
 
     /** @param ports its proposer completes each outcome on the controller's thread */
     RegistrationEvaluator(Controller.Ports ports, RefusedBrokers refusedBrokers) {
@@ -88,19 +96,36 @@ final class RegistrationEvaluator {
             case NEW -> job.isDifference()
                     ? refused(Refusal.BODY_REQUIRED, "a new process must show all its topics")
                     : write(job, view, NewProcessRule.newProcess(view, job.registration()));
-            case SUSPECTED -> askWhetherProcessEnded(job, true);
-            case POSSIBLE -> askWhetherProcessEnded(job, false);
+            case SUSPECTED -> askWhetherProcessEnded(job, view, true);
+            case POSSIBLE -> askWhetherProcessEnded(job, view, false);
         };
     }
 
-    private CompletionStage<Outcome> askWhetherProcessEnded(RegistrationJob job, boolean suspected) {
+    /**
+     * A former process that is silent takes a second to ask about, and nodes retry faster than that. So the answer also
+     * holds for the jobs that were queued when it was asked for.
+     */
+    private CompletionStage<Outcome> askWhetherProcessEnded(RegistrationJob job, RouteView view, boolean suspected) {
+        BrokerIdentity broker = job.registration().broker();
+        FormerProcess former = new FormerProcess(
+                broker, RegistrationDifference.base(view, broker.key()).epoch(), suspected);
+        Long lastAsked = endedProcesses.get(former);
+        if (lastAsked != null && job.enteredNanos() - lastAsked <= 0) {
+            job.setProcessEnded(true);
+            return evaluate(job);
+        }
+        long now = ports.clock().nanoTime();
         return ports.liveness()
-                .hasProcessEnded(job.registration().broker(), suspected)
+                .hasProcessEnded(broker, suspected)
                 .thenComposeAsync(
                         ended -> {
                             if (ended.isEmpty()) {
                                 return completedStage(
                                         Controller.notLeader(ports.leadership().current()));
+                            }
+                            if (ended.get()) {
+                                endedProcesses.values().removeIf(asked -> now - asked > QUEUE_WAIT_MAX.toNanos());
+                                endedProcesses.put(former, now);
                             }
                             job.setProcessEnded(ended.get());
                             return evaluate(job);
@@ -164,7 +189,7 @@ final class RegistrationEvaluator {
 
     private CompletionStage<Outcome> propose(RegistrationJob job, RouteView view, RegisterBroker command) {
         BrokerIdentity broker = job.registration().broker();
-        if (job.precedesEpoch(view)) {
+        if (job.mayBeOvertaken(view, command.process())) {
             return refused(Refusal.OVERTAKEN, broker.key() + " at " + broker.address());
         }
         recordHeartbeat(job); // also before the write: a pending eviction would enter the log right behind it

@@ -90,12 +90,19 @@ final class RegistrationJob {
         return isUpdate() ? null : arrival.sentAfter();
     }
 
-    /** Whether the broker's epoch began after the registration arrived, so that it may be from a former process. */
-    boolean precedesEpoch(RouteView view) {
+    /**
+     * Whether the registration may be a former process's, because its broker's epoch began after it arrived. A successor
+     * does not always get an epoch, so a stock registration that would begin one is doubted after any change.
+     */
+    boolean mayBeOvertaken(RouteView view, BrokerProcess process) {
         MemberRecord member = view.member(registration.broker().key());
-        return member != null
-                && sentAfter() != null
-                && member.epoch().index() > sentAfter().node().value();
+        if (member == null || sentAfter() == null) {
+            return false;
+        }
+        long changedAt = process.isNew() && !arrival.nativeBroker()
+                ? RegistrationDifference.revision(view, member.key().name()).value()
+                : member.epoch().index();
+        return changedAt > sentAfter().node().value();
     }
 
     /** Whether the state has changed since the difference was computed, which makes it unusable. */

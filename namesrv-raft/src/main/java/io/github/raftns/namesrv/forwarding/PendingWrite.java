@@ -154,9 +154,9 @@ final class PendingWrite {
     }
 
     private void onOutcome(Outcome outcome, boolean wasForwarded) {
-        if (outcome.isSuccess()) {
+        if (outcome instanceof Outcome.Success success) {
             if (wasForwarded) {
-                awaitLocalApply(outcome);
+                awaitLocalApply(success);
             } else {
                 result.complete(outcome);
             }
@@ -181,9 +181,8 @@ final class PendingWrite {
                 || (outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.SESSION_EXPIRED);
     }
 
-    private void awaitLocalApply(Outcome outcome) {
-        LogIndex index =
-                outcome instanceof Outcome.Applied applied ? applied.index() : ((Outcome.Unchanged) outcome).index();
+    private void awaitLocalApply(Outcome.Success outcome) {
+        LogIndex index = outcome.index();
         outcomeOnTimeout = new Outcome.Unknown("the leader applied it at " + index + ", but this node has not yet");
         ports.barrier()
                 .await(new ReadPolicy.AtLeast(index.value()), timeLeft())

@@ -136,12 +136,15 @@ public final class OmittedTopics {
     /**
      * Examines a registration that is applied, on a worker, and removes the omitted topics if it completes a whole
      * table. The stage completes when the removal has ended, with or without success.
+     *
+     * @param appliedAt an index at which the state had the registration; a later epoch is another process's
      */
-    CompletionStage<Void> examine(ParsedRegistration parsed) {
+    CompletionStage<Void> examine(ParsedRegistration parsed, LogIndex appliedAt) {
         BrokerIdentity broker = parsed.registration().broker();
         if (applies(views.view(), broker) && !parsed.isOlderThan(views.view())) {
             try {
-                return CompletableFuture.supplyAsync(() -> examine(parsed.pending(), parsed.registration()), workers)
+                return CompletableFuture.supplyAsync(
+                                () -> examine(parsed.pending(), parsed.registration(), appliedAt), workers)
                         .thenCompose(removed -> removed);
             } catch (RejectedExecutionException full) {
                 LOG.debug("the workers are busy, so a later round finds the topics that {} omits", broker);
@@ -151,11 +154,14 @@ public final class OmittedTopics {
         return CompletableFuture.completedStage(null);
     }
 
-    private CompletionStage<Void> examine(PendingRegistration pending, Registration registration) {
+    private CompletionStage<Void> examine(PendingRegistration pending, Registration registration, LogIndex appliedAt) {
         RouteView view = views.view();
         BrokerIdentity broker = registration.broker();
         MemberRecord member = view.member(broker.key());
-        if (member == null || !member.identity().equals(broker) || !applies(view, broker)) {
+        if (member == null
+                || !member.identity().equals(broker)
+                || member.epoch().index() > appliedAt.value()
+                || !applies(view, broker)) {
             forget(broker);
             return CompletableFuture.completedStage(null);
         }

@@ -98,9 +98,9 @@ public final class RegistrationProcessor {
     private CompletionStage<Void> answer(ParsedRegistration parsed, boolean wasRegistered, Outcome outcome) {
         PendingRegistration pending = parsed.pending();
         CompletionStage<Void> examined = CompletableFuture.completedStage(null);
-        if (outcome.isSuccess()) {
+        if (outcome instanceof Outcome.Success success) {
             recordSuccess(parsed, wasRegistered);
-            examined = omittedTopics.examine(parsed);
+            examined = omittedTopics.examine(parsed, success.index());
         }
         return examined.thenRun(() -> replies.answer(pending.context(), pending.broker(), outcome));
     }

@@ -91,10 +91,7 @@ public final class RegistrationSubmitter {
                 .submit(request, timeLeft(deadline), parsed.pending()::isWanted)
                 .thenCompose(outcome -> {
                     if (OvertakenRegistrations.isOvertaken(outcome)) {
-                        return catchUp(deadline)
-                                .thenCompose(caughtUp -> caughtUp
-                                        ? sendAgainIfStillRunning(parsed, outcome, deadline)
-                                        : CompletableFuture.completedStage(outcome));
+                        return sendAgainIfStillRunning(parsed, outcome, deadline);
                     }
                     return needsWholeTable(request, outcome)
                             ? catchUp(deadline).thenCompose(caughtUp -> sendWhole(parsed, caughtUp, deadline))
@@ -109,12 +106,20 @@ public final class RegistrationSubmitter {
                 && (refused.reason() == Refusal.BASE_MOVED || refused.reason() == Refusal.BODY_REQUIRED);
     }
 
+    /** A native broker retries by itself, so it is answered soon even if this node lags. */
     private CompletionStage<Outcome> sendAgainIfStillRunning(
             ParsedRegistration parsed, Outcome refusal, long deadline) {
         PendingRegistration pending = parsed.pending();
-        return OvertakenRegistrations.probeAfter(
-                        views.view().at().index(), pending.context().peer())
-                .thenCompose(answered -> answered && !pending.arrival().nativeBroker() && pending.isWanted()
+        if (!pending.isWanted()) {
+            return CompletableFuture.completedStage(refusal);
+        }
+        boolean nativeBroker = pending.arrival().nativeBroker();
+        return catchUp(nativeBroker ? clock.nanoTime() + MIN_TIMEOUT.toNanos() : deadline)
+                .thenCompose(caughtUp -> caughtUp
+                        ? OvertakenRegistrations.probeAfter(
+                                views.view().at().index(), pending.context().peer())
+                        : CompletableFuture.completedStage(false))
+                .thenCompose(answered -> answered && !nativeBroker && pending.isWanted()
                         ? sendWhole(parsed, true, deadline)
                         : CompletableFuture.completedStage(refusal));
     }

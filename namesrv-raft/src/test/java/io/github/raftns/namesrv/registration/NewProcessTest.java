@@ -3,12 +3,21 @@ package io.github.raftns.namesrv.registration;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.command.Arrival;
+import io.github.raftns.namesrv.command.BrokerProcess;
 import io.github.raftns.namesrv.command.ChangePermission;
+import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.DeleteTopic;
 import io.github.raftns.namesrv.command.ExpireBroker;
 import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.Refusal;
+import io.github.raftns.namesrv.command.RegisterBroker;
+import io.github.raftns.namesrv.command.SentAfter;
+import io.github.raftns.namesrv.controller.RegistrationDifference;
 import io.github.raftns.namesrv.leadership.LivenessReply;
 import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.ScriptedForwarder;
 import io.github.raftns.namesrv.testing.TestNode;
@@ -22,6 +31,7 @@ import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.server.Ending;
@@ -29,6 +39,7 @@ import io.github.raftns.rpc.server.PeerAnswer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -323,6 +334,60 @@ class NewProcessTest {
         registers(fresh, MASTER.versioned(0), MASTER.versioned(0), MASTER.versioned(0));
 
         assertThat(node.log.entries()).hasSize(entries + 1);
+    }
+
+    @Test
+    void oneQueryAboutTheFormerProcessAnswersAllTheDeltasThatWaitBehindIt() {
+        close(old);
+        node.forwarder.holdInquiries(true);
+        ControllerRequest delta = new ControllerRequest.Register(
+                RESTARTED.with("b").registration(),
+                RegistrationDifference.base(view(), master().key()),
+                new Arrival(
+                        true, false, LogIndex.NONE, new SentAfter(view().at().index(), LogIndex.NONE)));
+        List<CompletionStage<Outcome>> outcomes = List.of(node.controller.handle(delta), node.controller.handle(delta));
+        node.time.advance(Duration.ZERO);
+
+        List.copyOf(node.forwarder.inquired()).forEach(asked -> asked.word().complete(Optional.empty()));
+        node.time.advance(Duration.ZERO);
+
+        assertThat(outcomes).allSatisfy(outcome -> assertThat(outcome)
+                .isCompletedWithValue(
+                        new Outcome.Refused(Refusal.BODY_REQUIRED, "a new process must show all its topics")));
+    }
+
+    @Test
+    void aFormerProcessThatIsAnsweredLateDoesNotVouchForItsSuccessorsTopics() {
+        node.leadership.publish(Nodes.follows(Nodes.N2, 1));
+        Brokers last = MASTER.versioned(41);
+        RecordedCall call = node.ask(TestNode.request(last, 0), old);
+        Outcome applied = node.log.append(new RegisterBroker(last.registration(), null, true, 0));
+        node.log.append(new RegisterBroker(
+                RESTARTED.registration(), null, true, 0, BrokerProcess.NEW_LACKING_TOPICS, LogIndex.NONE, null));
+
+        node.forwarder.forwarded().get(0).word().complete(applied);
+        node.time.advance(Duration.ZERO);
+
+        assertThat(node.forwarder.forwarded())
+                .as("no removal follows the table")
+                .hasSize(1);
+        assertThat(call.answer().code()).isZero();
+    }
+
+    @Test
+    void aDelayedTableOfASilentProcessBeginsNoEpochBehindItsSuccessorsTable() {
+        close(old);
+        fresh.answers(PeerAnswer.SILENT);
+        Epoch epoch = master().epoch();
+        node.workers.hold();
+        RecordedCall late = node.ask(TestNode.request(RESTARTED, 0), fresh);
+        node.log.append(new RegisterBroker(MASTER.versioned(41).registration(), null, true, 0));
+
+        node.workers.release();
+        node.time.advance(Duration.ZERO);
+
+        assertThat(late.answer().remark()).contains("restart of its broker");
+        assertThat(master().epoch()).isEqualTo(epoch);
     }
 
     private void registers(TestPeer from, Brokers... all) {

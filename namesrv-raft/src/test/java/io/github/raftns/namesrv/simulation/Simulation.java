@@ -164,6 +164,7 @@ final class Simulation {
                 waited += 5) {
             passSeconds(5);
         }
+        passSeconds(1); // other nodes may just be sending the write that has made all well
     }
 
     private void passSeconds(int seconds) {
