@@ -23,8 +23,4 @@ public record Arrival(boolean newConnection, boolean nativeBroker, LogIndex ende
     public Arrival(boolean newConnection, boolean nativeBroker, LogIndex endedDeletions) {
         this(newConnection, nativeBroker, endedDeletions, null);
     }
-
-    public Arrival with(SentAfter other) {
-        return new Arrival(newConnection, nativeBroker, endedDeletions, other);
-    }
 }

@@ -123,7 +123,7 @@ public final class Controller implements ControllerApi {
         }
         if (request instanceof ControllerRequest.Offer offer) {
             return ports.pendingTables()
-                    .resultOf(offer, ports.views().view().member(offer.broker()) == null)
+                    .resultOf(offer, () -> ports.views().view().member(offer.broker()) == null)
                     .thenComposeAsync(storedAt -> answer(offer, storedAt), ports.thread());
         }
         if (request instanceof ControllerRequest.Direct direct) {
@@ -273,6 +273,9 @@ public final class Controller implements ControllerApi {
     }
 
     private static Object subject(ControllerRequest request) {
+        if (request instanceof ControllerRequest.Offer offer) {
+            return offer.broker();
+        }
         Registration registration = registrationIn(request);
         return registration == null ? "none" : registration.broker();
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /**
  * Tracks the tables of new brokers that this node is registering itself. A stock broker sends the same bytes to every
@@ -53,29 +54,31 @@ public final class PendingTables {
      *
      * @param expected whether to wait for a table that this node is not registering yet
      */
-    synchronized CompletionStage<Optional<LogIndex>> resultOf(ControllerRequest.Offer offer, boolean expected) {
-        if (expected && !tables.containsKey(offer)) {
+    synchronized CompletionStage<Optional<LogIndex>> resultOf(ControllerRequest.Offer offer, BooleanSupplier expected) {
+        if (expected.getAsBoolean() && !tables.containsKey(offer)) {
             Table awaited = new Table();
             tables.put(offer, awaited);
-            checkLater(offer, awaited, receivedCount);
+            checkLater(offer, awaited, expected);
         }
         Table table = tables.get(offer);
         return table == null ? CompletableFuture.completedStage(Optional.empty()) : table.result;
     }
 
-    private void checkLater(ControllerRequest.Offer offer, Table awaited, long countBefore) {
-        timers.after(ARRIVAL_TIMEOUT, () -> check(offer, awaited, countBefore));
+    private synchronized void checkLater(ControllerRequest.Offer offer, Table awaited, BooleanSupplier expected) {
+        long countBefore = receivedCount;
+        timers.after(ARRIVAL_TIMEOUT, () -> check(offer, awaited, expected, countBefore));
     }
 
-    private synchronized void check(ControllerRequest.Offer offer, Table awaited, long countBefore) {
+    private synchronized void check(
+            ControllerRequest.Offer offer, Table awaited, BooleanSupplier expected, long countBefore) {
         if (awaited.received) {
             return;
         }
         awaited.checks++;
-        if (receivedCount == countBefore || awaited.checks == ARRIVAL_CHECKS_MAX) {
+        if (receivedCount == countBefore || awaited.checks == ARRIVAL_CHECKS_MAX || !expected.getAsBoolean()) {
             end(offer, Optional.empty());
         } else {
-            checkLater(offer, awaited, receivedCount);
+            checkLater(offer, awaited, expected);
         }
     }
 }

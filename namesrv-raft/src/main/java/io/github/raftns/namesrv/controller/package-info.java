@@ -18,6 +18,6 @@
  * {@link NoOpDetector} to keep duplicates out of the log.
  *
  * <p>Any thread may submit a request. The controller's one thread owns all state, except that any thread may read
- * {@link RefusedBrokers}.
+ * {@link RefusedBrokers} and use {@link PendingTables}.
  */
 package io.github.raftns.namesrv.controller;

@@ -3,15 +3,11 @@ package io.github.raftns.namesrv.registration;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.SentAfter;
-import io.github.raftns.namesrv.request.BrokerConnection;
-import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.namesrv.registration.StaleRequestGuard.ProbeResult;
+import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.model.LogIndex;
-import io.github.raftns.rpc.server.Peer;
-import io.github.raftns.rpc.server.PeerAnswer;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -25,8 +21,6 @@ import java.util.concurrent.CompletionStage;
  * unregistered through another node, so the retry is left to it. Stateless.
  */
 final class OvertakenRegistrations {
-    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
-
     private OvertakenRegistrations() {}
 
     /** Returns how old a registration can be that this node sends to the leader now. */
@@ -48,15 +42,12 @@ final class OvertakenRegistrations {
      * Probes the sender, and returns whether it has answered. It then still ran after this index was applied, and what
      * the node reads behind the answer was sent later. The stage never fails.
      */
-    static CompletionStage<Boolean> probeAfter(LogIndex applied, Peer peer) {
-        CompletableFuture<Boolean> answered = new CompletableFuture<>();
-        peer.ask(OutgoingRequest.probe(), PROBE_TIMEOUT)
-                .whenComplete((answer, fault) -> peer.execute(() -> {
-                    if (answer == PeerAnswer.ANSWERED) {
-                        BrokerConnection.of(peer).answeredProbeAfter(applied);
-                    }
-                    answered.complete(answer == PeerAnswer.ANSWERED);
-                }));
-        return answered;
+    static CompletionStage<Boolean> probeAfter(LogIndex applied, RequestContext context) {
+        return StaleRequestGuard.probe(context).thenApply(result -> {
+            if (result == ProbeResult.ANSWERED) {
+                context.connection().answeredProbeAfter(applied);
+            }
+            return result == ProbeResult.ANSWERED;
+        });
     }
 }

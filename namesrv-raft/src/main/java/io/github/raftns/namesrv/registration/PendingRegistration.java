@@ -50,9 +50,13 @@ record PendingRegistration(
 
     /** Returns when the reply is due. The broker times out soon after. */
     long deadlineNanos() {
+        return context.receivedNanos() + (waitsLong() ? LONG_TIMEOUT : SHORT_TIMEOUT).toNanos();
+    }
+
+    /** Returns whether the sender is a stock broker of 5.0 or later. */
+    boolean waitsLong() {
         RequestHeader header = context.header();
-        boolean waitsLong = header.version() >= LONG_TIMEOUT_VERSION && !header.marked();
-        return context.receivedNanos() + (waitsLong ? LONG_TIMEOUT : SHORT_TIMEOUT).toNanos();
+        return header.version() >= LONG_TIMEOUT_VERSION && !header.marked();
     }
 
     /** Returns false once the broker has unregistered, or has disconnected and may unregister on another connection. */

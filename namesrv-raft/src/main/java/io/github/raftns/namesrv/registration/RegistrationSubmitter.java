@@ -116,8 +116,7 @@ public final class RegistrationSubmitter {
         boolean nativeBroker = pending.arrival().nativeBroker();
         return catchUp(nativeBroker ? clock.nanoTime() + MIN_TIMEOUT.toNanos() : deadline)
                 .thenCompose(caughtUp -> caughtUp
-                        ? OvertakenRegistrations.probeAfter(
-                                views.view().at().index(), pending.context().peer())
+                        ? OvertakenRegistrations.probeAfter(views.view().at().index(), pending.context())
                         : CompletableFuture.completedStage(false))
                 .thenCompose(answered -> answered && !nativeBroker && pending.isWanted()
                         ? sendWhole(parsed, true, deadline)

@@ -27,7 +27,7 @@ public final class StaleRequestGuard {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     /** The result of a probe. */
-    private enum ProbeResult {
+    enum ProbeResult {
         ANSWERED,
         /** No reply, but still connected. Some clients ignore requests from the server. */
         SILENT,
@@ -70,7 +70,8 @@ public final class StaleRequestGuard {
         return context.failure(new Outcome.Unknown("the broker that sent the request has disconnected"));
     }
 
-    private static CompletionStage<ProbeResult> probe(RequestContext context) {
+    /** Probes the sender on its connection. Completes on that connection's event loop. */
+    static CompletionStage<ProbeResult> probe(RequestContext context) {
         Peer peer = context.peer();
         CompletableFuture<ProbeResult> result = new CompletableFuture<>();
         peer.ask(OutgoingRequest.probe(), PROBE_TIMEOUT)

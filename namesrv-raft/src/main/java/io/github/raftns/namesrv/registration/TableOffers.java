@@ -23,7 +23,7 @@ import java.util.concurrent.CompletionStage;
  * way goes to the {@link RegistrationProcessor}, and {@link PendingTables} lets offers wait for it.
  *
  * <p>Small tables are not offered, as they cost less than the extra request. Nor are those of native brokers, which
- * talk to one node. Thread-safe.
+ * talk to one node, or of brokers before 5.0, which would time out before a failed offer had ended. Thread-safe.
  */
 public final class TableOffers {
     /** The dependencies of the offers. */
@@ -50,7 +50,7 @@ public final class TableOffers {
     /** Settles a registration by an offer or has it parsed. Unless the stage fails, the request has been answered. */
     CompletionStage<Void> process(PendingRegistration pending) {
         BrokerKey broker = pending.broker().key();
-        if (pending.arrival().nativeBroker()
+        if (!pending.waitsLong()
                 || pending.body().get().remaining() < bodyBytesMin
                 || !pending.arrival().endedDeletions().equals(LogIndex.NONE)
                 || ports.views().view().member(broker) != null) {
@@ -58,15 +58,15 @@ public final class TableOffers {
         }
         ControllerRequest.Offer offer = new ControllerRequest.Offer(
                 broker, pending.fingerprint().high(), pending.fingerprint().low());
-        if (ports.leadership().current().isLeader()) {
+        if (isLeader()) {
             return parseForFollowers(pending, offer);
         }
         Duration timeLeft = Duration.ofNanos(
                 Math.max(1, pending.deadlineNanos() - ports.clock().nanoTime()));
         return ports.submitter()
-                .submit(offer, timeLeft, pending::isWanted)
+                .submit(offer, timeLeft, () -> pending.isWanted() && !isLeader())
                 .thenComposeAsync(
-                        outcome -> onOutcome(pending, outcome),
+                        outcome -> onOutcome(pending, offer, outcome),
                         pending.context().peer()::execute);
     }
 
@@ -88,17 +88,27 @@ public final class TableOffers {
     }
 
     /** Runs on the connection's event loop. After a success this node has applied the index of the outcome. */
-    private CompletionStage<Void> onOutcome(PendingRegistration pending, Outcome outcome) {
+    private CompletionStage<Void> onOutcome(
+            PendingRegistration pending, ControllerRequest.Offer offer, Outcome outcome) {
         if (outcome instanceof Outcome.Unchanged stored && isSettled(pending, stored.index())) {
             ports.replies().recognised(pending.context(), pending.request());
-        } else if (outcome.isSuccess()
-                || outcome instanceof Outcome.Refused
-                || ports.clock().nanoTime() - pending.deadlineNanos() < 0) {
-            return ports.processor().process(pending);
+        } else if (outcome.isSuccess() || outcome instanceof Outcome.Refused || canStillBeSent(pending)) {
+            return isLeader()
+                    ? parseForFollowers(pending, offer)
+                    : ports.processor().process(pending);
         } else {
             ports.replies().answer(pending.context(), pending.broker(), outcome);
         }
         return CompletableFuture.completedStage(null);
+    }
+
+    private boolean canStillBeSent(PendingRegistration pending) {
+        return ports.leadership().current().leader().isPresent()
+                && ports.clock().nanoTime() - pending.deadlineNanos() < 0;
+    }
+
+    private boolean isLeader() {
+        return ports.leadership().current().isLeader();
     }
 
     /** Caches the fingerprint unless the broker name has changed since the index, and returns whether that is all. */

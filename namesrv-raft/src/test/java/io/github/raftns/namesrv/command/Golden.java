@@ -201,7 +201,7 @@ final class Golden {
                 new ControllerRequest.Register(
                         plainRegistration().registration(),
                         null,
-                        Arrival.USUAL.with(new SentAfter(new LogIndex(300), new LogIndex(7)))));
+                        new Arrival(false, false, LogIndex.NONE, new SentAfter(new LogIndex(300), new LogIndex(7)))));
         requests.put(
                 "intent-2-unregister-timestamp",
                 new ControllerRequest.Direct(new UnregisterBroker(BROKER, Epoch.NONE, true, 1_700_000_000_000L)));

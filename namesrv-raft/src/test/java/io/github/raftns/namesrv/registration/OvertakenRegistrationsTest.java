@@ -189,6 +189,7 @@ class OvertakenRegistrationsTest {
         releaseWorkers();
 
         assertThat(late.answer().code()).isZero();
+        assertThat(node.peer.probes()).isOne();
         assertThat(topics()).containsExactly("t1", "t2");
     }
 

@@ -8,10 +8,13 @@ import io.github.raftns.namesrv.command.ExpireBroker;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.controller.PendingTables;
+import io.github.raftns.namesrv.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.rpc.message.Request;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.FilterServers;
 import io.github.raftns.rpc.model.Registration;
@@ -81,8 +84,6 @@ class TableOffersTest {
 
         leader.register(BROKER.versioned(2));
         leader.time.advance(PendingTables.ARRIVAL_TIMEOUT);
-        assertThat(outcome).as("while the leader still receives tables").isNotDone();
-        leader.time.advance(PendingTables.ARRIVAL_TIMEOUT);
         answerOffer(outcome);
 
         assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
@@ -108,6 +109,44 @@ class TableOffersTest {
         answerOffer(CompletableFuture.completedFuture(new Outcome.Overloaded("forwarded requests")));
 
         assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
+    }
+
+    @Test
+    void anOfferEndsOnceTheBrokerHasGotInThroughAnotherNode() {
+        follower.register(BROKER);
+        CompletableFuture<Outcome> outcome = deliverOffer();
+        leader.register(withTopics("other"));
+        leader.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
+        leader.time.advance(PendingTables.ARRIVAL_TIMEOUT);
+
+        assertThat(outcome).isDone();
+    }
+
+    @Test
+    void withoutALeaderTheBrokerIsToldSoAfterOneWait() {
+        follower.leadership.publish(Nodes.noLeader(2));
+        RecordedCall call = follower.register(BROKER);
+        follower.time.advance(SubmitLimits.DEFAULT.leaderTimeout());
+
+        assertThat(call.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+    }
+
+    @Test
+    void aTableWithASkippedTopicIsParsedByEveryNode() {
+        Request request = TestNode.request(BROKER, TestNode.body(BROKER, 0).replace("topic-999", ""), 0);
+        follower.ask(request);
+        CompletableFuture<Outcome> outcome = deliverOffer();
+        assertThat(leader.ask(request).answer().code()).isZero();
+        answerOffer(outcome);
+
+        assertThat(lastForwardedTable().table().topics().size()).isEqualTo(999);
+    }
+
+    @Test
+    void theTableOfABrokerThatWaitsOnlySixSecondsIsSentAtOnce() {
+        follower.ask(TestNode.request(BROKER, 0), follower.peer, null, 412);
+
+        assertThat(follower.forwarder.forwarded().get(0).intent()).isInstanceOf(ControllerRequest.Register.class);
     }
 
     @Test
@@ -151,7 +190,7 @@ class TableOffersTest {
         RecordedCall call = follower.register(BROKER);
 
         follower.leadership.publish(Nodes.leads(Nodes.N1, 2));
-        follower.time.advance(PendingTables.ARRIVAL_TIMEOUT.multipliedBy(2));
+        follower.time.advance(Duration.ZERO);
 
         assertThat(call.answer().code()).isZero();
         assertThat(follower.log.window().view().brokerCount()).isOne();

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.testing;
 
 import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.command.Arrival;
 import io.github.raftns.namesrv.command.ControllerRequest;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.leadership.Forwarder;
@@ -26,7 +27,10 @@ public final class ScriptedForwarder implements Forwarder {
                     ? new ControllerRequest.Register(
                             register.registration(),
                             register.base(),
-                            register.arrival().with(null))
+                            new Arrival(
+                                    register.arrival().newConnection(),
+                                    register.arrival().nativeBroker(),
+                                    register.arrival().endedDeletions()))
                     : intent;
         }
     }
