@@ -111,7 +111,7 @@ final class StartupGate {
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (RpcServer server = parts.bindServer(anyPort, NodeMetrics.discarding())) {
             HostPort address = new HostPort(anyPort.getAddress().getHostAddress(), server.port());
-            int answered = new WarmUp(parts.memberClient, address, parts.time).run(parts.views.view());
+            int answered = new WarmUp(parts.memberClient, address, parts.time, WarmUp.TIME_MAX).run(parts.views.view());
             LOG.info("event=warm requests={} millis={}", answered, (parts.time.nanoTime() - begun) / 1_000_000);
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();

@@ -37,19 +37,22 @@ final class WarmUp {
     private static final int TOPICS_MAX = 16;
     private static final SyntheticBroker BROKER = new SyntheticBroker(250);
 
-    private static final Duration TIME_MAX = Duration.ofMillis(1500);
+    /** How long the warm-up may delay a node's start. */
+    static final Duration TIME_MAX = Duration.ofMillis(1500);
     /** The shortest timeout. The warm-up ends when no more time than this is left. */
     private static final Duration SHORTEST = Duration.ofMillis(10);
 
     private final RpcClient client;
     private final HostPort node;
     private final MonotonicClock clock;
+    private final Duration timeMax;
 
     /** @param client borrowed */
-    WarmUp(RpcClient client, HostPort node, MonotonicClock clock) {
+    WarmUp(RpcClient client, HostPort node, MonotonicClock clock, Duration timeMax) {
         this.client = client;
         this.node = node;
         this.clock = clock;
+        this.timeMax = timeMax;
     }
 
     /**
@@ -86,7 +89,7 @@ final class WarmUp {
     }
 
     private Duration timeLeft(long begun) {
-        Duration left = TIME_MAX.minusNanos(clock.nanoTime() - begun);
+        Duration left = timeMax.minusNanos(clock.nanoTime() - begun);
         return left.compareTo(SHORTEST) < 0 ? SHORTEST : left;
     }
 

@@ -19,6 +19,7 @@ import io.github.raftns.rpc.transport.EventLoops;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -49,7 +50,7 @@ class WarmUpIT {
             asked.computeIfAbsent(call.header().code(), code -> new LongAdder()).increment();
             call.reply(Response.ok());
         })) {
-            int answered = warmUp(node).run(log.window().view());
+            int answered = warmUp(node, Duration.ofMinutes(1)).run(log.window().view());
 
             assertThat(answered).isPositive().isEqualTo((int)
                     asked.values().stream().mapToLong(LongAdder::sum).sum());
@@ -67,7 +68,9 @@ class WarmUpIT {
     @Test
     void aNodeThatDoesNotAnswerHoldsNobodyUp() throws Exception {
         try (RpcServer node = node(call -> {})) {
-            assertThatThrownBy(() -> warmUp(node).run(log.window().view())).isInstanceOf(ExecutionException.class);
+            assertThatThrownBy(
+                            () -> warmUp(node, WarmUp.TIME_MAX).run(log.window().view()))
+                    .isInstanceOf(ExecutionException.class);
         }
     }
 
@@ -76,7 +79,8 @@ class WarmUpIT {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), handler, ServerLimits.defaults(), loops);
     }
 
-    private WarmUp warmUp(RpcServer node) {
-        return new WarmUp(client, new HostPort(InetAddress.getLoopbackAddress().getHostAddress(), node.port()), time);
+    private WarmUp warmUp(RpcServer node, Duration timeMax) {
+        return new WarmUp(
+                client, new HostPort(InetAddress.getLoopbackAddress().getHostAddress(), node.port()), time, timeMax);
     }
 }
