@@ -15,11 +15,11 @@ public record FrameLimits(int frameBytesMax, int headerBytesMax, int extFieldsMa
     static final int FRAME_BYTES_MIN = 4;
 
     /**
-     * Enough for 75 tables of 10,000 topics; reading more at once only delays lookups. A small heap lowers it, since
-     * direct memory, where frames arrive, is as large as the heap by default.
+     * Enough for 18 tables of 10,000 topics. Reading more at once delays lookups, and costs the first use of more
+     * direct memory. A small heap lowers it, since direct memory is as large as the heap by default.
      */
     private static final long UNFINISHED_BYTES =
-            Math.min(128L << 20, Runtime.getRuntime().maxMemory() / 4);
+            Math.min(32L << 20, Runtime.getRuntime().maxMemory() / 4);
 
     private static final FrameLimits DEFAULTS =
             new FrameLimits(16 << 20, 64 << 10, 256, 16 << 20).withUnfinishedBytesMax(UNFINISHED_BYTES);
