@@ -1,7 +1,6 @@
 package io.github.raftns.bench.cluster;
 
 import io.github.raftns.bench.lab.process.Command;
-import io.github.raftns.bench.lab.process.TestJvm;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,8 +12,8 @@ final class LiveHeap {
 
     /** Returns the bytes of all objects after a full collection. */
     static long of(long pid) throws InterruptedException {
-        String jcmd = TestJvm.javaHome().resolve("bin/jcmd").toString();
-        String histogram = Command.run(jcmd, Long.toString(pid), "GC.class_histogram");
+
+        String histogram = Command.jcmd(pid, "GC.class_histogram");
         Matcher total = TOTAL.matcher(histogram);
         if (!total.find()) {
             throw new IllegalStateException("jcmd printed no heap size for process " + pid + ": " + histogram);

@@ -5,7 +5,6 @@ import io.github.raftns.bench.lab.node.RaftnsNode;
 import io.github.raftns.bench.lab.process.Command;
 import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.lab.process.RestartableProcess;
-import io.github.raftns.bench.lab.process.TestJvm;
 import io.github.raftns.bench.lab.traffic.FirstAnswer;
 import io.github.raftns.rpc.model.HostPort;
 import java.nio.file.Path;
@@ -80,8 +79,8 @@ final class RaftnsServer extends Server {
         if (recording && node.process().isRunning()) {
             String role = node == nodes.get(0) ? "leader" : "follower";
             Path file = node.home().resolveSibling(role + "-" + node.id() + "-" + node.pid() + ".jfr");
-            String jcmd = TestJvm.javaHome().resolve("bin/jcmd").toString();
-            Command.run(jcmd, Long.toString(node.pid()), "JFR.dump", "filename=" + file);
+
+            Command.jcmd(node.pid(), "JFR.dump", "filename=" + file);
         }
     }
 

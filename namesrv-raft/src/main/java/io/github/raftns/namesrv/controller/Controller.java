@@ -139,7 +139,7 @@ public final class Controller implements ControllerApi {
 
     /** The node that gave the broker its epoch may have applied that entry before the leader did. */
     private CompletionStage<Outcome> update(ControllerRequest.Update update) {
-        if (update.epoch().index() <= appliedIndex().value()) {
+        if (!update.epoch().beganAfter(appliedIndex())) {
             return register(update, null, update.epoch(), update.arrival());
         }
         return ports.barrier()
@@ -193,9 +193,7 @@ public final class Controller implements ControllerApi {
     /** Confirms an offered registration that the leader's own copy has stored at this index. */
     private CompletionStage<Outcome> answer(ControllerRequest.Offer offer, Optional<LogIndex> storedAt) {
         MemberRecord member = ports.views().view().member(offer.broker());
-        if (storedAt.isEmpty()
-                || member == null
-                || member.epoch().index() > storedAt.get().value()) {
+        if (storedAt.isEmpty() || member == null || member.epoch().beganAfter(storedAt.get())) {
             return CompletableFuture.completedStage(
                     new Outcome.Refused(Refusal.BODY_REQUIRED, "the leader has not stored that table"));
         }

@@ -30,7 +30,7 @@ import java.util.Map;
  */
 final class DelayedTables {
     /** As long as a broker waits for a reply, and less than the 30 s between its registrations. */
-    static final Duration HOLD = Duration.ofSeconds(24);
+    static final Duration HOLD = Registration.REPLY_TIMEOUT;
 
     private record Seen(DataVersion stored, DataVersion reported, long sinceNanos) {}
 

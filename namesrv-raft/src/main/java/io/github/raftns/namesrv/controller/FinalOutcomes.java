@@ -63,7 +63,7 @@ public final class FinalOutcomes {
 
     /** Answers only if this view has reached the entry that created the registration. */
     private static Optional<Outcome> unregister(RouteView view, UnregisterBroker unregister) {
-        if (unregister.epoch().index() > view.at().index().value() || needsRecord(view, unregister)) {
+        if (unregister.epoch().beganAfter(view.at().index()) || needsRecord(view, unregister)) {
             return Optional.empty();
         }
         MemberRecord member = view.memberByAddress(

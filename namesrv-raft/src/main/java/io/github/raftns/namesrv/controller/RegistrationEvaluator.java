@@ -54,7 +54,7 @@ final class RegistrationEvaluator {
     private static final Logger LOG = LoggerFactory.getLogger(RegistrationEvaluator.class);
 
     /** No broker waits longer for its reply, so by then it may be gone. */
-    private static final Duration QUEUE_WAIT_MAX = Duration.ofSeconds(24);
+    private static final Duration QUEUE_WAIT_MAX = Registration.REPLY_TIMEOUT;
 
     private record FormerProcess(BrokerIdentity broker, Epoch epoch, boolean suspected) {}
 

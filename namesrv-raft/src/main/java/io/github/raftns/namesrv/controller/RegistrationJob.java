@@ -92,7 +92,7 @@ final class RegistrationJob {
 
     /**
      * Whether the registration may be a former process's, because its broker's epoch began after it arrived. A successor
-     * does not always get an epoch, so a stock registration that would begin one is doubted after any change.
+     * does not always get an epoch, so a stock registration that would begin one counts as overtaken after any change.
      */
     boolean mayBeOvertaken(RouteView view, BrokerProcess process) {
         MemberRecord member = view.member(registration.broker().key());

@@ -160,7 +160,7 @@ public final class OmittedTopics {
         MemberRecord member = view.member(broker.key());
         if (member == null
                 || !member.identity().equals(broker)
-                || member.epoch().index() > appliedAt.value()
+                || member.epoch().beganAfter(appliedAt)
                 || !applies(view, broker)) {
             forget(broker);
             return CompletableFuture.completedStage(null);

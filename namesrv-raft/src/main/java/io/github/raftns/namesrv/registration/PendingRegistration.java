@@ -7,6 +7,7 @@ import io.github.raftns.rpc.codec.RegistrationFingerprint;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.Registration;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
@@ -34,7 +35,7 @@ record PendingRegistration(
     private static final int LONG_TIMEOUT_VERSION = 413;
 
     /** A second less than the 24 s that a stock broker of 5.0 or later waits. */
-    static final Duration LONG_TIMEOUT = Duration.ofSeconds(23);
+    static final Duration LONG_TIMEOUT = Registration.REPLY_TIMEOUT.minusSeconds(1);
 
     /** A second less than the 6 s that an older one waits. A native broker then tries another node. */
     static final Duration SHORT_TIMEOUT = Duration.ofSeconds(5);
@@ -50,11 +51,11 @@ record PendingRegistration(
 
     /** Returns when the reply is due. The broker times out soon after. */
     long deadlineNanos() {
-        return context.receivedNanos() + (waitsLong() ? LONG_TIMEOUT : SHORT_TIMEOUT).toNanos();
+        return context.receivedNanos() + (hasLongTimeout() ? LONG_TIMEOUT : SHORT_TIMEOUT).toNanos();
     }
 
     /** Returns whether the sender is a stock broker of 5.0 or later. */
-    boolean waitsLong() {
+    boolean hasLongTimeout() {
         RequestHeader header = context.header();
         return header.version() >= LONG_TIMEOUT_VERSION && !header.marked();
     }

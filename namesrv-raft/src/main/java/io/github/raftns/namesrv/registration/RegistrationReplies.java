@@ -129,7 +129,7 @@ public final class RegistrationReplies {
     private void succeed(RequestContext context, BrokerIdentity broker, LogIndex index) {
         Optional<MemberRecord> registered = Optional.ofNullable(context.view().member(broker.key()))
                 .filter(member -> member.identity().equals(broker))
-                .filter(member -> member.epoch().index() <= index.value());
+                .filter(member -> !member.epoch().beganAfter(index));
         Optional<Epoch> epoch = registered.map(MemberRecord::epoch);
         epoch.ifPresent(found -> liveness.recordHeartbeatAt(broker.key(), found, context.receivedNanos()));
         SortedMap<String, String> fields = masterFields(context.view(), broker);

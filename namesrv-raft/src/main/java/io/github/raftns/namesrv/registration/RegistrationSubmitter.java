@@ -34,6 +34,9 @@ public final class RegistrationSubmitter {
     /** The least time that a late registration still gets, since its broker would repeat it only after 30 s. */
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
 
+    /** How long a native broker waits for this node to catch up. It then retries by itself, perhaps elsewhere. */
+    private static final Duration NATIVE_CATCH_UP_TIMEOUT = Duration.ofSeconds(1);
+
     /** The packed topics of one registration. A log entry has room for these and a mebibyte more. */
     static final int TOPIC_BYTES_MAX = 15 << 20;
 
@@ -106,7 +109,6 @@ public final class RegistrationSubmitter {
                 && (refused.reason() == Refusal.BASE_MOVED || refused.reason() == Refusal.BODY_REQUIRED);
     }
 
-    /** A native broker retries by itself, so it is answered soon even if this node lags. */
     private CompletionStage<Outcome> sendAgainIfStillRunning(
             ParsedRegistration parsed, Outcome refusal, long deadline) {
         PendingRegistration pending = parsed.pending();
@@ -114,7 +116,7 @@ public final class RegistrationSubmitter {
             return CompletableFuture.completedStage(refusal);
         }
         boolean nativeBroker = pending.arrival().nativeBroker();
-        return catchUp(nativeBroker ? clock.nanoTime() + MIN_TIMEOUT.toNanos() : deadline)
+        return catchUp(nativeBroker ? clock.nanoTime() + NATIVE_CATCH_UP_TIMEOUT.toNanos() : deadline)
                 .thenCompose(caughtUp -> caughtUp
                         ? OvertakenRegistrations.probeAfter(views.view().at().index(), pending.context())
                         : CompletableFuture.completedStage(false))

@@ -50,7 +50,7 @@ public final class TableOffers {
     /** Settles a registration by an offer or has it parsed. Unless the stage fails, the request has been answered. */
     CompletionStage<Void> process(PendingRegistration pending) {
         BrokerKey broker = pending.broker().key();
-        if (!pending.waitsLong()
+        if (!pending.hasLongTimeout()
                 || pending.body().get().remaining() < bodyBytesMin
                 || !pending.arrival().endedDeletions().equals(LogIndex.NONE)
                 || ports.views().view().member(broker) != null) {

@@ -11,6 +11,7 @@ import io.github.raftns.namesrv.command.Refusal;
 import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.replication.apply.Proposal;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
+import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.time.Timers;
 import java.nio.ByteBuffer;
@@ -24,7 +25,7 @@ import java.util.function.Supplier;
 final class LogProposer implements Proposer {
     private static final long ANY_TERM = -1;
     /** As long as a broker waits for the reply. In a flood, a registration waits behind hundreds of others. */
-    private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(24);
+    private static final Duration REGISTRATION_TIMEOUT = Registration.REPLY_TIMEOUT;
 
     private final LiveNode node;
     private final int entryBytesMax;

@@ -14,6 +14,11 @@ public record Epoch(long index) implements Comparable<Epoch> {
         }
     }
 
+    /** Returns whether the registration was created by a later log entry than this one. */
+    public boolean beganAfter(LogIndex entry) {
+        return index > entry.value();
+    }
+
     @Override
     public int compareTo(Epoch other) {
         return Long.compare(index, other.index);

@@ -1,5 +1,6 @@
 package io.github.raftns.rpc.model;
 
+import java.time.Duration;
 import java.util.Objects;
 
 /**
@@ -17,6 +18,9 @@ public record Registration(
         ActingMaster actingMaster,
         String zone,
         TopicTable table) {
+    /** How long a stock broker of 5.0 or later waits for the reply. No broker waits longer. */
+    public static final Duration REPLY_TIMEOUT = Duration.ofSeconds(24);
+
     /** @throws IllegalArgumentException when the timeout is negative, or a text holds half a surrogate pair */
     public Registration {
         Objects.requireNonNull(broker, "broker");

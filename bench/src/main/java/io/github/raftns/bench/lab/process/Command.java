@@ -3,6 +3,7 @@ package io.github.raftns.bench.lab.process;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Runs a short operating-system command and returns its output. */
@@ -31,5 +32,13 @@ public final class Command {
 
     public static String run(String... words) throws InterruptedException {
         return run(List.of(words));
+    }
+
+    /** Runs {@code jcmd} on another JVM of this machine, and returns its output. */
+    public static String jcmd(long pid, String... arguments) throws InterruptedException {
+        List<String> words =
+                new ArrayList<>(List.of(TestJvm.javaHome().resolve("bin/jcmd").toString(), Long.toString(pid)));
+        words.addAll(List.of(arguments));
+        return run(words);
     }
 }
