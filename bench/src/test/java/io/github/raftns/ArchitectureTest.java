@@ -47,8 +47,17 @@ class ArchitectureTest {
         allow("rpc.codec", "rpc.message", "rpc.model");
         allow("rpc.transport", "rpc.codec", "rpc.message");
         allow("rpc.tls");
-        allow("rpc.server", "rpc.tls", "rpc.transport", "rpc.codec", "rpc.message", "rpc.model");
-        allow("rpc.client", "rpc.tls", "rpc.transport", "rpc.codec", "rpc.message", "rpc.model", "rpc.time");
+        allow("rpc.auth", "rpc.message", "rpc.model", "rpc.time");
+        allow("rpc.server", "rpc.auth", "rpc.tls", "rpc.transport", "rpc.codec", "rpc.message", "rpc.model");
+        allow(
+                "rpc.client",
+                "rpc.auth",
+                "rpc.tls",
+                "rpc.transport",
+                "rpc.codec",
+                "rpc.message",
+                "rpc.model",
+                "rpc.time");
 
         allow("store");
         allow("store.rocksdb", "store");
@@ -60,7 +69,8 @@ class ArchitectureTest {
         allow("namesrv.read");
         allow("namesrv.cluster", "rpc.model");
         allow("namesrv.lifecycle", "namesrv.cluster", "namesrv.command", "rpc.model", "rpc.time", "rpc.wire");
-        allow("namesrv.admin", "namesrv.lifecycle", "namesrv.request", "rpc.wire");
+        allow("namesrv.access", "namesrv.cluster", "rpc.auth", "rpc.message", "rpc.model", "rpc.server", "rpc.time");
+        allow("namesrv.admin", "namesrv.access", "namesrv.lifecycle", "namesrv.request", "rpc.wire");
         allow(
                 "namesrv.backup",
                 "namesrv.cluster",
@@ -125,6 +135,8 @@ class ArchitectureTest {
                 "store.checkpoint");
         allow(
                 "namesrv.replication.peer",
+                "rpc.tls",
+                "rpc.transport",
                 "namesrv.lifecycle",
                 "rpc.wire",
                 "namesrv.cluster",
@@ -151,6 +163,7 @@ class ArchitectureTest {
                 "store");
         allow(
                 "namesrv.request",
+                "namesrv.access",
                 "namesrv.cluster",
                 "namesrv.command",
                 "namesrv.leadership",
@@ -193,6 +206,7 @@ class ArchitectureTest {
                 "rpc.time");
         allow(
                 "namesrv.registration",
+                "namesrv.access",
                 "namesrv.cluster",
                 "namesrv.admission",
                 "namesrv.command",
@@ -211,6 +225,8 @@ class ArchitectureTest {
                 "rpc.time");
         allow(
                 "namesrv.handler",
+                "namesrv.access",
+                "rpc.transport",
                 "namesrv.cluster",
                 "namesrv.admission",
                 "namesrv.command",
@@ -234,6 +250,7 @@ class ArchitectureTest {
                 "rpc.wire");
         allow(
                 "namesrv.watch",
+                "rpc.transport",
                 "namesrv.command",
                 "namesrv.metrics",
                 "namesrv.view",
@@ -273,6 +290,8 @@ class ArchitectureTest {
                 "rpc.wire");
         allow(
                 "namesrv.http",
+                "namesrv.access",
+                "rpc.tls",
                 "namesrv.request",
                 "namesrv.cluster",
                 "namesrv.leadership",
@@ -282,6 +301,7 @@ class ArchitectureTest {
                 "rpc.time");
         allow(
                 "namesrv.console",
+                "namesrv.access",
                 "namesrv.cluster",
                 "namesrv.command",
                 "namesrv.http",
@@ -293,7 +313,15 @@ class ArchitectureTest {
                 "rpc.model",
                 "rpc.time",
                 "rpc.wire");
-        allow("namesrv.config", "namesrv.cluster", "namesrv.command", "namesrv.leadership", "rpc.model", "rpc.tls");
+        allow(
+                "namesrv.config",
+                "namesrv.access",
+                "rpc.auth",
+                "namesrv.cluster",
+                "namesrv.command",
+                "namesrv.leadership",
+                "rpc.model",
+                "rpc.tls");
         allow("client.api", "rpc.message", "rpc.model");
         allow("client.leader", "rpc.model");
         allow(
@@ -336,6 +364,7 @@ class ArchitectureTest {
         allow("client.observe", "client.api");
         allow(
                 "client.proxy",
+                "rpc.auth",
                 "client.api",
                 "client.call",
                 "rpc.message",
@@ -345,6 +374,8 @@ class ArchitectureTest {
                 "rpc.transport");
         allow(
                 "client",
+                "rpc.auth",
+                "rpc.tls",
                 "client.api",
                 "client.cluster",
                 "client.leader",
@@ -360,9 +391,20 @@ class ArchitectureTest {
                 "rpc.time",
                 "rpc.transport");
         allow("client.registration", "client.api", "client.call", "rpc.codec", "rpc.message", "rpc.model", "rpc.time");
-        allow("client.node", "rpc.client", "rpc.message", "rpc.model", "rpc.time", "rpc.transport", "rpc.wire");
+        allow(
+                "client.node",
+                "rpc.auth",
+                "rpc.tls",
+                "rpc.client",
+                "rpc.message",
+                "rpc.model",
+                "rpc.time",
+                "rpc.transport",
+                "rpc.wire");
         allow(
                 "client.cli",
+                "rpc.auth",
+                "rpc.tls",
                 "client",
                 "client.api",
                 "client.node",
@@ -439,6 +481,7 @@ class ArchitectureTest {
         library(
                 "io.netty.channel..",
                 "bench.load",
+                "rpc.tls",
                 "rpc.transport",
                 "rpc.server",
                 "rpc.client",

@@ -17,6 +17,7 @@ import io.github.raftns.client.registration.RegistrationStatus.Phase;
 import io.github.raftns.client.route.Routes;
 import io.github.raftns.client.watch.RouteWatches;
 import io.github.raftns.rpc.client.ClientLimits;
+import io.github.raftns.rpc.client.ClientSecurity;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.client.WebText;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -24,12 +25,16 @@ import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.time.Timers;
+import io.github.raftns.rpc.tls.ClientTls;
+import io.github.raftns.rpc.tls.TlsFault;
+import io.github.raftns.rpc.tls.TlsOptions;
 import io.github.raftns.rpc.transport.EventLoops;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -39,10 +44,12 @@ final class ClientComponents {
     /** For closing the session; nobody is harmed when that fails. */
     private static final Duration SESSION_CLOSE_TIMEOUT = Duration.ofMillis(500);
 
+    private static final Duration TLS_RELOAD_INTERVAL = Duration.ofSeconds(1);
+
     private final ClientOptions options;
     private final ApplicationExecutors executors;
     private final Observers observers;
-    private final EventLoops loops = EventLoops.start("raftns-client", 1);
+    private final EventLoops loops;
     private final SystemTime time;
     private final RpcClient rpc;
     private final AddressSource source;
@@ -58,7 +65,10 @@ final class ClientComponents {
             ClientOptions options, SystemTime time, Timers clusterTimers, MonotonicClock clusterClock) {
         this.options = options;
         this.time = time;
-        rpc = new RpcClient(loops, time, ClientLimits.defaults());
+        Optional<ClientTls> tls = options.tls().map(this::loadTls);
+        loops = EventLoops.start("raftns-client", 1);
+        rpc = new RpcClient(loops, time, ClientLimits.defaults(), ClientSecurity.of(tls, options.credentials(), time));
+        tls.ifPresent(loaded -> time.every(TLS_RELOAD_INTERVAL, loaded::reload));
         executors = new ApplicationExecutors(options.callbacks());
         observers = new Observers(options.listeners(), executors.listeners(), time, this::startAnew);
         source = source();
@@ -87,6 +97,16 @@ final class ClientComponents {
         ClientComponents components = new ClientComponents(options, time, clusterTimers, clusterClock);
         components.cluster.start(components.calls::wakeWaiting);
         return components;
+    }
+
+    /** Runs before anything but the timer has been made, so nothing else needs closing if it fails. */
+    private ClientTls loadTls(TlsOptions wanted) {
+        try {
+            return new ClientTls(wanted);
+        } catch (TlsFault wrong) {
+            time.close();
+            throw new IllegalArgumentException(wrong.getMessage(), wrong);
+        }
     }
 
     private AddressSource source() {

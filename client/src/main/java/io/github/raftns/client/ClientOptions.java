@@ -3,10 +3,13 @@ package io.github.raftns.client;
 import io.github.raftns.client.api.ClusterListener;
 import io.github.raftns.client.cluster.AddressText;
 import io.github.raftns.client.leader.AddressSource;
+import io.github.raftns.rpc.auth.Credentials;
+import io.github.raftns.rpc.tls.TlsOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
@@ -25,6 +28,8 @@ import java.util.concurrent.Executor;
  *     threads that serve the connections, which is the quickest and must never block. The same holds for a pool with a
  *     caller-runs policy
  * @param listeners receive changes of leader and node health
+ * @param tls empty for plain connections
+ * @param credentials the key that signs every request, if any
  */
 public record ClientOptions(
         String addresses,
@@ -34,7 +39,9 @@ public record ClientOptions(
         int callsMax,
         long cacheBytesMax,
         Executor callbacks,
-        List<ClusterListener> listeners) {
+        List<ClusterListener> listeners,
+        Optional<TlsOptions> tls,
+        Optional<Credentials> credentials) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final Duration AGE_MAX = Duration.ofSeconds(10);
     private static final int CALLS_MAX = 10_000;
@@ -43,6 +50,8 @@ public record ClientOptions(
     /** @throws IllegalArgumentException when a limit is not positive, or the addresses have a form that there is not */
     public ClientOptions {
         Objects.requireNonNull(callbacks, "callbacks");
+        Objects.requireNonNull(tls, "tls");
+        Objects.requireNonNull(credentials, "credentials");
         listeners = List.copyOf(listeners);
         Objects.requireNonNull(addresses, "addresses");
         if (addresses.isBlank() && source == null) {
@@ -62,6 +71,29 @@ public record ClientOptions(
         }
     }
 
+    /** Makes the options of a client without TLS and without a key. */
+    public ClientOptions(
+            String addresses,
+            AddressSource source,
+            Duration timeout,
+            Duration ageMax,
+            int callsMax,
+            long cacheBytesMax,
+            Executor callbacks,
+            List<ClusterListener> listeners) {
+        this(
+                addresses,
+                source,
+                timeout,
+                ageMax,
+                callsMax,
+                cacheBytesMax,
+                callbacks,
+                listeners,
+                Optional.empty(),
+                Optional.empty());
+    }
+
     /** The defaults: 3 s a call. */
     public static ClientOptions of(String addresses) {
         return new ClientOptions(
@@ -75,29 +107,65 @@ public record ClientOptions(
     }
 
     public ClientOptions withTimeout(Duration other) {
-        return new ClientOptions(addresses, source, other, ageMax, callsMax, cacheBytesMax, callbacks, listeners);
+        return new ClientOptions(
+                addresses, source, other, ageMax, callsMax, cacheBytesMax, callbacks, listeners, tls, credentials);
     }
 
     public ClientOptions withAgeMax(Duration other) {
-        return new ClientOptions(addresses, source, timeout, other, callsMax, cacheBytesMax, callbacks, listeners);
+        return new ClientOptions(
+                addresses, source, timeout, other, callsMax, cacheBytesMax, callbacks, listeners, tls, credentials);
     }
 
     public ClientOptions withCallsMax(int other) {
-        return new ClientOptions(addresses, source, timeout, ageMax, other, cacheBytesMax, callbacks, listeners);
+        return new ClientOptions(
+                addresses, source, timeout, ageMax, other, cacheBytesMax, callbacks, listeners, tls, credentials);
     }
 
     public ClientOptions withCacheBytesMax(long other) {
-        return new ClientOptions(addresses, source, timeout, ageMax, callsMax, other, callbacks, listeners);
+        return new ClientOptions(
+                addresses, source, timeout, ageMax, callsMax, other, callbacks, listeners, tls, credentials);
     }
 
     public ClientOptions withCallbacks(Executor other) {
-        return new ClientOptions(addresses, source, timeout, ageMax, callsMax, cacheBytesMax, other, listeners);
+        return new ClientOptions(
+                addresses, source, timeout, ageMax, callsMax, cacheBytesMax, other, listeners, tls, credentials);
+    }
+
+    /** Makes every connection to a node use TLS. The files are read when the client starts, and again when they change. */
+    public ClientOptions withTls(TlsOptions other) {
+        return new ClientOptions(
+                addresses,
+                source,
+                timeout,
+                ageMax,
+                callsMax,
+                cacheBytesMax,
+                callbacks,
+                listeners,
+                Optional.of(other),
+                credentials);
+    }
+
+    /** Signs every request with a key of the cluster's access policy. */
+    public ClientOptions withCredentials(Credentials other) {
+        return new ClientOptions(
+                addresses,
+                source,
+                timeout,
+                ageMax,
+                callsMax,
+                cacheBytesMax,
+                callbacks,
+                listeners,
+                tls,
+                Optional.of(other));
     }
 
     /** Adds a listener. */
     public ClientOptions withListener(ClusterListener another) {
         List<ClusterListener> all = new ArrayList<>(listeners);
         all.add(another);
-        return new ClientOptions(addresses, source, timeout, ageMax, callsMax, cacheBytesMax, callbacks, all);
+        return new ClientOptions(
+                addresses, source, timeout, ageMax, callsMax, cacheBytesMax, callbacks, all, tls, credentials);
     }
 }

@@ -27,6 +27,7 @@ import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
+import io.github.raftns.namesrv.replication.peer.PeerTls;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
@@ -145,7 +146,13 @@ public class ForwardBenchmark {
         private final RaftReplication replication;
 
         Node(ReplicationConfig config) {
-            network = new PeerNetwork(config.dataDirectory(), config.timing(), config.limits(), LinkFilter.OPEN, time);
+            network = new PeerNetwork(
+                    config.dataDirectory(),
+                    config.timing(),
+                    config.limits(),
+                    LinkFilter.OPEN,
+                    PeerTls.disabled(),
+                    time);
             network.listen(
                     new InetSocketAddress(
                             config.self().raft().host(), config.self().raft().port()),

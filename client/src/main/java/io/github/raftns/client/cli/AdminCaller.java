@@ -63,6 +63,7 @@ final class AdminCaller implements AutoCloseable {
     private final List<HostPort> remotingAddresses;
     private final List<HostPort> httpAddresses;
     private final String token;
+    private final SecurityOptions.Loaded security;
     private final Duration wait;
     private final Nodes nodes;
     private final long deadlineNanos;
@@ -71,13 +72,14 @@ final class AdminCaller implements AutoCloseable {
     /** Whether any node has accepted a request, or may have. Until then, a round without a reply ends the command. */
     private boolean reached;
 
-    AdminCaller(
-            NsMain ns, List<HostPort> remotingAddresses, List<HostPort> httpAddresses, String token, Duration wait) {
+    AdminCaller(NsMain ns, List<HostPort> remotingAddresses, List<HostPort> httpAddresses, String token, Duration wait)
+            throws CliFailure {
         this.ns = ns;
         this.remotingAddresses = new ArrayList<>(remotingAddresses);
         this.httpAddresses = new ArrayList<>(httpAddresses);
         this.token = token;
         this.wait = wait;
+        security = ns.security();
         nodes = ns.connect();
         deadlineNanos = nodes.nanoTime() + wait.toNanos();
     }
@@ -138,7 +140,14 @@ final class AdminCaller implements AutoCloseable {
             return nodes.call(address, node -> node.administer(withToken, ns.timeout()));
         }
         // Writing a backup may take all the time that is left. A node that hangs must not be given that long.
-        nodes.call(address, NodeConnection::status);
+        try {
+            nodes.call(address, NodeConnection::status);
+        } catch (CallFailed failed) {
+            if (failed.kind()
+                    != CallFailed.Kind.BAD_ANSWER) { // a policy may refuse the status and yet allow the backup
+                throw failed;
+            }
+        }
         Duration within = Collections.max(List.of(ns.timeout(), Duration.ofNanos(deadlineNanos - nodes.nanoTime())));
         return nodes.call(address, node -> node.administer(withToken, within));
     }
@@ -184,7 +193,8 @@ final class AdminCaller implements AutoCloseable {
             round.tryEach(
                     httpAddresses,
                     withToken(request),
-                    (address, sent) -> AdminOverHttp.send(address, sent, ns.timeout()));
+                    (address, sent) ->
+                            AdminOverHttp.send(address, sent, ns.timeout(), security.tls(), security.credentials()));
         }
         return round;
     }
@@ -223,7 +233,7 @@ final class AdminCaller implements AutoCloseable {
                         return;
                     }
                     unauthorized++;
-                    problems.add(address + ": not authorized");
+                    problems.add(address + ": " + (security.identifies() ? answer.getMessage() : "not authorized"));
                 } catch (CallFailed failed) {
                     connected |= failed.kind() != CallFailed.Kind.UNREACHABLE;
                     lost |= failed.kind() == CallFailed.Kind.NO_ANSWER;
@@ -241,7 +251,7 @@ final class AdminCaller implements AutoCloseable {
             return "no node accepts the command: " + reasons + "; "
                     + (token.isEmpty() ? "" : "each node has its own token, so ")
                     + "run it on a node against a loopback address, or copy the file admin-token from the data"
-                    + " directory of one of these nodes and give it with --token-file";
+                    + " directory of one of these nodes and give it with --token-file, or give an admin's --credentials";
         }
     }
 }

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -94,6 +95,9 @@ public final class NsMain {
             defaultValue = "3s",
             description = "Timeout of one request to one node, such as 3s or 500ms. Default: ${DEFAULT-VALUE}")
     private Duration timeout;
+
+    @Mixin
+    private SecurityOptions security;
 
     @Spec
     private CommandSpec spec;
@@ -191,8 +195,8 @@ public final class NsMain {
     }
 
     private List<HostPort> lookUp(String place) throws CliFailure {
-        try (NameServerClient client =
-                NameServerClient.start(ClientOptions.of(place).withTimeout(timeout))) {
+        try (NameServerClient client = NameServerClient.start(
+                security().applyTo(ClientOptions.of(place).withTimeout(timeout)))) {
             String problem = probe(client).orElse("it names none");
             List<HostPort> found =
                     client.cluster().nodes().stream().map(NodeView::address).toList();
@@ -222,8 +226,12 @@ public final class NsMain {
         return json;
     }
 
-    Nodes connect() {
-        return new Nodes(new NodeConnector(timeout));
+    SecurityOptions.Loaded security() throws CliFailure {
+        return security.load();
+    }
+
+    Nodes connect() throws CliFailure {
+        return new Nodes(new NodeConnector(timeout, security().tls(), security().credentials()));
     }
 
     /**
@@ -236,7 +244,9 @@ public final class NsMain {
             FirstAnswer.of(this, nodes, addresses(), NodeConnection::status);
         }
         String listed = addresses().stream().map(HostPort::toString).collect(Collectors.joining(","));
-        return ClientOptions.of(discoveryAddress().orElse(listed)).withTimeout(timeout.multipliedBy(TIMEOUTS_PER_CALL));
+        return security()
+                .applyTo(ClientOptions.of(discoveryAddress().orElse(listed))
+                        .withTimeout(timeout.multipliedBy(TIMEOUTS_PER_CALL)));
     }
 
     /** Returns whether a write to the output has failed, as it does once the reader of a pipe has gone. */

@@ -104,10 +104,11 @@ final class ProxyCommand implements Callable<Integer> {
         return addresses.stream().map(HostPort::toString).collect(Collectors.joining(", "));
     }
 
-    private ClientOptions options(String cluster) {
+    private ClientOptions options(String cluster) throws CliFailure {
         // an answer must be on its way before its asker, who waits for the whole timeout, gives up
         Duration forTheCluster = Duration.ofMillis(Math.max(1, ns.timeout().toMillis() * 4 / 5));
-        return ClientOptions.of(cluster).withTimeout(forTheCluster).withCallsMax(CALLS_MAX);
+        return ns.security()
+                .applyTo(ClientOptions.of(cluster).withTimeout(forTheCluster).withCallsMax(CALLS_MAX));
     }
 
     private NameServerProxy serve(NameServerClient client) throws CliFailure {

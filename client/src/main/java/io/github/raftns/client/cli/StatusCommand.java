@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -40,6 +41,7 @@ final class StatusCommand implements Callable<Integer> {
         }
         survey.findings().forEach(ns::note);
         survey.warnings().forEach(ns::note);
+        survey.mixedPoliciesNote().ifPresent(ns::note);
         survey.fencedBrokersNote().ifPresent(ns::note);
         survey.nonMemberNotes().forEach(ns::note);
         return survey.findings().isEmpty() ? 0 : 1;
@@ -49,6 +51,13 @@ final class StatusCommand implements Callable<Integer> {
         List<String> headers = new ArrayList<>(List.of(
                 "NODE", "ADDRESS", "PROCESS", "ROLE", "TERM", "LEADER", "APPLIED", "DIGEST", "CONTACT", "BROKERS",
                 "TOPICS", "VERSION"));
+        boolean secured = survey.present().stream()
+                .map(Survey.Present::status)
+                .anyMatch(status -> !status.getAccessMode().isEmpty()
+                        || !status.getRaftTlsMode().isEmpty());
+        if (secured) {
+            headers.addAll(List.of("ACCESS", "POLICY", "RAFT-TLS"));
+        }
         boolean someAbsent = !survey.absent().isEmpty();
         if (someAbsent) {
             headers.add("PROBLEM");
@@ -70,16 +79,29 @@ final class StatusCommand implements Callable<Integer> {
                     status.getBrokers(),
                     status.getTopics(),
                     status.getVersion()));
+            if (secured) {
+                row.addAll(List.of(accessMode(status), status.getAccessPolicyDigest(), raftTlsMode(status)));
+            }
             if (someAbsent) {
                 row.add("");
             }
             table.row(row);
         }
         for (Survey.Absent node : survey.absent()) {
-            table.row(List.of(
-                    node.id(), node.address(), "", "UNREACHABLE", "", "", "", "", "", "", "", "", node.problem()));
+            List<Object> row = new ArrayList<>(List.of(node.id(), node.address(), "", "UNREACHABLE"));
+            row.addAll(Collections.nCopies(headers.size() - row.size() - 1, ""));
+            row.add(node.problem());
+            table.row(row);
         }
         table.printTo(ns.out());
+    }
+
+    private static String accessMode(NodeStatus status) {
+        return status.getAccessMode().isEmpty() ? "off" : status.getAccessMode();
+    }
+
+    private static String raftTlsMode(NodeStatus status) {
+        return status.getRaftTlsMode().isEmpty() ? "disabled" : status.getRaftTlsMode();
     }
 
     private static void write(JsonGenerator json, Survey survey) throws IOException {
@@ -110,6 +132,9 @@ final class StatusCommand implements Callable<Integer> {
             Json.texts(json, "troubles", status.getTroublesList());
             Json.texts(json, "warnings", status.getWarningsList());
             json.writeNumberField("fencedBrokers", status.getFencedBrokers());
+            json.writeStringField("accessMode", accessMode(status));
+            Json.textOrNull(json, "accessPolicyDigest", status.getAccessPolicyDigest());
+            json.writeStringField("raftTlsMode", raftTlsMode(status));
             json.writeEndObject();
         }
         for (Survey.Absent node : survey.absent()) {

@@ -169,6 +169,17 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
                 .toList();
     }
 
+    /** Says so when the nodes have different access policies, since a caller can choose the most lenient one. */
+    Optional<String> mixedPoliciesNote() {
+        return present.stream()
+                                .map(node -> node.status().getAccessPolicyDigest())
+                                .distinct()
+                                .count()
+                        > 1
+                ? Optional.of("warning: the nodes have different access policies; give all the same file")
+                : Optional.empty();
+    }
+
     /** Says so when the leader has fenced brokers. */
     Optional<String> fencedBrokersNote() {
         return leader().map(Present::status)

@@ -233,6 +233,10 @@ final class Prober {
             return; // says nothing for it, and nothing against it
         }
         Stamp stamp = parser.read(answer.extFields());
+        if (answer.code() == ResponseCode.NO_PERMISSION && stamp.isGiven()) {
+            listener.failed(node, String.valueOf(answer.remark()));
+            return;
+        }
         if (!answer.isSuccess() || !stamp.isGiven()) {
             listener.failed(node, "it is not a raftns node: it answers code " + answer.code());
             return;

@@ -1,7 +1,10 @@
 package io.github.raftns.client.node;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.tls.ClientTls;
+import io.github.raftns.rpc.tls.TlsFailures;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
 import java.io.IOException;
@@ -12,7 +15,12 @@ import java.net.Proxy;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.Optional;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLException;
 
 /**
  * Sends an administration command as {@code POST /admin} to a node's HTTP port, which also answers while the node is
@@ -25,11 +33,25 @@ public final class AdminOverHttp {
 
     /** Blocks until the node has answered. The timeout applies to connecting and to each read. */
     public static AdminReply send(HostPort address, AdminRequest request, Duration timeout) throws CallFailed {
+        return send(address, request, timeout, Optional.empty(), Optional.empty());
+    }
+
+    /** Does the same, over HTTPS if there is TLS. The key's secret is sent only then, since it travels as a password. */
+    public static AdminReply send(
+            HostPort address,
+            AdminRequest request,
+            Duration timeout,
+            Optional<ClientTls> tls,
+            Optional<Credentials> credentials)
+            throws CallFailed {
         byte[] body = request.toByteArray();
-        HttpURLConnection http = connect(address, body.length, timeout);
+        HttpURLConnection http = connect(address, body.length, timeout, tls, credentials);
         try {
             try (OutputStream out = http.getOutputStream()) {
                 out.write(body);
+            }
+            if (http.getResponseCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+                throw new CallFailed("it answers POST /admin with status 403; if it enforces TLS, give --tls-ca");
             }
             if (http.getResponseCode() != HttpURLConnection.HTTP_OK) {
                 throw new CallFailed("it answers POST /admin with status " + http.getResponseCode()
@@ -51,10 +73,22 @@ public final class AdminOverHttp {
         }
     }
 
-    private static HttpURLConnection connect(HostPort address, int bodyBytes, Duration timeout) throws CallFailed {
+    private static HttpURLConnection connect(
+            HostPort address,
+            int bodyBytes,
+            Duration timeout,
+            Optional<ClientTls> tls,
+            Optional<Credentials> credentials)
+            throws CallFailed {
         try {
-            HttpURLConnection http = (HttpURLConnection)
-                    URI.create("http://" + address + "/admin").toURL().openConnection(Proxy.NO_PROXY);
+            HttpURLConnection http =
+                    (HttpURLConnection) URI.create((tls.isPresent() ? "https://" : "http://") + address + "/admin")
+                            .toURL()
+                            .openConnection(Proxy.NO_PROXY);
+            if (http instanceof HttpsURLConnection https) {
+                tls.orElseThrow().secure(https);
+                credentials.ifPresent(key -> https.setRequestProperty("Authorization", basic(key)));
+            }
             http.setConnectTimeout(Math.toIntExact(timeout.toMillis()));
             http.setReadTimeout(Math.toIntExact(timeout.toMillis()));
             http.setInstanceFollowRedirects(false);
@@ -70,7 +104,17 @@ public final class AdminOverHttp {
         }
     }
 
+    private static String basic(Credentials key) {
+        return "Basic "
+                + Base64.getEncoder()
+                        .encodeToString((key.accessKey() + ":" + key.secret()).getBytes(StandardCharsets.UTF_8));
+    }
+
     private static String reason(Exception fault, Duration timeout) {
+        if (fault instanceof SSLException) {
+            return "TLS failed: " + TlsFailures.reason(fault).orElseThrow()
+                    + "; the HTTP port has TLS only with raft.httpTls";
+        }
         if (fault instanceof UnknownHostException) {
             return "unknown host";
         }

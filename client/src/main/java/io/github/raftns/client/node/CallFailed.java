@@ -5,6 +5,7 @@ import io.github.raftns.rpc.time.Futures;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import javax.net.ssl.SSLException;
 
 /** Reports a request that got no usable response. The message is one line that says why, without the node's address. */
 public final class CallFailed extends Exception {
@@ -53,6 +54,9 @@ public final class CallFailed extends Exception {
     }
 
     private static String reason(RpcException fault, Duration timeout) {
+        if (fault.getCause() instanceof SSLException tls) {
+            return "TLS failed: " + tls.getMessage();
+        }
         return switch (fault.kind()) {
             case NOT_CONNECTED -> {
                 if (fault.getCause() instanceof UnknownHostException) {

@@ -51,8 +51,10 @@ public final class NodeConnection implements AutoCloseable {
     private final HostPort address;
     private final RpcConnection connection;
     private final Duration timeout;
+    private volatile boolean mayNeedTls; // until a plain request has been answered
 
-    NodeConnection(HostPort address, RpcConnection connection, Duration timeout) {
+    NodeConnection(HostPort address, RpcConnection connection, Duration timeout, boolean encrypted) {
+        this.mayNeedTls = !encrypted;
         this.address = address;
         this.connection = connection;
         this.timeout = timeout;
@@ -246,8 +248,18 @@ public final class NodeConnection implements AutoCloseable {
         fields.put(Marker.REQUEST, "1");
         return connection
                 .send(OutgoingRequest.of(code, fields, body), within)
-                .exceptionallyCompose(fault -> CompletableFuture.failedFuture(CallFailed.of(fault, within)))
-                .thenCompose(reading);
+                .exceptionallyCompose(fault -> CompletableFuture.failedFuture(explained(CallFailed.of(fault, within))))
+                .thenCompose(response -> {
+                    mayNeedTls = false;
+                    return reading.apply(response);
+                });
+    }
+
+    /** A node that enforces TLS closes a plain connection at its first byte. */
+    private CallFailed explained(CallFailed failed) {
+        return mayNeedTls && !connection.isOpen()
+                ? new CallFailed(failed.kind(), failed.getMessage() + ", as a node does that requires TLS", failed)
+                : failed;
     }
 
     private static CallFailed refused(IncomingResponse response) {

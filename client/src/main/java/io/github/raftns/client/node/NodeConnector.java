@@ -1,11 +1,15 @@
 package io.github.raftns.client.node;
 
+import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.client.ClientLimits;
+import io.github.raftns.rpc.client.ClientSecurity;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.SystemTime;
+import io.github.raftns.rpc.tls.ClientTls;
 import io.github.raftns.rpc.transport.EventLoops;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -17,18 +21,26 @@ public final class NodeConnector implements AutoCloseable {
 
     private final EventLoops loops = EventLoops.start("raftns-client", IO_THREADS);
     private final SystemTime time = new SystemTime("raftns-client-timer");
-    private final RpcClient rpc = new RpcClient(loops, time, ClientLimits.defaults());
+    private final RpcClient rpc;
     private final Duration timeout;
+    private final boolean encrypted;
 
     /** @param timeout for connecting, and for each request on a connection */
     public NodeConnector(Duration timeout) {
+        this(timeout, Optional.empty(), Optional.empty());
+    }
+
+    /** Does the same with TLS, a key that signs every request, or both. */
+    public NodeConnector(Duration timeout, Optional<ClientTls> tls, Optional<Credentials> credentials) {
         this.timeout = timeout;
+        this.encrypted = tls.isPresent();
+        rpc = new RpcClient(loops, time, ClientLimits.defaults(), ClientSecurity.of(tls, credentials, time));
     }
 
     /** The future ends within the timeout; one that fails does so with {@link CallFailed}. */
     public CompletableFuture<NodeConnection> connect(HostPort address) {
         return rpc.connect(address, timeout)
-                .thenApply(connection -> new NodeConnection(address, connection, timeout))
+                .thenApply(connection -> new NodeConnection(address, connection, timeout, encrypted))
                 .exceptionallyCompose(fault -> CompletableFuture.failedFuture(CallFailed.of(fault, timeout)));
     }
 

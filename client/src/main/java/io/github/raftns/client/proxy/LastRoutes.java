@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Caches the latest routes for the time when no node answers. A route depends only on topic, JSON dialect and zone, so
- * the request is the key. The least recently used routes are evicted first. Any thread.
+ * Caches the latest routes for the time when no node answers. The least recently used routes are evicted first.
+ * Any thread.
  */
 final class LastRoutes {
     /** As long as a node without a leader serves what it has ({@code raft.serveStaleFor}). */
@@ -26,6 +26,19 @@ final class LastRoutes {
 
     private static final Duration BETWEEN_LINES = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(LastRoutes.class);
+
+    /**
+     * Identifies a route, which depends only on the request's topic, JSON dialect and zone, and who may be given it.
+     *
+     * @param signature of the lookup, which is the same each time for one key; empty for an unsigned one
+     */
+    record Key(LookupRouteRequest request, String signature) {
+        /** Leaves the signature out. */
+        @Override
+        public String toString() {
+            return request.toString();
+        }
+    }
 
     /**
      * @param tag by which nodes tell whether it has changed; empty when they gave none
@@ -42,7 +55,7 @@ final class LastRoutes {
     private final long bytesMax;
 
     // guarded by this
-    private final Map<LookupRouteRequest, CachedRoute> routes = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Key, CachedRoute> routes = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
     private long loggedNanos;
     private boolean logged;
@@ -55,22 +68,22 @@ final class LastRoutes {
     }
 
     /** Empty when there is none, or none young enough. */
-    synchronized Optional<CachedRoute> get(LookupRouteRequest request) {
-        return Optional.ofNullable(routes.get(request))
+    synchronized Optional<CachedRoute> get(Key key) {
+        return Optional.ofNullable(routes.get(key))
                 .filter(kept -> clock.nanoTime() - kept.atNanos() <= AGE_MAX.toNanos());
     }
 
     /** Keeps an entry with a higher index, but resets its age if this response confirms it. */
-    synchronized void put(LookupRouteRequest request, EncodedBody route, String tag, LogIndex index) {
+    synchronized void put(Key key, EncodedBody route, String tag, LogIndex index) {
         CachedRoute next = new CachedRoute(route, tag, index, clock.nanoTime());
-        CachedRoute before = routes.get(request);
+        CachedRoute before = routes.get(key);
         if (before != null && before.index().compareTo(index) > 0) {
             if (before.tag().equals(tag)) {
-                routes.put(request, new CachedRoute(before.route(), tag, before.index(), next.atNanos()));
+                routes.put(key, new CachedRoute(before.route(), tag, before.index(), next.atNanos()));
             }
             return;
         }
-        routes.put(request, next);
+        routes.put(key, next);
         bytes += next.weight() - (before == null ? 0 : before.weight());
         Iterator<CachedRoute> eldest = routes.values().iterator();
         while (bytes > bytesMax && eldest.hasNext()) {
@@ -79,11 +92,11 @@ final class LastRoutes {
         }
     }
 
-    /** There is no such topic at this index. */
-    synchronized void remove(LookupRouteRequest request, LogIndex index) {
-        CachedRoute before = routes.get(request);
+    /** There is no such topic at this index, or none that this caller may see. */
+    synchronized void remove(Key key, LogIndex index) {
+        CachedRoute before = routes.get(key);
         if (before != null && before.index().compareTo(index) <= 0) {
-            routes.remove(request);
+            routes.remove(key);
             bytes -= before.weight();
         }
     }
@@ -97,7 +110,7 @@ final class LastRoutes {
      * Logs that no node has answered and what was done instead; of many such lookups only one in a while, and how many
      * there were.
      */
-    void logFallback(LookupRouteRequest request, Optional<CachedRoute> kept, String problem) {
+    void logFallback(Key key, Optional<CachedRoute> kept, String problem) {
         long now = clock.nanoTime();
         long others;
         synchronized (this) {
@@ -115,7 +128,7 @@ final class LastRoutes {
                 .orElse("nothing, and its connection is closed");
         LOG.warn(
                 "event=no-node-answers topic={} answer=\"{}\" others-before={}: {}",
-                Printable.excerpt(request.topic().value()),
+                Printable.excerpt(key.request().topic().value()),
                 instead,
                 others,
                 Printable.of(problem));

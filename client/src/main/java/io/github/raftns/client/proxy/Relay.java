@@ -1,8 +1,12 @@
 package io.github.raftns.client.proxy;
 
+import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.call.Call.Kind;
 import io.github.raftns.client.call.Caller;
+import io.github.raftns.client.call.Reply;
+import io.github.raftns.rpc.auth.SignedRequest;
 import io.github.raftns.rpc.message.FrameworkReplies;
+import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.message.InvalidRequest;
 import io.github.raftns.rpc.message.LookupRouteRequest;
 import io.github.raftns.rpc.message.Marker;
@@ -13,8 +17,10 @@ import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.RequestHandler;
+import io.github.raftns.rpc.time.Futures;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +38,9 @@ import org.slf4j.LoggerFactory;
  * requests of native clients         refused: they need no proxy
  * ADMINISTER_CLUSTER                 refused: a node on this host would trust it as a loopback request
  * </pre>
+ *
+ * <p>A request keeps its caller's signature and is marked as relayed, so the proxy's own key and certificate give it no
+ * rights. A cached route is served only to callers who show the signature that got it.
  *
  * <p>It is called on the event loop, and replies on the event loop or the timer thread.
  */
@@ -118,13 +127,29 @@ final class Relay implements RequestHandler {
             call.reply(FrameworkReplies.busy());
             return;
         }
-        caller.call(Translation.toCall(call.asSent(), kind, timeout)).whenComplete((reply, fault) -> {
-            bulky.release();
-            call.reply(
-                    fault == null
-                            ? Translation.answer(call.header().code(), reply)
-                            : Response.error(ResponseCode.SYSTEM_BUSY, String.valueOf(fault.getMessage())));
-        });
+        IncomingRequest request = call.asSent();
+        caller.call(Translation.toCall(request, kind, timeout))
+                .exceptionallyCompose(fault -> withoutSession(request, kind, fault))
+                .whenComplete((reply, fault) -> {
+                    bulky.release();
+                    call.reply(
+                            fault == null
+                                    ? Translation.answer(call.header().code(), reply)
+                                    : Response.error(
+                                            ResponseCode.SYSTEM_BUSY,
+                                            String.valueOf(Futures.cause(fault).getMessage())));
+                });
+    }
+
+    /** A proxy that may not open a session sends the write once, and the node decides by the rights of its caller. */
+    private CompletableFuture<Reply> withoutSession(IncomingRequest request, Kind kind, Throwable fault) {
+        boolean noSession = kind == Kind.WRITE
+                && Futures.cause(fault) instanceof NameServerException failed
+                && failed.reason() == NameServerException.Reason.REFUSED
+                && !failed.mayHaveBeenApplied();
+        return noSession
+                ? calls.call(Translation.toCall(request, Kind.WRITE_ONCE, timeout))
+                : CompletableFuture.failedFuture(fault);
     }
 
     @SuppressWarnings("IllegalCatch") // a stock producer reacts to any error code by creating the topic elsewhere
@@ -143,7 +168,9 @@ final class Relay implements RequestHandler {
      * route is named by its tag, so any node can confirm it, even without a leader.
      */
     private void lookUp(Call call, LookupRouteRequest request) {
-        Optional<LastRoutes.CachedRoute> last = lastRoutes.get(request);
+        LastRoutes.Key key = new LastRoutes.Key(
+                request, call.signed().map(SignedRequest::signature).orElse(""));
+        Optional<LastRoutes.CachedRoute> last = lastRoutes.get(key);
         Duration callTimeout = last.filter(route -> suffices(request, route)).isPresent()
                 ? timeout.dividedBy(CACHED_TIMEOUT_DIVISOR)
                 : timeout;
@@ -151,25 +178,28 @@ final class Relay implements RequestHandler {
         calls.call(Translation.lookup(call.asSent(), request.standardJson(), tag, callTimeout))
                 .whenComplete((reply, fault) -> {
                     if (fault != null) {
-                        fallBack(call, request, fault.getMessage());
+                        fallBack(call, key, fault.getMessage());
                         return;
                     }
                     LogIndex index = reply.stamp().index();
                     if (reply.isSuccess()) {
                         lastRoutes.put(
-                                request, reply.body(), reply.field(Marker.TAG).orElse(""), index);
+                                key, reply.body(), reply.field(Marker.TAG).orElse(""), index);
                         call.reply(Translation.answer(RequestCode.LOOKUP_ROUTE, reply));
                     } else if (reply.code() == ResponseCode.NOT_CHANGED && !tag.isEmpty()) {
                         EncodedBody route = last.get().route();
-                        lastRoutes.put(request, route, tag, index);
+                        lastRoutes.put(key, route, tag, index);
                         call.reply(Response.ok(route));
+                    } else if (reply.code() == ResponseCode.NO_PERMISSION) {
+                        last.ifPresent(refused -> lastRoutes.remove(key, refused.index()));
+                        call.closeInstead();
                     } else if (reply.code() == ResponseCode.TOPIC_NOT_EXIST) {
-                        lastRoutes.remove(request, index);
+                        lastRoutes.remove(key, index);
                         call.reply(Translation.answer(RequestCode.LOOKUP_ROUTE, reply));
                     } else {
                         fallBack(
                                 call,
-                                request,
+                                key,
                                 "code " + reply.code() + ": " + reply.response().remark());
                     }
                 });
@@ -183,9 +213,9 @@ final class Relay implements RequestHandler {
     /**
      * Serves the cached route or closes the connection, because no node gave an answer that is safe for a stock client.
      */
-    private void fallBack(Call call, LookupRouteRequest request, String problem) {
-        Optional<LastRoutes.CachedRoute> kept = lastRoutes.get(request).filter(route -> suffices(request, route));
-        lastRoutes.logFallback(request, kept, problem);
+    private void fallBack(Call call, LastRoutes.Key key, String problem) {
+        Optional<LastRoutes.CachedRoute> kept = lastRoutes.get(key).filter(route -> suffices(key.request(), route));
+        lastRoutes.logFallback(key, kept, problem);
         kept.ifPresentOrElse(last -> call.reply(Response.ok(last.route())), call::closeInstead);
     }
 }

@@ -23,9 +23,11 @@ final class Translation {
      * since it was last told in its dialect may be confirmed by a node that is behind.
      */
     static Call toCall(IncomingRequest request, Call.Kind kind, Duration timeout) {
+        SortedMap<String, String> fields = withoutOurs(request.extFields());
+        fields.put(Marker.RELAYED, "1");
         return new Call(
                 request.code(),
-                withoutOurs(request.extFields()),
+                fields,
                 request.body(),
                 kind,
                 kind == Call.Kind.READ ? Freshness.seen() : Freshness.local(),

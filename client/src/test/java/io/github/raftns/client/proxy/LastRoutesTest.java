@@ -56,7 +56,7 @@ class LastRoutesTest {
         routes.put(lookup(topic), EncodedBody.owning(new byte[ROUTE_BYTES]), "", LogIndex.NONE);
     }
 
-    private static LookupRouteRequest lookup(int topic) {
-        return new LookupRouteRequest(new TopicName("T" + topic), true, null);
+    private static LastRoutes.Key lookup(int topic) {
+        return new LastRoutes.Key(new LookupRouteRequest(new TopicName("T" + topic), true, null), "");
     }
 }

@@ -90,7 +90,7 @@ class RelayTest {
 
         assertThat(calls.last().code()).isEqualTo(RequestCode.CLUSTER_TOPICS);
         assertThat(calls.last().kind()).isEqualTo(Kind.READ);
-        assertThat(calls.last().fields()).containsOnly(Map.entry("cluster", "C"));
+        assertThat(calls.last().fields()).containsOnly(Map.entry("cluster", "C"), Map.entry(Marker.RELAYED, "1"));
         assertThat(calls.last().body()).isEqualTo(EncodedBody.utf8("body"));
         assertThat(call.isOpen()).isTrue();
 
@@ -98,6 +98,34 @@ class RelayTest {
 
         assertThat(call.response)
                 .isEqualTo(new Response(7, "remark", new TreeMap<>(Map.of("value", "v")), EncodedBody.utf8("answer")));
+    }
+
+    @Test
+    void aCachedRouteGoesOnlyToCallersWithTheSignatureThatGotIt() {
+        handle(StockCall.signedLookup("orders", "of a reader"));
+        calls.route("route");
+
+        StockCall stranger = handle(StockCall.lookup("orders"));
+        calls.fail("no node answers");
+        StockCall reader = handle(StockCall.signedLookup("orders", "of a reader"));
+        calls.fail("no node answers");
+
+        assertThat(stranger.closed).isTrue();
+        assertThat(reader.response.body()).isEqualTo(EncodedBody.utf8("route"));
+    }
+
+    @Test
+    void aRefusedLookupClosesTheConnectionAndDropsTheCachedRoute() {
+        handle(StockCall.lookup("orders"));
+        calls.route("route");
+
+        StockCall refused = handle(StockCall.lookup("orders"));
+        calls.answer(ResponseCode.NO_PERMISSION, "the role reader is needed", Map.of(), "");
+        StockCall later = handle(StockCall.lookup("orders"));
+        calls.fail("no node answers");
+
+        assertThat(refused.closed).isTrue();
+        assertThat(later.closed).isTrue();
     }
 
     @Test
@@ -204,9 +232,9 @@ class RelayTest {
     @Test
     void aRouteComesInTheDialectOfItsAsker() {
         handle(StockCall.lookup("T", true, null));
-        assertThat(calls.last().fields()).containsOnlyKeys("topic");
+        assertThat(calls.last().fields()).containsOnlyKeys("topic", Marker.RELAYED);
         handle(StockCall.lookup("T", false, null));
-        assertThat(calls.last().fields()).containsOnlyKeys("topic", Marker.LEGACY_JSON);
+        assertThat(calls.last().fields()).containsOnlyKeys("topic", Marker.RELAYED, Marker.LEGACY_JSON);
     }
 
     /** So any node can say it, and one that is behind needs not catch up first. */
@@ -279,7 +307,7 @@ class RelayTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {ResponseCode.SYSTEM_ERROR, ResponseCode.SYSTEM_BUSY, 3, 16, ResponseCode.NOT_CHANGED})
+    @ValueSource(ints = {ResponseCode.SYSTEM_ERROR, ResponseCode.SYSTEM_BUSY, 3, ResponseCode.NOT_CHANGED})
     void noLookupIsEverAnsweredWithAnErrorCode(int code) {
         StockCall without = handle(StockCall.lookup("T"));
         calls.answer(code, "planted", Map.of(), "");

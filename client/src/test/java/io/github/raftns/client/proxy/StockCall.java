@@ -1,5 +1,6 @@
 package io.github.raftns.client.proxy;
 
+import io.github.raftns.rpc.auth.SignedRequest;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.message.InvalidRequest;
@@ -15,6 +16,7 @@ import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Peer;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** What a stock peer asks, and what became of it. */
@@ -53,6 +55,14 @@ final class StockCall implements Call {
                 Map.of("topic", topic));
     }
 
+    static StockCall signedLookup(String topic, String signature) {
+        return new StockCall(
+                RequestCode.LOOKUP_ROUTE,
+                null,
+                new LookupRouteRequest(new TopicName(topic), true, null),
+                Map.of("topic", topic, "AccessKey", "reader", "Signature", signature));
+    }
+
     static StockCall lookup(String topic) {
         return lookup(topic, true, null);
     }
@@ -69,6 +79,18 @@ final class StockCall implements Call {
     @Override
     public Request request() {
         return request;
+    }
+
+    @Override
+    public Optional<SignedRequest> signed() {
+        return Optional.of(new SignedRequest(
+                        asSent.code(), asSent.extFields(), asSent.body().buffer()))
+                .filter(signed -> signed.accessKey() != null);
+    }
+
+    @Override
+    public boolean isRelayed() {
+        return false;
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.github.raftns.namesrv.admin;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.namesrv.access.Decision;
+import io.github.raftns.namesrv.access.RefusalLog;
 import io.github.raftns.namesrv.lifecycle.AdminReplies;
 import io.github.raftns.namesrv.request.ClusterAdministration;
 import io.github.raftns.rpc.wire.AdminReply;
@@ -12,21 +14,27 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes on the commands of callers that are on this host or hold the node's token, and refuses all others. */
+/**
+ * Passes on the commands of verified admins, and of callers that are on this host or hold the node's token. It refuses all
+ * others, whatever the mode of the access policy and the role of anonymous callers.
+ */
 public final class AdminGateway implements ClusterAdministration {
     private static final Logger LOG = LoggerFactory.getLogger(AdminGateway.class);
 
     private final AdminToken token;
+    private final RefusalLog refusals;
     private final Function<AdminRequest, CompletionStage<AdminReply>> commands;
 
-    public AdminGateway(AdminToken token, Function<AdminRequest, CompletionStage<AdminReply>> commands) {
+    public AdminGateway(
+            AdminToken token, RefusalLog refusals, Function<AdminRequest, CompletionStage<AdminReply>> commands) {
         this.token = token;
+        this.refusals = refusals;
         this.commands = commands;
     }
 
     @Override
-    public CompletionStage<byte[]> handle(ByteBuffer request, String requester, boolean fromLoopback) {
-        return execute(request, requester, fromLoopback)
+    public CompletionStage<byte[]> handle(ByteBuffer request, Sender sender) {
+        return execute(request, sender)
                 .exceptionally(failure -> {
                     LOG.error("a cluster command failed", failure);
                     return AdminReplies.of(AdminResult.UNAVAILABLE, "the command failed; the node's log says why");
@@ -34,19 +42,23 @@ public final class AdminGateway implements ClusterAdministration {
                 .thenApply(AdminReply::toByteArray);
     }
 
-    private CompletionStage<AdminReply> execute(ByteBuffer bytes, String requester, boolean fromLoopback) {
+    private CompletionStage<AdminReply> execute(ByteBuffer bytes, Sender sender) {
         AdminRequest request;
         try {
             request = AdminRequest.parseFrom(bytes);
         } catch (InvalidProtocolBufferException unreadable) {
             return AdminReplies.now(AdminResult.REFUSED, "the request is not readable: " + unreadable.getMessage());
         }
-        if (!fromLoopback && !token.matches(request.getToken())) {
-            return AdminReplies.now(
-                    AdminResult.NOT_AUTHORIZED,
-                    "cluster commands are accepted only over loopback, or with the file " + AdminToken.FILE_NAME
-                            + " from this node's data directory");
+        Decision access = sender.access();
+        if (!access.isProven() && !sender.onLoopback() && !token.matches(request.getToken())) {
+            String reason = "cluster commands are accepted only over loopback, from a verified admin, or with the file "
+                    + AdminToken.FILE_NAME + " from this node's data directory"
+                    + access.refusal().map(why -> "; " + why).orElse("");
+            refusals.record(RefusalLog.Result.REFUSED, access.requesterAt(sender.host()), "a cluster command", reason);
+            return AdminReplies.now(AdminResult.NOT_AUTHORIZED, reason);
         }
-        return commands.apply(request.toBuilder().setRequester(requester).build());
+        return commands.apply(request.toBuilder()
+                .setRequester(access.requesterAt(sender.address()))
+                .build());
     }
 }

@@ -92,7 +92,7 @@ public sealed interface ControllerRequest
     /**
      * A command that can be proposed as it is.
      *
-     * @param requester the address that it came from, for its events
+     * @param requester who has asked for it, for its events
      */
     record Direct(Command command, String requester) implements ControllerRequest {
         public Direct {

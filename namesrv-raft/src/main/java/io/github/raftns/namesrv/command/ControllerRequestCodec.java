@@ -77,12 +77,15 @@ public final class ControllerRequestCodec {
                     .setNativeBroker(arrival.nativeBroker())
                     .setEndedDeletions(arrival.endedDeletions().value()));
         }
+        if (!arrival.requester().isEmpty()) {
+            envelope.setRequester(StrictWire.text(arrival.requester()));
+        }
         if (arrival.sentAfter() != null) {
             envelope.getArrivalBuilder().setSentAfter(CommandCodec.toWire(arrival.sentAfter()));
         }
     }
 
-    private static Arrival fromWire(ControllerRequestWire.Arrival wire) {
+    private static Arrival fromWire(ControllerRequestWire.Arrival wire, String requester) {
         StrictWire.known(wire);
         StrictWire.present(wire.hasNewConnection(), "Arrival.new_connection");
         StrictWire.present(wire.hasNativeBroker(), "Arrival.native_broker");
@@ -91,7 +94,8 @@ public final class ControllerRequestCodec {
                 wire.getNewConnection(),
                 wire.getNativeBroker(),
                 new LogIndex(wire.getEndedDeletions()),
-                wire.hasSentAfter() ? CommandCodec.fromWire(wire.getSentAfter()) : null);
+                wire.hasSentAfter() ? CommandCodec.fromWire(wire.getSentAfter()) : null,
+                requester);
     }
 
     private static ControllerRequest update(ControllerRequestWire.Update wire, Arrival arrival) {
@@ -136,7 +140,8 @@ public final class ControllerRequestCodec {
     private static ControllerRequest fromWire(ControllerRequestWire.ControllerRequestEnvelope envelope) {
         StrictWire.format(envelope.hasFormat(), envelope.getFormat(), FORMAT, "ControllerRequestEnvelope");
         StrictWire.known(envelope);
-        Arrival arrival = envelope.hasArrival() ? fromWire(envelope.getArrival()) : Arrival.USUAL;
+        Arrival arrival =
+                envelope.hasArrival() ? fromWire(envelope.getArrival(), envelope.getRequester()) : Arrival.USUAL;
         return switch (envelope.getRequestCase()) {
             case REGISTER -> new ControllerRequest.Register(
                     RegistrationCodec.fromWire(envelope.getRegister()), null, arrival);

@@ -8,7 +8,7 @@ import java.util.Objects;
  * {@link Event}s of the command.
  *
  * @param timeMillis by the leader's wall clock
- * @param requester the address that the request came from, or the node that decided
+ * @param requester the address of the request, with its caller under an access policy, or the node that decided
  * @param reason what only the leader knows of the cause, as a part of a sentence; may be empty
  */
 public record Origin(long timeMillis, String requester, String reason) {

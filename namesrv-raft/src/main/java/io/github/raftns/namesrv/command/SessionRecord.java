@@ -21,6 +21,12 @@ public record SessionRecord(SessionId id, LogIndex used, long lowest, SortedMap<
     /** Characters of a refusal's text that are kept. Part of what the log means. */
     public static final int DETAIL_MAX = 128;
 
+    /**
+     * Sessions that are kept. With a full window each, about 30 MiB; an idle or steady writer's takes some hundred
+     * bytes. The limit is part of the log format: nodes of two releases that differ here would diverge.
+     */
+    public static final int SESSIONS_MAX = 4_096;
+
     /** @throws IllegalArgumentException when a result is none, too long or outside of the window */
     public SessionRecord {
         Objects.requireNonNull(id, "id");

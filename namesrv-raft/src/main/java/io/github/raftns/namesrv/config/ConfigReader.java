@@ -101,6 +101,7 @@ public final class ConfigReader {
         LifecycleConfig lifecycle = lifecycle(self);
         SocketConfig sockets = sockets();
         TlsSettings tls = TlsProperties.read(values, inputs.defaultTlsFile());
+        SecurityConfig security = SecurityConfig.read(values, tls);
         EffectiveValues effective = values.effective();
         return new NodeConfig(
                 clusterId,
@@ -123,6 +124,7 @@ public final class ConfigReader {
                 new HealthConfig(values.value(Settings.STUCK_AFTER), values.value(Settings.MIN_FREE_BYTES)),
                 liveness(),
                 tls,
+                security,
                 log(dataDirectory),
                 clusterSettings(),
                 new ChangeRules(values.value(Settings.CONFIG_BLACK_LIST), effective),

@@ -53,6 +53,7 @@ public record NodeConfig(
         HealthConfig health,
         LivenessConfig liveness,
         TlsSettings tls,
+        SecurityConfig security,
         Optional<LogConfig> log,
         SortedMap<ClusterSetting, Boolean> clusterSettings,
         ChangeRules changeRules,

@@ -48,13 +48,22 @@ final class PropertiesFile {
 
     /** @param known the keys that belong in this file */
     static PropertiesFile read(Path path, Map<String, Setting<?>> known) throws ConfigFault {
+        return of(path, bytes(path), known);
+    }
+
+    /** Does the same with bytes that have been read from the file. */
+    static PropertiesFile of(Path path, byte[] bytes, Map<String, Setting<?>> known) throws ConfigFault {
+        return new PropertiesFile(path, known, bytes);
+    }
+
+    static byte[] bytes(Path path) throws ConfigFault {
         String name = "configuration file " + path;
         try (InputStream in = Files.newInputStream(path)) {
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) {
                 throw new ConfigFault(name + " is not a properties file: it is larger than 1 MiB");
             }
-            return new PropertiesFile(path, known, bytes);
+            return bytes;
         } catch (NoSuchFileException missing) {
             throw new ConfigFault(name + " does not exist", missing);
         } catch (AccessDeniedException denied) {

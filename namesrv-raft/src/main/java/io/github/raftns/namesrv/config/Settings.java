@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.ClusterSetting;
 import io.github.raftns.rpc.model.ListText;
+import io.github.raftns.rpc.tls.TlsMode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -121,6 +122,21 @@ final class Settings {
     static final Setting<Integer> LOG_FILES_MAX = add(
             Setting.of("raft.logFilesMax", "10", "a number of files, 2 to 20", text -> Values.between(2, 20, text)));
 
+    static final Setting<Path> ACCESS_POLICY = add(Setting.path("raft.accessPolicy", "", "a policy file"));
+    static final Setting<TlsMode> RAFT_TLS_MODE = tlsMode("raft.tls.mode");
+    static final Setting<Path> RAFT_TLS_CERTIFICATE = add(Setting.path("raft.tls.certPath", "", "a file in PEM"));
+    static final Setting<Path> RAFT_TLS_KEY = add(Setting.path("raft.tls.keyPath", "", "a file in PEM"));
+    static final Setting<Path> RAFT_TLS_AUTHORITIES = add(Setting.path("raft.tls.trustCertPath", "", "a file in PEM"));
+    static final Setting<String> RAFT_TLS_SHARED_NAME =
+            add(Setting.of("raft.tls.sharedName", "", "a host name", Values::address));
+    static final Setting<TlsMode> HTTP_TLS = tlsMode("raft.httpTls");
+    static final Setting<Boolean> BROKER_TLS = add(Setting.of("raft.brokerTls", "false", Values.FLAG, Values::flag));
+    static final Setting<Integer> HOST_SHARE_PERCENT = add(Setting.of(
+            "raft.hostSharePercent",
+            "100",
+            "a number from 1 to 100; 100 sets no limit",
+            text -> Values.between(1, 100, text)));
+
     // ---- stock keys without effect
     static final Setting<String> KV_CONFIG_PATH =
             noEffect("kvConfigPath", "", "key-value items are replicated and stored in raft.dataDir");
@@ -165,6 +181,11 @@ final class Settings {
     /** By key, sorted. */
     static Map<String, Setting<?>> all() {
         return Collections.unmodifiableMap(ALL);
+    }
+
+    private static Setting<TlsMode> tlsMode(String key) {
+        return add(Setting.of(
+                key, "disabled", "disabled, permissive or enforcing", text -> Values.constant(TlsMode.class, text)));
     }
 
     private static Setting<String> noEffect(String key, String defaultText, String why) {

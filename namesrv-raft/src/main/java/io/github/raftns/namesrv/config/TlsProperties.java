@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -33,7 +32,7 @@ final class TlsProperties {
             "tls.server.mode",
             "permissive",
             "disabled, permissive or enforcing",
-            text -> constant(TlsMode.class, text)));
+            text -> Values.constant(TlsMode.class, text)));
     private static final Setting<Boolean> TEST_MODE = flag("tls.test.mode.enable", true);
     private static final Setting<Path> CHAIN = file("tls.server.certPath");
     private static final Setting<Path> KEY = file("tls.server.keyPath");
@@ -45,7 +44,7 @@ final class TlsProperties {
             "tls.server.need.client.auth",
             "none",
             "none, optional or require",
-            text -> constant(ClientCertificates.class, text)));
+            text -> Values.constant(ClientCertificates.class, text)));
     private static final Setting<List<String>> PROTOCOLS = list("tls.protocols", "protocols, like TLSv1.3,TLSv1.2");
     private static final Setting<List<String>> CIPHERS = list("tls.ciphers", "cipher suites, separated by commas");
 
@@ -159,10 +158,6 @@ final class TlsProperties {
                     TEST_MODE);
         }
         return new NamedFile(setting.key(), path.get());
-    }
-
-    private static <E extends Enum<E>> E constant(Class<E> type, String text) {
-        return Enum.valueOf(type, text.toUpperCase(Locale.ROOT));
     }
 
     private static Setting<Boolean> flag(String key, boolean defaultValue) {

@@ -85,7 +85,8 @@ final class ValueText {
         return items.isEmpty() && (text.contains(",") || text.contains(";")) ? text : items;
     }
 
-    private static String unquoted(String text) {
+    /** @throws IllegalArgumentException when a quote is not closed at the end */
+    static String unquoted(String text) {
         int quote = text.isEmpty() ? -1 : OPENING_QUOTES.indexOf(text.charAt(0));
         if (quote < 0) {
             return text;

@@ -249,4 +249,9 @@ final class Values {
         int raftPort = port(text.substring(lastColon + 1));
         return new Member(new NodeId(text.substring(0, equals)), remoting, new HostPort(remoting.host(), raftPort));
     }
+
+    /** Returns the constant of this name, whatever its case. */
+    static <E extends Enum<E>> E constant(Class<E> type, String text) {
+        return Enum.valueOf(type, text.toUpperCase(Locale.ROOT));
+    }
 }

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.console;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import io.github.raftns.namesrv.access.Privilege;
 import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.http.Readiness;
 import io.github.raftns.namesrv.http.Request;
@@ -72,14 +73,15 @@ public final class Console {
     public static List<Route> routes(Node node) {
         Console console = new Console(node);
         return List.of(
-                local("/", request -> ConsoleFiles.page()),
+                // The page shows brokers and events, so a browser is asked for the key once, before it loads.
+                local("/", request -> ConsoleFiles.page()).needing(Privilege.of(RequestCode.LIST_EVENTS)),
                 local("/console/*", request -> ConsoleFiles.at(request.path())),
                 local("/api/node", request -> console.describeNode()),
                 Route.get("/api/cluster", WORKER, request -> console.cluster.get(request.executor())),
-                Route.get("/api/brokers", WORKER, console::brokers),
+                Route.get("/api/brokers", WORKER, console::brokers).needing(Privilege.of(RequestCode.BROKER_TABLE)),
                 local("/api/topics", console::topics),
-                Route.get("/api/explain", WORKER, console::explain),
-                Route.get("/api/events", WORKER, console::events));
+                Route.get("/api/explain", WORKER, console::explain).needing(Privilege.of(RequestCode.EXPLAIN_TOPIC)),
+                Route.get("/api/events", WORKER, console::events).needing(Privilege.of(RequestCode.LIST_EVENTS)));
     }
 
     private static Route local(String path, Function<Request, Response> answer) {

@@ -193,7 +193,7 @@ final class RegistrationEvaluator {
             return refused(Refusal.OVERTAKEN, broker.key() + " at " + broker.address());
         }
         recordHeartbeat(job); // also before the write: a pending eviction would enter the log right behind it
-        Origin origin = new Origin(command.leaderTimeMillis(), broker.address().value(), "");
+        Origin origin = new Origin(command.leaderTimeMillis(), job.arrival().requesterFor(broker), "");
         return ports.proposer().propose(command, origin).thenCompose(outcome -> {
             recordConflict(job, view, outcome);
             if (outcome instanceof Outcome.Applied) {

@@ -91,7 +91,7 @@ final class AdminWrites {
         context.releaseView();
         submitter
                 .submit(
-                        new ControllerRequest.Direct(command, context.peer().remoteAddress()),
+                        new ControllerRequest.Direct(command, context.requester()),
                         submitter.limits().adminTimeout())
                 .thenAccept(outcome -> {
                     context.refreshView();

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.handler;
 
+import io.github.raftns.namesrv.access.AccessControl;
 import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.command.EventHistory;
 import io.github.raftns.namesrv.controller.PendingTables;
@@ -39,6 +40,7 @@ public record HandlerDependencies(
         LeadershipWatch leadership,
         LeaderAge leaderAge,
         Supplier<NodeCondition> condition,
+        AccessControl access,
         ClusterAdministration admin,
         WriteSubmitter submitter,
         PendingTables pendingTables,

@@ -67,6 +67,7 @@ public final class HandlerWiring {
     private RequestRouter router() {
         return new RequestRouter(
                 node.nodeInfo().history().id().toString(),
+                node.access(),
                 contexts,
                 connectionTracker(),
                 new FreshReads(node.readBarrier(), node.admission()),
@@ -152,6 +153,7 @@ public final class HandlerWiring {
                 node.submitter(),
                 node.admission(),
                 limits.sessionIdle(),
+                new SessionShares(node.views(), limits.hostSharePercent()),
                 replies,
                 workerReplies,
                 new WatchHandler(node.watches()),

@@ -44,6 +44,7 @@ final class NativeHandler {
     private final WriteSubmitter submitter;
     private final AdmissionController admission;
     private final Duration sessionIdle;
+    private final SessionShares sessionShares;
     private final NativeReplies replies;
     private final WorkerReplies workerReplies;
     private final WatchHandler watches;
@@ -57,6 +58,7 @@ final class NativeHandler {
             WriteSubmitter submitter,
             AdmissionController admission,
             Duration sessionIdle,
+            SessionShares sessionShares,
             NativeReplies replies,
             WorkerReplies workerReplies,
             WatchHandler watches,
@@ -67,6 +69,7 @@ final class NativeHandler {
         this.submitter = submitter;
         this.admission = admission;
         this.sessionIdle = sessionIdle;
+        this.sessionShares = sessionShares;
         this.replies = replies;
         this.workerReplies = workerReplies;
         this.watches = watches;
@@ -146,7 +149,7 @@ final class NativeHandler {
             case RequestCode.ADMINISTER_CLUSTER -> administer(context, permit, request);
             case RequestCode.END_WATCH -> watches.end(context, permit, request);
             case RequestCode.MARK_STATE -> submit(context, permit, new MarkState(), NativeHandler::markReply);
-            case RequestCode.OPEN_SESSION -> submit(context, permit, new OpenSession(), this::sessionReply);
+            case RequestCode.OPEN_SESSION -> openSession(context, permit);
             case RequestCode.CLOSE_SESSION -> {
                 SessionId session = NativeFields.read(
                         SessionClose.parseFrom(request.body().buffer()).getSession(), SessionId::new);
@@ -159,12 +162,29 @@ final class NativeHandler {
         }
     }
 
+    private void openSession(RequestContext context, Permit permit) {
+        String host = context.peer().host();
+        Optional<Outcome> refusal = sessionShares.refusal(host);
+        if (refusal.isPresent()) {
+            permit.close();
+            context.reply(OutcomeReply.nativeFailure(refusal.get()));
+            return;
+        }
+        submit(context, permit, new OpenSession(), outcome -> {
+            sessionShares.opened(host, new SessionId(index(outcome)));
+            return sessionReply(outcome);
+        });
+    }
+
     private void administer(RequestContext context, Permit permit, NativeRequest request) {
         context.releaseView();
         admin.handle(
                         request.body().buffer(),
-                        context.peer().remoteAddress(),
-                        context.peer().isLoopback())
+                        new ClusterAdministration.Sender(
+                                context.access(),
+                                context.peer().host(),
+                                context.peer().remoteAddress(),
+                                context.peer().isLoopback()))
                 .thenAccept(reply -> {
                     permit.close();
                     context.reply(Response.ok(EncodedBody.owning(reply)));

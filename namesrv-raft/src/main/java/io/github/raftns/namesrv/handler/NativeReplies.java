@@ -88,7 +88,10 @@ final class NativeReplies {
                 .setVersion(nodeInfo.version())
                 .setReady(health.ready())
                 .addAllTroubles(health.troubles())
-                .addAllWarnings(health.warnings());
+                .addAllWarnings(health.warnings())
+                .setAccessMode(health.security().accessMode())
+                .setAccessPolicyDigest(health.security().accessPolicyDigest())
+                .setRaftTlsMode(health.security().raftTlsMode());
         Membership membership = view.configuration().membership();
         for (ClusterMember row : membership.orElseExpect(nodeInfo.members())) {
             Member member = row.id().equals(nodeInfo.self().id()) ? nodeInfo.self() : row.addresses();

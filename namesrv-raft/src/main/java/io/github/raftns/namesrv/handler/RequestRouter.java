@@ -1,9 +1,14 @@
 package io.github.raftns.namesrv.handler;
 
+import io.github.raftns.namesrv.access.AccessControl;
+import io.github.raftns.namesrv.access.BrokerScope;
+import io.github.raftns.namesrv.access.Decision;
+import io.github.raftns.namesrv.access.Privilege;
 import io.github.raftns.namesrv.registration.HeartbeatHandler;
 import io.github.raftns.namesrv.registration.QueryDataVersionHandler;
 import io.github.raftns.namesrv.registration.RegisterBrokerHandler;
 import io.github.raftns.namesrv.registration.UnregisterBrokerHandler;
+import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.request.RequestContextFactory;
 import io.github.raftns.rpc.message.ChangePermissionRequest;
@@ -35,16 +40,19 @@ import io.github.raftns.rpc.message.UnitTopicsRequest;
 import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.message.UnsupportedRequest;
 import io.github.raftns.rpc.message.UpdateConfigRequest;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Ending;
 import io.github.raftns.rpc.server.Peer;
 import io.github.raftns.rpc.server.RequestHandler;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Dispatches each decoded request on the remoting port to its handler. {@code rpc.server} calls it on the connection's
- * event loop. Connection events are passed on to the {@link ConnectionTracker}.
+ * Dispatches each decoded request on the remoting port to its handler, unless {@link AccessControl} refuses it. {@code
+ * rpc.server} calls it on the connection's event loop. Connection events are passed on to the {@link ConnectionTracker}.
  *
  * <p>To add a request code:
  *
@@ -53,6 +61,7 @@ import org.slf4j.LoggerFactory;
  *       RequestVisitor}, and a case in {@code RequestDecoder}.
  *   <li>Implement the new visitor method in {@link Dispatch}. Wrap a read in {@link FreshReads#whenFresh}, and send a
  *       write through {@link AdminWrites}.
+ *   <li>Give the code its roles in {@link Privilege#of}.
  *   <li>If it needs a new handler class, add that to {@link Handlers} and build it in {@link HandlerWiring}.
  *   <li>If its duration is not to be counted as {@code other}, give it a case in {@link RequestDurations}.
  * </ol>
@@ -81,6 +90,8 @@ public final class RequestRouter implements RequestHandler {
             ConfigHandler config) {}
 
     private final String clusterId;
+    private final AccessControl access;
+    private final BrokerScope.Registered registered = this::clusterOf;
     private final RequestContextFactory contexts;
     private final ConnectionTracker connections;
     private final FreshReads reads;
@@ -88,11 +99,13 @@ public final class RequestRouter implements RequestHandler {
 
     RequestRouter(
             String clusterId,
+            AccessControl access,
             RequestContextFactory contexts,
             ConnectionTracker connections,
             FreshReads reads,
             Handlers handlers) {
         this.clusterId = clusterId;
+        this.access = access;
         this.contexts = contexts;
         this.connections = connections;
         this.reads = reads;
@@ -101,13 +114,42 @@ public final class RequestRouter implements RequestHandler {
 
     @Override
     public void handle(Call call) {
+        Decision decision = access.decide(call, registered);
+        // A cluster command has rules of its own, which the AdminGateway applies.
+        if (decision.refusal().isPresent() && call.header().code() != RequestCode.ADMINISTER_CLUSTER) {
+            refuse(call, decision);
+            return;
+        }
         if (isForAnotherCluster(call)) {
             call.reply(Response.error(ResponseCode.OTHER_CLUSTER, "this node belongs to cluster " + clusterId));
             return;
         }
-        call.request().accept(new Dispatch(contexts.create(call)));
+        call.request().accept(new Dispatch(contexts.create(call, decision)));
         // Only after the dispatch: a handler needs to see how long the broker was silent before this request.
         connections.requestReceived(call.peer());
+    }
+
+    /** A refused request is no heartbeat, and takes no permit. */
+    private void refuse(Call call, Decision decision) {
+        RequestContext context = contexts.create(call, decision);
+        int code = call.header().code();
+        if (code == RequestCode.LOOKUP_ROUTE && !call.header().marked()) {
+            context.closeInstead(); // on any error code a stock producer creates the topic on default brokers
+            return;
+        }
+        context.reply(
+                Response.error(ResponseCode.NO_PERMISSION, decision.refusal().orElseThrow()));
+        if (Privilege.of(code) == Privilege.REGISTER && BrokerConnection.find(call.peer()) != null) {
+            // Any request on a connection with a registration counts as a heartbeat, which would keep the broker
+            // routed.
+            call.peer().closeAfterReplies();
+        }
+    }
+
+    private Optional<ClusterName> clusterOf(BrokerName name) {
+        return Optional.ofNullable(contexts.currentView().group(name))
+                .filter(group -> !group.members().isEmpty())
+                .map(group -> group.row().cluster());
     }
 
     private boolean isForAnotherCluster(Call call) {

@@ -9,7 +9,12 @@ import java.util.List;
  * @param troubles what is wrong, one line each; empty when nothing is
  * @param warnings what the operator should look at although the node is well
  */
-public record NodeCondition(boolean ready, List<String> troubles, List<String> warnings) {
+public record NodeCondition(boolean ready, List<String> troubles, List<String> warnings, Security security) {
+    /** Holds the fields of the same names in {@code NodeStatus}. Each is empty if the node does not use the feature. */
+    public record Security(String accessMode, String accessPolicyDigest, String raftTlsMode) {
+        public static final Security NONE = new Security("", "", "");
+    }
+
     public NodeCondition {
         troubles = List.copyOf(troubles);
         warnings = List.copyOf(warnings);

@@ -28,7 +28,9 @@ final class AdminRoute implements Route.Handler {
         }
         boolean fromLoopback =
                 request.peer().isLoopbackAddress() && RELAY_HEADERS.stream().noneMatch(request.headers()::contains);
-        return admin.handle(request.body(), request.peer().getHostAddress(), fromLoopback)
+        String host = request.peer().getHostAddress();
+        return admin.handle(
+                        request.body(), new ClusterAdministration.Sender(request.access(), host, host, fromLoopback))
                 .thenApply(reply -> Response.ok(TYPE, reply));
     }
 }

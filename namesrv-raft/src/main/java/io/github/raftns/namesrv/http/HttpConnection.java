@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.http;
 
+import io.github.raftns.rpc.tls.TlsFailures;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -16,6 +17,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -85,7 +87,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        if (cause instanceof IOException) {
+        if (cause instanceof IOException || TlsFailures.reason(cause).isPresent()) {
             LOG.debug("the HTTP connection from {} failed", channel.remoteAddress(), cause);
         } else {
             LOG.warn("closing the HTTP connection from {}", channel.remoteAddress(), cause);
@@ -128,7 +130,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (content instanceof LastHttpContent) {
             state = State.ANSWERING;
             stopWaiting();
-            router.answer(head, body.toByteArray(), channel.remoteAddress().getAddress())
+            router.answer(head, body.toByteArray(), channel)
                     .thenAcceptAsync(response -> send(response, HttpUtil.isKeepAlive(head)), channel.eventLoop());
         }
     }
@@ -166,7 +168,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             state = State.READING;
         } else {
             end();
-            channel.shutdownOutput();
+            SslHandler encryption = channel.pipeline().get(SslHandler.class);
+            (encryption == null ? channel.newSucceededFuture() : encryption.closeOutbound())
+                    .addListener(notified -> channel.shutdownOutput());
         }
         takeReceived();
     }

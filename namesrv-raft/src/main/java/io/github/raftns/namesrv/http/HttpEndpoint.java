@@ -31,19 +31,22 @@ public final class HttpEndpoint implements AutoCloseable {
 
     private final EventLoopGroup loop = new NioEventLoopGroup(1, DaemonThreads.named("raftns-http"));
     private final HttpLimits limits;
+    private final HttpSecurity security;
     private final Router router;
     private final OpenConnections connections;
 
-    private HttpEndpoint(List<Route> routes, HttpLimits limits) {
+    private HttpEndpoint(List<Route> routes, HttpLimits limits, HttpSecurity security) {
+        this.security = security;
         this.limits = limits;
-        router = new Router(routes, limits.inFlight());
+        router = new Router(routes, limits.inFlight(), security);
         connections = new OpenConnections(limits);
     }
 
     /** @throws IOException when the address cannot be listened on */
-    public static HttpEndpoint start(InetSocketAddress address, List<Route> routes, HttpLimits limits)
+    public static HttpEndpoint start(
+            InetSocketAddress address, List<Route> routes, HttpLimits limits, HttpSecurity security)
             throws IOException {
-        HttpEndpoint endpoint = new HttpEndpoint(routes, limits);
+        HttpEndpoint endpoint = new HttpEndpoint(routes, limits, security);
         ChannelFuture bound = endpoint.bootstrap().bind(address).awaitUninterruptibly();
         if (!bound.isSuccess()) {
             endpoint.close();
@@ -64,6 +67,7 @@ public final class HttpEndpoint implements AutoCloseable {
                     protected void initChannel(SocketChannel channel) {
                         channel.pipeline()
                                 .addLast(
+                                        security.detector(),
                                         new HttpRequestDecoder(new HttpDecoderConfig()
                                                 .setMaxInitialLineLength(HttpLimits.REQUEST_LINE_BYTES)
                                                 .setMaxHeaderSize(HttpLimits.HEADER_BYTES)),

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.http;
 
+import io.github.raftns.namesrv.access.Decision;
 import io.github.raftns.rpc.model.Printable;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -16,14 +17,23 @@ public final class Request {
     private final HttpHeaders headers;
     private final byte[] body;
     private final InetAddress peer;
+    private final Decision access;
     private final Executor executor;
 
-    Request(String path, String query, HttpHeaders headers, byte[] body, InetAddress peer, Executor executor) {
+    Request(
+            String path,
+            String query,
+            HttpHeaders headers,
+            byte[] body,
+            InetAddress peer,
+            Decision access,
+            Executor executor) {
         this.path = path;
         this.query = query;
         this.headers = headers;
         this.body = body;
         this.peer = peer;
+        this.access = access;
         this.executor = executor;
     }
 
@@ -76,5 +86,9 @@ public final class Request {
 
     InetAddress peer() {
         return peer;
+    }
+
+    Decision access() {
+        return access;
     }
 }

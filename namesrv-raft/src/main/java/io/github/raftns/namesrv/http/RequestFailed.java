@@ -15,6 +15,15 @@ public final class RequestFailed extends RuntimeException {
         return new RequestFailed(400, message);
     }
 
+    /** Makes a browser ask for an access key and its secret. */
+    static RequestFailed unauthorized(String message) {
+        return new RequestFailed(401, message);
+    }
+
+    static RequestFailed forbidden(String message) {
+        return new RequestFailed(403, message);
+    }
+
     public static RequestFailed notFound(String message) {
         return new RequestFailed(404, message);
     }
@@ -25,6 +34,9 @@ public final class RequestFailed extends RuntimeException {
     }
 
     Response response() {
-        return Response.error(status, getMessage());
+        Response error = Response.error(status, getMessage());
+        return status == 401
+                ? error.withHeader("WWW-Authenticate", "Basic realm=\"raftns\", charset=\"UTF-8\"")
+                : error;
     }
 }

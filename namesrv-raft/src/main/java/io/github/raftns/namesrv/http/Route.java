@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.http;
 
+import io.github.raftns.namesrv.access.Privilege;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -11,8 +12,10 @@ import java.util.function.Supplier;
  *
  * @param path a whole path, or one that ends in {@code /*}, which stands for any one segment
  * @param worker names the thread that calls the handler, which routes may share; empty for the port's event loop
+ * @param privilege what the caller needs; empty if the route is open to all
  */
-public record Route(List<String> methods, String path, Optional<String> worker, Handler handler) {
+public record Route(
+        List<String> methods, String path, Optional<String> worker, Optional<Privilege> privilege, Handler handler) {
     private static final List<String> READ_METHODS = List.of("GET", "HEAD");
 
     /** Answers the requests of one route. */
@@ -25,16 +28,25 @@ public record Route(List<String> methods, String path, Optional<String> worker, 
     /** Returns a route that waits for no other request. It runs on the event loop, so it must never block. */
     static Route probe(String path, Supplier<Response> answer) {
         return new Route(
-                READ_METHODS, path, Optional.empty(), request -> CompletableFuture.completedFuture(answer.get()));
+                READ_METHODS,
+                path,
+                Optional.empty(),
+                Optional.empty(),
+                request -> CompletableFuture.completedFuture(answer.get()));
     }
 
     /** Returns a route for {@code GET} and {@code HEAD} that may take its time. */
     public static Route get(String path, String worker, Handler handler) {
-        return new Route(READ_METHODS, path, Optional.of(worker), handler);
+        return new Route(READ_METHODS, path, Optional.of(worker), Optional.of(Privilege.READ), handler);
+    }
+
+    /** Returns the same route for callers with this privilege. */
+    public Route needing(Privilege other) {
+        return new Route(methods, path, worker, Optional.of(other), handler);
     }
 
     static Route post(String path, String worker, Handler handler) {
-        return new Route(List.of("POST"), path, Optional.of(worker), handler);
+        return new Route(List.of("POST"), path, Optional.of(worker), Optional.of(Privilege.ADMINISTER), handler);
     }
 
     boolean matches(String asked) {

@@ -1,9 +1,10 @@
 package io.github.raftns.namesrv.http;
 
+import io.github.raftns.namesrv.access.Decision;
 import io.github.raftns.rpc.time.Futures;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,10 @@ final class Router implements AutoCloseable {
     private final List<Route> routes;
     private final Map<String, Worker> workers = new HashMap<>(); // not changed after construction
     private final Response notFound;
+    private final HttpSecurity security;
 
-    Router(List<Route> routes, int inFlightMax) {
+    Router(List<Route> routes, int inFlightMax, HttpSecurity security) {
+        this.security = security;
         this.routes = List.copyOf(routes);
         routes.stream()
                 .flatMap(route -> route.worker().stream())
@@ -38,13 +41,13 @@ final class Router implements AutoCloseable {
     }
 
     /** Never blocks, throws or completes exceptionally. */
-    CompletionStage<Response> answer(HttpRequest head, byte[] body, InetAddress peer) {
+    CompletionStage<Response> answer(HttpRequest head, byte[] body, SocketChannel channel) {
         return CompletableFuture.completedFuture(head)
-                .thenCompose(asked -> dispatch(asked, body, peer))
+                .thenCompose(asked -> dispatch(asked, body, security.clientOf(channel)))
                 .exceptionally(Router::failed);
     }
 
-    private CompletionStage<Response> dispatch(HttpRequest head, byte[] body, InetAddress peer) {
+    private CompletionStage<Response> dispatch(HttpRequest head, byte[] body, HttpSecurity.Client client) {
         // The target may be a whole URL, as from a proxy.
         QueryStringDecoder target = new QueryStringDecoder(head.uri().replaceFirst("^https?://[^/]*", ""));
         String path = pathOf(target);
@@ -59,8 +62,9 @@ final class Router implements AutoCloseable {
             return CompletableFuture.completedFuture(
                     Response.error(405, route.path() + " takes only " + allowed).withHeader("Allow", allowed));
         }
-        Function<Executor, CompletionStage<Response>> call = executor ->
-                route.handler().handle(new Request(path, target.rawQuery(), head.headers(), body, peer, executor));
+        Decision access = security.check(route, head.headers(), client);
+        Function<Executor, CompletionStage<Response>> call = executor -> route.handler()
+                .handle(new Request(path, target.rawQuery(), head.headers(), body, client.address(), access, executor));
         return route.worker().map(name -> workers.get(name).submit(call)).orElseGet(() -> call.apply(Runnable::run));
     }
 

@@ -18,13 +18,9 @@ public final class EventText {
     /** Returns the {@code key=value} fields of the event's log line. */
     public static String logFields(Event event) {
         return "sequence=" + event.sequence() + " kind=" + event.kind().label() + " time="
-                + Instant.ofEpochMilli(event.origin().timeMillis()) + " broker=" + quoted(broker(event)) + " by="
-                + quoted(event.origin().requester()) + " detail=" + quoted(detail(event));
-    }
-
-    /** No name can end the line or the field. */
-    private static String quoted(String text) {
-        return '"' + Printable.of(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
+                + Instant.ofEpochMilli(event.origin().timeMillis()) + " broker=" + Printable.quoted(broker(event))
+                + " by="
+                + Printable.quoted(event.origin().requester()) + " detail=" + Printable.quoted(detail(event));
     }
 
     static io.github.raftns.rpc.wire.Event toWire(Event event) {

@@ -1,7 +1,9 @@
 package io.github.raftns.namesrv.lifecycle;
 
+import io.github.raftns.namesrv.cluster.ClusterMember;
 import io.github.raftns.namesrv.cluster.History;
 import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.cluster.Peer;
 import io.github.raftns.namesrv.command.StateDigest;
@@ -13,6 +15,7 @@ import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.AdminResult;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +27,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,6 +103,18 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
 
     public LifecycleStatus status() {
         return status;
+    }
+
+    /** Returns the members in the newest membership that this node has or has been told of, whether they have joined or not. */
+    public List<Member> knownMembers() {
+        return Stream.concat(report.stream(), surveyor.last().stream().flatMap(survey -> survey.others().stream()))
+                .map(NodeReport::membership)
+                .max(Comparator.comparingLong(Membership::revision))
+                .orElse(Membership.NONE)
+                .members()
+                .stream()
+                .map(ClusterMember::addresses)
+                .toList();
     }
 
     /** Asks for the next round soon, because the leader or the membership has changed. */

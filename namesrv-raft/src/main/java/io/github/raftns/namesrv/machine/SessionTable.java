@@ -17,19 +17,14 @@ import java.util.Optional;
  * {@link CommandApplier}; stateless.
  */
 final class SessionTable {
-    /**
-     * Sessions that are kept. With a full window each, about 30 MiB; an idle or steady writer's takes some hundred
-     * bytes. The limit is part of the log format: nodes of two releases that differ here would diverge.
-     */
-    static final int SESSIONS_MAX = 4_096;
-
     private SessionTable() {}
 
     static Outcome open(Entry entry) {
-        if (entry.rows().totals().sessions() >= SESSIONS_MAX) {
+        if (entry.rows().totals().sessions() >= SessionRecord.SESSIONS_MAX) {
             return Entry.refused(
                     Refusal.TABLE_FULL,
-                    SESSIONS_MAX + " sessions are open, no more are kept; idle ones are evicted after a while");
+                    SessionRecord.SESSIONS_MAX
+                            + " sessions are open, no more are kept; idle ones are evicted after a while");
         }
         entry.write(new RouteChange.SessionPut(SessionRecord.opened(entry.index())));
         return entry.applied(0);

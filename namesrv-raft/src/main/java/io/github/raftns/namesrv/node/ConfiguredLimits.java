@@ -43,6 +43,7 @@ final class ConfiguredLimits {
                 .withBacklog(sockets.backlog())
                 .withWriteBuffer(low, high)
                 .withUnreadBytesMax(quarter)
+                .withHostSharePercent(config.security().hostSharePercent())
                 .withFrame(defaults.frame().withFrameBytesMax(config.frameBytesMax()));
     }
 

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.admin.AdminGateway;
 import io.github.raftns.namesrv.admin.AdminToken;
+import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.console.Console;
 import io.github.raftns.namesrv.http.HttpEndpoint;
@@ -27,8 +28,6 @@ import io.github.raftns.rpc.server.RpcServer;
 import io.github.raftns.rpc.time.DaemonThreads;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.tls.ServerTls;
-import io.github.raftns.rpc.tls.TlsFault;
-import io.github.raftns.rpc.tls.TlsSettings;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.AdminResult;
@@ -47,6 +46,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,6 +66,9 @@ public final class NameServerNode implements AutoCloseable {
     /** Separate, so that the node reports its health while the lifecycle loads or copies a large state. */
     private final SystemTime healthTime = new SystemTime("raftns-health");
 
+    /** Separate, so that a certificate or policy on a disk that hangs stops nothing else. */
+    private final SystemTime securityTime = new SystemTime("raftns-security");
+
     private final CompletableFuture<Void> serving = new CompletableFuture<>();
     private final List<Consumer<Health>> healthListeners = new CopyOnWriteArrayList<>();
     private final Deque<Runnable> toClose = new ArrayDeque<>(); // owned by the thread that starts or closes
@@ -73,6 +76,7 @@ public final class NameServerNode implements AutoCloseable {
     private final NodeContext context;
     private final NodeLifecycle lifecycle;
     private final RaftPort raftPort;
+    private volatile Supplier<List<Member>> knownMembers = List::of; // until the lifecycle exists
     private volatile NodeReplica latest; // null before the first; it may have stopped
 
     /** Receives the errors after which a node must not continue. */
@@ -90,21 +94,24 @@ public final class NameServerNode implements AutoCloseable {
         this.fatal = fatal;
         toClose.push(lifecycleTime::close);
         toClose.push(healthTime::close);
+        toClose.push(securityTime::close);
         boolean made = false;
         try {
-            ServerTls tls = loadTls(config.tls());
+            NodeSecurity security = new NodeSecurity(config, () -> knownMembers.get(), securityTime);
             DataDirectory directory = openDirectory(options);
             toClose.push(directory::close);
-            AdminGateway admin = new AdminGateway(loadToken(), this::administer);
+            AdminGateway admin = new AdminGateway(loadToken(), security.refusals, this::administer);
             PeerNetwork network = new PeerNetwork(
                     config.dataDirectory(),
                     ConfiguredLimits.timing(config),
                     ReplicationLimits.DEFAULT,
                     options.links(),
+                    security.peers,
                     healthTime);
             toClose.push(network::close);
             lifecycle = newLifecycle(options, directory, network);
-            context = new NodeContext(config, options, tls, network, admin, lifecycle::wake, fatal);
+            knownMembers = lifecycle::knownMembers;
+            context = new NodeContext(config, options, security, network, admin, lifecycle::wake, fatal);
             raftPort = new RaftPort(context, lifecycle, lifecycleTime);
             made = true;
         } finally {
@@ -129,6 +136,7 @@ public final class NameServerNode implements AutoCloseable {
         try {
             node.startHttp();
             node.healthTime.every(IDLE_HEALTH_INTERVAL, node::reportIdleHealth);
+            node.securityTime.every(NodeSecurity.RELOAD_INTERVAL, node::reloadSecurityFiles);
             node.raftPort.open();
             started = true;
             return node;
@@ -136,14 +144,6 @@ public final class NameServerNode implements AutoCloseable {
             if (!started) {
                 node.close();
             }
-        }
-    }
-
-    private static ServerTls loadTls(TlsSettings settings) throws StartRefused {
-        try {
-            return ServerTls.load(settings);
-        } catch (TlsFault wrong) {
-            throw new StartRefused(wrong.getMessage(), wrong);
         }
     }
 
@@ -194,7 +194,8 @@ public final class NameServerNode implements AutoCloseable {
                     new InetSocketAddress(config.bindAddress(), config.httpPort()),
                     Stream.concat(nodeRoutes().stream(), consoleRoutes().stream())
                             .toList(),
-                    HttpLimits.DEFAULT);
+                    HttpLimits.DEFAULT,
+                    context.security().http());
             toClose.push(http::close);
         } catch (IOException taken) {
             throw new StartRefused(
@@ -277,6 +278,24 @@ public final class NameServerNode implements AutoCloseable {
     /** The listener is called after each round of health checks, and so also learns that checks still run. */
     void onHealthCheck(Consumer<Health> listener) {
         healthListeners.add(listener);
+    }
+
+    NodeSecurity security() {
+        return context.security();
+    }
+
+    void reloadSecurityFiles() {
+        security().reload(this::countReload);
+    }
+
+    private void countReload(ServerTls.Look look) {
+        replica().map(running -> running.parts().metrics).ifPresent(metrics -> {
+            switch (look) {
+                case RENEWED -> metrics.certificateRenewed();
+                case REFUSED -> metrics.certificateRefused();
+                case UNCHANGED -> {}
+            }
+        });
     }
 
     private void reportIdleHealth() {

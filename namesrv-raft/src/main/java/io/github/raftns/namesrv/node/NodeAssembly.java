@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.access.AccessControl;
 import io.github.raftns.namesrv.addresses.AddressList;
 import io.github.raftns.namesrv.addresses.StatusProbe;
 import io.github.raftns.namesrv.admission.AdmissionController;
@@ -49,8 +50,6 @@ import io.github.raftns.rpc.codec.FrameLimits;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
 import io.github.raftns.rpc.server.RpcServer;
 import io.github.raftns.rpc.time.SystemTime;
-import io.github.raftns.rpc.tls.ServerTls;
-import io.github.raftns.rpc.tls.TlsMode;
 import io.github.raftns.rpc.transport.EventLoops;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -61,6 +60,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -86,7 +86,7 @@ final class NodeAssembly {
 
     final NodeContext context;
     final NodeConfig config;
-    final ServerTls tls;
+    final NodeSecurity security;
     final LeaderContactFile leaderContactFile;
 
     /** The timer thread for everything that has none of its own. */
@@ -147,7 +147,7 @@ final class NodeAssembly {
         this.context = context;
         this.disk = disk;
         config = context.config();
-        tls = context.tls();
+        security = context.security();
         leaderContactFile = new LeaderContactFile(config.dataDirectory());
 
         registry = new MetricsRegistry();
@@ -180,12 +180,12 @@ final class NodeAssembly {
                 time);
         leaderAge = () -> replication.leaderContact().ageMillis().orElse(-1);
 
-        brokerClient = new RpcClient(loops, time, BROKER_CLIENT_LIMITS);
+        brokerClient = new RpcClient(loops, time, BROKER_CLIENT_LIMITS, security.towardsBrokers());
         notifier = new BrokerNotifier(leadership, brokerClient, time, metrics, NoticeLimits.DEFAULT);
-        probeClient = new RpcClient(loops, time, BROKER_CLIENT_LIMITS.withPendingMax(PROBES_PENDING_MAX));
-        // Members normally share one TLS mode. This client uses TLS only if that mode enforces it.
-        memberClient = new RpcClient(
-                loops, time, MEMBER_CLIENT_LIMITS, tls.mode() == TlsMode.ENFORCING ? tls : ServerTls.disabled());
+        probeClient = new RpcClient(
+                loops, time, BROKER_CLIENT_LIMITS.withPendingMax(PROBES_PENDING_MAX), security.towardsBrokers());
+
+        memberClient = new RpcClient(loops, time, MEMBER_CLIENT_LIMITS, security.towardsMembers());
         addresses = new AddressList(members::joined, new StatusProbe(memberClient, time), time);
         probe = new BrokerProbe(probeClient, time, time, PROBE_REDIAL);
 
@@ -278,7 +278,8 @@ final class NodeAssembly {
         return new WatchManager(
                 views.view(),
                 new WatchManager.Ports(watchTime, time, isolation::isIsolated, metrics),
-                WatchLimits.forHeap(Runtime.getRuntime().maxMemory()));
+                WatchLimits.forHeap(Runtime.getRuntime().maxMemory()),
+                config.security().hostSharePercent());
     }
 
     InitialSettings initialSettings(BooleanSupplier caughtUp) {
@@ -300,11 +301,13 @@ final class NodeAssembly {
     }
 
     /** Listens on {@code address} with a new set of request handlers, which count in {@code requestMetrics}. */
-    RpcServer bindServer(InetSocketAddress address, NodeMetrics requestMetrics) throws IOException {
-        return RpcServer.bind(address, newRouter(requestMetrics), ConfiguredLimits.server(config), loops, tls);
+    RpcServer bindServer(InetSocketAddress address, NodeMetrics requestMetrics, AccessControl access)
+            throws IOException {
+        return RpcServer.bind(
+                address, newRouter(requestMetrics, access), ConfiguredLimits.server(config), loops, security.remoting);
     }
 
-    private RequestRouter newRouter(NodeMetrics requestMetrics) {
+    private RequestRouter newRouter(NodeMetrics requestMetrics, AccessControl access) {
         return HandlerWiring.createRouter(
                 new HandlerDependencies(
                         new NodeInfo(
@@ -319,6 +322,7 @@ final class NodeAssembly {
                         leadership,
                         leaderAge,
                         this::condition,
+                        access,
                         context.admin(),
                         submitter,
                         pendingTables,
@@ -339,13 +343,7 @@ final class NodeAssembly {
                         time,
                         workers,
                         requestMetrics),
-                new HandlerLimits(
-                        config.maxStaleness(),
-                        HandlerLimits.DEFAULT.unknownTopicHold(),
-                        HandlerLimits.DEFAULT.renewalFreshness(),
-                        HandlerLimits.DEFAULT.cachedFingerprints(),
-                        HandlerLimits.DEFAULT.offeredBytesMin(),
-                        SessionLimits.DEFAULT.idle()));
+                HandlerLimits.of(config.maxStaleness(), config.security().hostSharePercent()));
     }
 
     /** Collects the problems that {@code ns status} shows for this node. */
@@ -365,7 +363,9 @@ final class NodeAssembly {
         return new NodeCondition(
                 notReady.isEmpty() && health.live(),
                 troubles,
-                memberState.status().warnings());
+                Stream.concat(memberState.status().warnings().stream(), security.warnings().stream())
+                        .toList(),
+                security.summary());
     }
 
     /** Returns why clients should not be sent to this node although its remoting port is open. */

@@ -3,7 +3,6 @@ package io.github.raftns.namesrv.node;
 import io.github.raftns.namesrv.admin.AdminGateway;
 import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
-import io.github.raftns.rpc.tls.ServerTls;
 
 /**
  * Holds what a replica takes from the node that outlasts it.
@@ -13,7 +12,7 @@ import io.github.raftns.rpc.tls.ServerTls;
 record NodeContext(
         NodeConfig config,
         NodeOptions options,
-        ServerTls tls,
+        NodeSecurity security,
         PeerNetwork network,
         AdminGateway admin,
         Runnable clusterChanged,

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.access.AccessMode;
+import io.github.raftns.namesrv.access.RefusalLog;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.http.Readiness;
@@ -31,6 +33,7 @@ final class NodeGauges {
         registerMembership(parts.metrics, parts);
         registerState(parts.metrics, parts.views, parts.config);
         registerHealth(parts.metrics, parts, readiness);
+        registerSecurity(parts.metrics, parts.registry, parts.security);
         registerLoad(parts.metrics, parts);
         registerDurations(parts.registry, parts);
         FollowerGauges.register(parts);
@@ -152,8 +155,8 @@ final class NodeGauges {
                 parts.space::freeBytes);
         metrics.gauge(
                 "raftns.space.least.bytes", "The value of raft.minFreeBytes", parts.config.health()::minFreeBytes);
-        Supplier<Number> certificateExpiry =
-                () -> parts.tls.notAfter().map(Instant::getEpochSecond).orElse(0L);
+        Supplier<Number> certificateExpiry = () ->
+                parts.security.remoting.notAfter().map(Instant::getEpochSecond).orElse(0L);
         metrics.gauge(
                 "raftns.tls.certificate.expiry.timestamp.seconds",
                 "Expiry of the TLS certificate in Unix seconds; 0 while there is none",
@@ -162,6 +165,33 @@ final class NodeGauges {
                 "raftns.tls.certificate.until",
                 deprecatedFor("raftns_tls_certificate_expiry_timestamp_seconds"),
                 certificateExpiry);
+    }
+
+    private static void registerSecurity(NodeMetrics metrics, MetricsRegistry registry, NodeSecurity security) {
+        registry.counters(
+                "raftns.access.refusals",
+                "Requests and Raft connections that were refused, or would be outside the mode audit",
+                "result",
+                RefusalLog.Result.values(),
+                security.refusals::count);
+        registry.gauges(
+                "raftns.access.mode",
+                "1 for the mode of the access policy in use",
+                "mode",
+                AccessMode.values(),
+                mode -> security.access.policy().mode() == mode ? 1 : 0);
+        metrics.gauge(
+                "raftns.access.policy.refused",
+                "1 while the policy file is wrong, and the former policy is in use",
+                () -> security.policyRefusal().isPresent() ? 1 : 0);
+        metrics.gauge(
+                "raftns.raft.plain.links",
+                "Peer addresses with a plain Raft connection, in each direction; 0 if raft.tls.mode is disabled",
+                () -> security.peers.plainConnections().size());
+        metrics.gauge(
+                "raftns.raft.certificate.expiry.timestamp.seconds",
+                "Expiry of the Raft port's certificate in Unix seconds; 0 while there is none",
+                () -> security.raft.notAfter().map(Instant::getEpochSecond).orElse(0L));
     }
 
     private static void registerLoad(NodeMetrics metrics, NodeAssembly parts) {

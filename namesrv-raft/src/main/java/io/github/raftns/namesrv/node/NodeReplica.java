@@ -48,7 +48,6 @@ final class NodeReplica implements Replica {
 
     private static final Duration CONTACT_SAVE_INTERVAL = Duration.ofSeconds(5);
     private static final Duration SPACE_CHECK_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final NodeConfig config;
     private final NodeAssembly parts;
@@ -131,9 +130,6 @@ final class NodeReplica implements Replica {
         toClose.push(parts.time.every(EventLoopLagMonitor.INTERVAL, parts.loopLag::sample)::cancel);
         toClose.push(parts.time.every(IsolationMonitor.INTERVAL, this::checkIsolation)::cancel);
         toClose.push(parts.diskTime.every(CONTACT_SAVE_INTERVAL, this::saveLeaderContact)::cancel);
-        if (parts.tls.hasFiles()) {
-            toClose.push(parts.diskTime.every(CERTIFICATE_CHECK_INTERVAL, this::reloadCertificate)::cancel);
-        }
         toClose.push(parts.initialSettings(parts.memberState::hasCaughtUp).start()::cancel);
     }
 
@@ -283,14 +279,6 @@ final class NodeReplica implements Replica {
     private void checkIsolation() {
         if (port.opened().isDone()) {
             parts.isolation.check();
-        }
-    }
-
-    private void reloadCertificate() {
-        switch (parts.tls.lookAgain()) {
-            case RENEWED -> parts.metrics.certificateRenewed();
-            case REFUSED -> parts.metrics.certificateRefused();
-            case UNCHANGED -> {}
         }
     }
 }

@@ -77,7 +77,7 @@ final class RemotingPort {
             }
             InetSocketAddress address = new InetSocketAddress(
                     parts.config.bindAddress(), parts.config.self().remoting().port());
-            server = parts.bindServer(address, parts.metrics);
+            server = parts.bindServer(address, parts.metrics, parts.security.access);
             LOG.info(
                     "event=serving node={} address={} index={} reason=\"{}\"",
                     parts.config.self().id(),

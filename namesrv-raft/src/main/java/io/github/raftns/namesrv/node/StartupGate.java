@@ -109,7 +109,8 @@ final class StartupGate {
     private void warmUp() {
         long begun = parts.time.nanoTime();
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (RpcServer server = parts.bindServer(anyPort, NodeMetrics.discarding())) {
+        try (RpcServer server =
+                parts.bindServer(anyPort, NodeMetrics.discarding(), parts.security.access.forWarmUp())) {
             HostPort address = new HostPort(anyPort.getAddress().getHostAddress(), server.port());
             int answered = new WarmUp(parts.memberClient, address, parts.time, WarmUp.TIME_MAX).run(parts.views.view());
             LOG.info("event=warm requests={} millis={}", answered, (parts.time.nanoTime() - begun) / 1_000_000);

@@ -185,7 +185,7 @@ public final class OmittedTopics {
                         .filter(view.topicsOf(broker.name())::contains)
                         .toList())
                 .filter(topics -> hasFormerTopics || !topics.isEmpty())
-                .map(topics -> drop(view, broker, topics))
+                .map(topics -> drop(view, broker, topics, pending.arrival().requesterFor(broker)))
                 .orElseGet(() -> CompletableFuture.completedStage(null));
     }
 
@@ -228,13 +228,14 @@ public final class OmittedTopics {
     }
 
     /** Topics that do not fit one entry, or whose removal loses a race with another change, go after the next round. */
-    private CompletionStage<Void> drop(RouteView view, BrokerIdentity broker, List<TopicName> omitted) {
+    private CompletionStage<Void> drop(
+            RouteView view, BrokerIdentity broker, List<TopicName> omitted, String requester) {
         List<TopicName> first = omitted.subList(0, Math.min(omitted.size(), DROP_MAX));
         Base base = RegistrationDifference.base(view, broker.key());
         DropTopics command = new DropTopics(broker.key(), base, first, first.size() == omitted.size());
         return submitter
                 .submit(
-                        new ControllerRequest.Direct(command, broker.address().value()),
+                        new ControllerRequest.Direct(command, requester),
                         submitter.limits().adminTimeout())
                 .thenAccept(outcome -> {
                     forget(broker);

@@ -62,7 +62,8 @@ record ParsedRegistration(PendingRegistration pending, Registration registration
                 arrival.newConnection(),
                 arrival.nativeBroker(),
                 endedDeletions(view),
-                OvertakenRegistrations.sentAfter(pending));
+                OvertakenRegistrations.sentAfter(pending),
+                arrival.requester());
     }
 
     private LogIndex endedDeletions(RouteView view) {

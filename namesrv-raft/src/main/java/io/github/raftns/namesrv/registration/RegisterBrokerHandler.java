@@ -145,7 +145,9 @@ public final class RegisterBrokerHandler {
         queues.add(sender, context.peer(), entry -> {
             boolean newConnection =
                     !liveness.hasRegisteredOn(broker, context.peer().connectionId());
-            Arrival arrival = new Arrival(newConnection, context.header().marked(), endedDeletions, sentAfter);
+            String requester = context.access().caller().isEmpty() ? "" : context.requester();
+            Arrival arrival =
+                    new Arrival(newConnection, context.header().marked(), endedDeletions, sentAfter, requester);
             boolean confirm =
                     needsConfirmation || (entry.waited() && needsConfirmation(context, contexts.currentView(), broker));
             atHeadOfQueue(

@@ -202,7 +202,7 @@ public final class UnregisterBrokerHandler {
         context.releaseView();
         return submitter
                 .submit(
-                        new ControllerRequest.Direct(command, context.peer().remoteAddress()),
+                        new ControllerRequest.Direct(command, context.requester()),
                         submitter.limits().adminTimeout(),
                         () -> isWithinTimeout(sinceNanos))
                 .whenComplete((outcome, fault) -> permit.get().close())

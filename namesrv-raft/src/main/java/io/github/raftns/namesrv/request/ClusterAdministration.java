@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.request;
 
+import io.github.raftns.namesrv.access.Decision;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletionStage;
 
@@ -7,10 +8,18 @@ import java.util.concurrent.CompletionStage;
 @FunctionalInterface
 public interface ClusterAdministration {
     /**
+     * Describes the sender of a command.
+     *
+     * @param access whether it is a verified admin
+     * @param host the address of the socket's own peer
+     * @param address its address for the history of events
+     * @param onLoopback whether the socket's own peer is a loopback address, with no sign of a proxy
+     */
+    record Sender(Decision access, String host, String address, boolean onLoopback) {}
+
+    /**
      * @param request the bytes of an {@code AdminRequest}, which are read before this returns
-     * @param requester the address of the caller, for the history of events
-     * @param fromLoopback whether the socket's own peer is a loopback address, with no sign of a proxy
      * @return the bytes of an {@code AdminReply}
      */
-    CompletionStage<byte[]> handle(ByteBuffer request, String requester, boolean fromLoopback);
+    CompletionStage<byte[]> handle(ByteBuffer request, Sender sender);
 }

@@ -15,6 +15,7 @@ import java.time.Duration;
  * @param cachedFingerprints how many fingerprints of unchanged registrations are cached, for all brokers together
  * @param offeredBytesMin a follower offers a new broker's body of this size to the leader before it parses it
  * @param sessionIdle how long a session may stay unused before it can be evicted; reported to the client that opens one
+ * @param hostSharePercent how many of the sessions one host may hold
  */
 public record HandlerLimits(
         Duration maxStaleness,
@@ -22,7 +23,8 @@ public record HandlerLimits(
         Duration renewalFreshness,
         int cachedFingerprints,
         int offeredBytesMin,
-        Duration sessionIdle) {
+        Duration sessionIdle,
+        int hostSharePercent) {
     /** How many chunks of one broker's split registration a node remembers, and so recognises when they repeat. */
     public static final int CHUNKS_MAX = 128;
 
@@ -32,5 +34,18 @@ public record HandlerLimits(
             Duration.ofSeconds(1),
             262_144,
             64 << 10,
-            SessionLimits.DEFAULT.idle());
+            SessionLimits.DEFAULT.idle(),
+            100);
+
+    /** Returns the defaults with the two limits that a node's configuration sets. */
+    public static HandlerLimits of(Duration maxStaleness, int hostSharePercent) {
+        return new HandlerLimits(
+                maxStaleness,
+                DEFAULT.unknownTopicHold,
+                DEFAULT.renewalFreshness,
+                DEFAULT.cachedFingerprints,
+                DEFAULT.offeredBytesMin,
+                DEFAULT.sessionIdle,
+                hostSharePercent);
+    }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.request;
 
+import io.github.raftns.namesrv.access.Decision;
 import io.github.raftns.namesrv.command.MemberRecord;
 import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.view.RouteView;
@@ -28,14 +29,16 @@ public final class RequestContext {
 
     private final Call call;
     private final RequestContextFactory node;
+    private final Decision access;
     private RouteView view; // null while the request waits
     private BrokerConnection connection; // null for producers and consumers, whose replies are not tracked
     private long receivedNanos = NOT_TIMED;
     private WriteNumber writeNumber; // null unless the request is a write in a session
 
-    RequestContext(Call call, RequestContextFactory node, RouteView view) {
+    RequestContext(Call call, RequestContextFactory node, Decision access, RouteView view) {
         this.call = call;
         this.node = node;
+        this.access = access;
         this.view = view;
         int interval = node.timer().samplingInterval(call.header().code());
         if (interval == 1 || ThreadLocalRandom.current().nextInt(interval) == 0) {
@@ -111,6 +114,16 @@ public final class RequestContext {
 
     public Peer peer() {
         return call.peer();
+    }
+
+    /** Returns what access control has found out about the sender. */
+    public Decision access() {
+        return access;
+    }
+
+    /** Returns the sender as events name it: its address, and its identity if there is a policy. */
+    public String requester() {
+        return access.requesterAt(peer().remoteAddress());
     }
 
     /** Returns the registration epoch that a native broker names in its request, or null. Stock brokers name none. */

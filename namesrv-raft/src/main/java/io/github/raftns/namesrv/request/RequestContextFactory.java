@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.request;
 
+import io.github.raftns.namesrv.access.Decision;
 import io.github.raftns.namesrv.leadership.LeaderAge;
 import io.github.raftns.namesrv.leadership.Leadership;
 import io.github.raftns.namesrv.leadership.LeadershipWatch;
@@ -37,8 +38,8 @@ public final class RequestContextFactory {
     }
 
     /** Returns a context that reads the current view. Call it on the connection's event loop. */
-    public RequestContext create(Call call) {
-        return new RequestContext(call, this, currentView());
+    public RequestContext create(Call call, Decision access) {
+        return new RequestContext(call, this, access, currentView());
     }
 
     public RouteView currentView() {

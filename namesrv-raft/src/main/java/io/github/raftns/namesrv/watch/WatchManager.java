@@ -15,6 +15,7 @@ import io.github.raftns.rpc.server.Peer;
 import io.github.raftns.rpc.server.PeerAnswer;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
+import io.github.raftns.rpc.transport.HostShares;
 import io.github.raftns.rpc.wire.WatchReply;
 import java.time.Duration;
 import java.util.Collection;
@@ -51,6 +52,7 @@ public final class WatchManager {
 
     private final Ports ports;
     private final WatchLimits limits;
+    private final HostShares shares;
     private final TaskQueue tasks;
     private final AppliedChanges applied;
     private final TopicChangeLog log;
@@ -70,8 +72,9 @@ public final class WatchManager {
     public record Ports(Timers thread, MonotonicClock clock, BooleanSupplier isolated, NodeMetrics meters) {}
 
     /** @param view the current view; later changes arrive through {@link #applied} */
-    public WatchManager(RouteView view, Ports ports, WatchLimits limits) {
+    public WatchManager(RouteView view, Ports ports, WatchLimits limits, int hostSharePercent) {
         this.ports = ports;
+        this.shares = HostShares.percentOf(limits.topicsMax(), hostSharePercent, limits.topicsOfWatch() + 1L);
         this.limits = limits;
         this.view = view;
         this.tasks = new TaskQueue(ports.thread(), this::notifyDueWatches);
@@ -123,8 +126,13 @@ public final class WatchManager {
             reply.accept(Response.error(
                     ResponseCode.SYSTEM_ERROR,
                     "a watch may name " + limits.topicsOfWatch() + " topics at most; watch all topics instead"));
+        } else if (!shares.tryTake(peer.host(), asked)) {
+            reply.accept(Response.error(
+                    ResponseCode.SYSTEM_BUSY,
+                    peer.host() + " watches its share of " + shares.share()
+                            + " topics; watch all topics instead of many, or raise raft.hostSharePercent"));
         } else if (weight.addAndGet(asked) > limits.topicsMax()) {
-            weight.addAndGet(-asked);
+            release(peer, asked);
             reply.accept(FrameworkReplies.busy());
         } else {
             tasks.request(() -> reply.accept(begin(peer, number, topics, afterIndex, asked)));
@@ -188,7 +196,7 @@ public final class WatchManager {
         }
         Response refusal = refusal(peer);
         if (refusal != null) {
-            weight.addAndGet(-asked);
+            release(peer, asked);
             return refusal;
         }
         List<TopicName> named = topics == null ? null : registry.known(topics);
@@ -223,7 +231,12 @@ public final class WatchManager {
         registry.remove(watch);
         due.remove(watch);
         behind.remove(watch);
-        weight.addAndGet(-watch.weight());
+        release(watch.peer(), watch.weight());
+    }
+
+    private void release(Peer peer, int released) {
+        weight.addAndGet(-released);
+        shares.release(peer.host(), released);
     }
 
     /** Queues the watch if it is due. Its message is built only when it is sent. */

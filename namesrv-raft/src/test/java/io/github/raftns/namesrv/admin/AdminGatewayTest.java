@@ -2,7 +2,10 @@ package io.github.raftns.namesrv.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.access.Decision;
+import io.github.raftns.namesrv.access.RefusalLog;
 import io.github.raftns.namesrv.lifecycle.AdminReplies;
+import io.github.raftns.namesrv.request.ClusterAdministration;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.AdminResult;
@@ -14,11 +17,15 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AdminGatewayTest {
     private final List<AdminRequest> passedOn = new ArrayList<>();
+
+    private final RefusalLog refusals = new RefusalLog(() -> 0);
+    private Decision access = Decision.UNCHECKED;
 
     @TempDir
     Path directory;
@@ -39,6 +46,26 @@ class AdminGatewayTest {
         }
         assertThat(passedOn).isEmpty();
         assertThat(send(withToken(token), false).getResult()).isEqualTo(AdminResult.DONE);
+    }
+
+    @Test
+    void aVerifiedAdminNeedsNoTokenAndIsNamed() throws IOException {
+        access = new Decision("key root", true, Optional.empty());
+
+        assertThat(send(withToken(""), false).getResult()).isEqualTo(AdminResult.DONE);
+        assertThat(passedOn).extracting(AdminRequest::getRequester).containsExactly("key root at 127.0.0.1:50000");
+    }
+
+    @Test
+    void neitherAnAnonymousAdminNorAVerifiedOperatorIsAdmitted() throws IOException {
+        access = new Decision("anonymous", false, Optional.empty());
+        assertThat(send(withToken(""), false).getResult()).isEqualTo(AdminResult.NOT_AUTHORIZED);
+
+        access = new Decision("key ops", true, Optional.of("the role admin is needed"));
+        assertThat(send(withToken(""), false).getMessage()).endsWith("the role admin is needed");
+
+        assertThat(passedOn).isEmpty();
+        assertThat(refusals.count(RefusalLog.Result.REFUSED)).isEqualTo(2);
     }
 
     @Test
@@ -77,11 +104,13 @@ class AdminGatewayTest {
     }
 
     private AdminReply send(byte[] request, boolean fromLoopback) throws IOException {
-        AdminGateway gateway = new AdminGateway(AdminToken.load(directory), command -> {
+        AdminGateway gateway = new AdminGateway(AdminToken.load(directory), refusals, command -> {
             passedOn.add(command);
             return AdminReplies.now(AdminResult.DONE, "");
         });
-        return AdminReply.parseFrom(gateway.handle(ByteBuffer.wrap(request), "127.0.0.1:50000", fromLoopback)
+        return AdminReply.parseFrom(gateway.handle(
+                        ByteBuffer.wrap(request),
+                        new ClusterAdministration.Sender(access, "127.0.0.1", "127.0.0.1:50000", fromLoopback))
                 .toCompletableFuture()
                 .join());
     }

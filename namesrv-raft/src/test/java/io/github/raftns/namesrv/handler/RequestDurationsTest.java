@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.access.Decision;
 import io.github.raftns.namesrv.metrics.LatencyHistogram;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.RequestKind;
@@ -68,7 +69,7 @@ class RequestDurationsTest {
 
     private RequestContext receive(int code) {
         RequestHeader header = new RequestHeader(code, 0, 1, false, HeaderForm.JSON, null);
-        return contexts.create(new RecordedCall(header, new ClusterInfoRequest(), node.peer));
+        return contexts.create(new RecordedCall(header, new ClusterInfoRequest(), node.peer), Decision.UNCHECKED);
     }
 
     private long readClock() {

@@ -39,9 +39,10 @@ class HttpEndpointIT {
                         () -> readiness,
                         () -> "raftns_ready 1\n",
                         () -> addresses,
-                        (request, requester, fromLoopback) -> CompletableFuture.completedFuture(
-                                (request.remaining() + " " + fromLoopback).getBytes(StandardCharsets.UTF_8))),
-                HttpLimits.DEFAULT);
+                        (request, sender) -> CompletableFuture.completedFuture(
+                                (request.remaining() + " " + sender.onLoopback()).getBytes(StandardCharsets.UTF_8))),
+                HttpLimits.DEFAULT,
+                HttpSecurity.off());
     }
 
     @AfterEach

@@ -47,7 +47,7 @@ class HttpLimitsIT {
                         "other",
                         request -> CompletableFuture.completedFuture(
                                 Response.ok("text/plain", request.body().remaining() + " bytes"))));
-        endpoint = HttpEndpoint.start(address, routes, limits);
+        endpoint = HttpEndpoint.start(address, routes, limits, HttpSecurity.off());
     }
 
     @AfterEach
@@ -163,7 +163,8 @@ class HttpLimitsIT {
     @Test
     void aPortThatIsTakenIsReported() throws IOException {
         start(SMALL);
-        assertThatThrownBy(() -> HttpEndpoint.start(address, List.of(), SMALL)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> HttpEndpoint.start(address, List.of(), SMALL, HttpSecurity.off()))
+                .isInstanceOf(IOException.class);
     }
 
     private String get(String path) throws IOException {

@@ -94,7 +94,7 @@ final class NodeFiles {
         all.putAll(common);
         all.putAll(node.settings);
         List<String> lines = all.entrySet().stream()
-                .filter(entry -> !entry.getValue().isEmpty())
+                .filter(entry -> !entry.getValue().isEmpty() && !entry.getKey().startsWith("tls."))
                 .map(entry -> entry.getKey() + "=" + entry.getValue())
                 .toList();
         try {
@@ -106,8 +106,14 @@ final class NodeFiles {
 
     /** Writes the node's file and reads it as the node does. */
     NodeConfig configuration(int number) {
+        Properties system = new Properties(); // TLS properties do not count in a node's file
+        common.forEach((key, value) -> {
+            if (key.startsWith("tls.")) {
+                system.setProperty(key, value);
+            }
+        });
         try {
-            return ConfigFile.read(write(number), root, new Properties());
+            return ConfigFile.read(write(number), root, system);
         } catch (ConfigFault wrong) {
             throw new AssertionError(wrong.getMessage(), wrong);
         }

@@ -252,11 +252,11 @@ class SessionsTest {
         MemoryStore store = new MemoryStore();
         Batch batch = new StateMachine(store).begin();
         Term term = new Term(1);
-        for (int index = 1; index <= SessionTable.SESSIONS_MAX; index++) {
+        for (int index = 1; index <= SessionRecord.SESSIONS_MAX; index++) {
             assertThat(batch.apply(new LogIndex(index), term, new OpenSession()).isSuccess())
                     .isTrue();
         }
-        LogIndex next = new LogIndex(SessionTable.SESSIONS_MAX + 1);
+        LogIndex next = new LogIndex(SessionRecord.SESSIONS_MAX + 1);
         assertRefused(batch.apply(next, term, new OpenSession()), Refusal.TABLE_FULL);
         batch.commit();
 

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.access.RefusalLog;
 import io.github.raftns.namesrv.config.NodeConfig;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
@@ -27,5 +28,15 @@ public final class TestNodes {
      */
     public static void closeAbruptly(NameServerNode node) {
         node.close(RpcServer::close);
+    }
+
+    public static RefusalLog refusals(NameServerNode node) {
+        return node.security().refusals;
+    }
+
+    /** Does at once what the node does every second, and twice, since a policy must stay the same for two checks. */
+    public static void reloadFiles(NameServerNode node) {
+        node.reloadSecurityFiles();
+        node.reloadSecurityFiles();
     }
 }

@@ -22,6 +22,7 @@ import io.github.raftns.namesrv.read.ReadPolicy;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
+import io.github.raftns.namesrv.replication.peer.PeerTls;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.wire.AdminReply;
@@ -53,7 +54,8 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
     Replica(ReplicationConfig config, FailingStores stores, LinkFilter links) {
         this.config = config;
         this.time = new SystemTime("timers-" + config.self().id());
-        this.network = new PeerNetwork(config.dataDirectory(), config.timing(), config.limits(), links, time);
+        this.network = new PeerNetwork(
+                config.dataDirectory(), config.timing(), config.limits(), links, PeerTls.disabled(), time);
         this.replication = new RaftReplication(config, stores, watch, time, time, network);
     }
 

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.access.Decision;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.message.ClusterInfoRequest;
@@ -33,7 +34,8 @@ class RequestContextTest {
         RequestHeader header = new RequestHeader(0, 0, 1, false, HeaderForm.JSON, null);
         RequestContextFactory contexts = new RequestContextFactory(
                 "n1", node.log.window(), node.leadership, () -> 0, node.time, new IgnoringTimer());
-        RequestContext context = contexts.create(new RecordedCall(header, new ClusterInfoRequest(), node.peer));
+        RequestContext context =
+                contexts.create(new RecordedCall(header, new ClusterInfoRequest(), node.peer), Decision.UNCHECKED);
         assertThat(context.view()).isNotNull();
 
         end.accept(context);

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.rpc.auth.SignedRequest;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.message.Marks;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -168,6 +170,21 @@ final class Channel implements Peer {
     }
 
     @Override
+    public String host() {
+        return "127.0.0.1";
+    }
+
+    @Override
+    public boolean isTls() {
+        return false;
+    }
+
+    @Override
+    public List<String> certificateNames() {
+        return List.of();
+    }
+
+    @Override
     public boolean isLoopback() {
         return false;
     }
@@ -251,6 +268,16 @@ final class Channel implements Peer {
         @Override
         public Request request() {
             return request;
+        }
+
+        @Override
+        public Optional<SignedRequest> signed() {
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean isRelayed() {
+            return false;
         }
 
         @Override

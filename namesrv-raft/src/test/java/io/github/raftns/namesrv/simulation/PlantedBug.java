@@ -227,7 +227,8 @@ enum PlantedBug {
                     Duration.ofDays(1),
                     real.cachedFingerprints(),
                     real.offeredBytesMin(),
-                    real.sessionIdle());
+                    real.sessionIdle(),
+                    real.hostSharePercent());
         }
     }),
 

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.namesrv.access.AccessControl;
 import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.admission.AdmissionLimits;
 import io.github.raftns.namesrv.cluster.History;
@@ -59,6 +60,7 @@ import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Ending;
 import io.github.raftns.rpc.server.Peer;
 import io.github.raftns.rpc.server.PeerAnswer;
+import io.github.raftns.rpc.transport.HostShares;
 import io.github.raftns.store.memory.MemoryStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -269,7 +271,8 @@ final class SimulatedNode {
                 usual.renewalFreshness(),
                 usual.cachedFingerprints(),
                 member().equals(members.get(members.size() - 1)) ? usual.offeredBytesMin() : 0,
-                usual.sessionIdle());
+                usual.sessionIdle(),
+                usual.hostSharePercent());
     }
 
     private void build() {
@@ -338,8 +341,9 @@ final class SimulatedNode {
                         views,
                         leadership,
                         this::leaderAge,
-                        () -> new NodeCondition(true, List.of(), List.of()),
-                        (request, requester, fromLoopback) -> {
+                        () -> new NodeCondition(true, List.of(), List.of(), NodeCondition.Security.NONE),
+                        AccessControl.off(),
+                        (request, sender) -> {
                             throw new AssertionError("no cluster command is sent here");
                         },
                         submitter,
@@ -372,7 +376,10 @@ final class SimulatedNode {
     private WatchManager nobodyWatches(NodeMetrics metrics) {
         ManualTime still = new ManualTime();
         return new WatchManager(
-                views.view(), new WatchManager.Ports(still, still, () -> false, metrics), WatchLimits.DEFAULT);
+                views.view(),
+                new WatchManager.Ports(still, still, () -> false, metrics),
+                WatchLimits.DEFAULT,
+                HostShares.WHOLE_PERCENT);
     }
 
     /** The process ends; its connections are reset by whoever keeps them. */

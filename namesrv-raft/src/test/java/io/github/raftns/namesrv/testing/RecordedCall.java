@@ -2,12 +2,14 @@ package io.github.raftns.namesrv.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.rpc.auth.SignedRequest;
 import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Peer;
+import java.util.Optional;
 
 /** Fakes a call and records its single reply. */
 public final class RecordedCall implements Call {
@@ -44,6 +46,16 @@ public final class RecordedCall implements Call {
     @Override
     public Request request() {
         return request;
+    }
+
+    @Override
+    public Optional<SignedRequest> signed() {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isRelayed() {
+        return false;
     }
 
     @Override

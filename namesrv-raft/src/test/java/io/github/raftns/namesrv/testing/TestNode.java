@@ -1,5 +1,8 @@
 package io.github.raftns.namesrv.testing;
 
+import io.github.raftns.namesrv.access.AccessControl;
+import io.github.raftns.namesrv.access.AccessPolicy;
+import io.github.raftns.namesrv.access.RefusalLog;
 import io.github.raftns.namesrv.admission.AdmissionController;
 import io.github.raftns.namesrv.admission.AdmissionLimits;
 import io.github.raftns.namesrv.cluster.History;
@@ -34,6 +37,7 @@ import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestHeader;
+import io.github.raftns.rpc.transport.HostShares;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -70,10 +74,12 @@ public final class TestNode {
     final Audit audit = new Audit();
     final ScriptedConfiguration configuration = new ScriptedConfiguration();
     public long leaderAgeMillis;
-    public ClusterAdministration admin = (request, requester, fromLoopback) -> {
+    public final RefusalLog refusals = new RefusalLog(time);
+    public final AccessControl access = new AccessControl(AccessPolicy.NONE, Nodes.N1.id(), time, refusals);
+    public ClusterAdministration admin = (request, sender) -> {
         throw new AssertionError("no cluster command is expected");
     };
-    public NodeCondition condition = new NodeCondition(true, List.of(), List.of());
+    public NodeCondition condition = new NodeCondition(true, List.of(), List.of(), NodeCondition.Security.NONE);
     public RuntimeException leaderAgeFault; // thrown once
     public Runnable beforeLeaderAge = () -> {}; // run once
 
@@ -113,7 +119,8 @@ public final class TestNode {
         WatchManager watches = new WatchManager(
                 log.window().view(),
                 new WatchManager.Ports(time, time, isolation::isIsolated, metrics),
-                WatchLimits.DEFAULT);
+                WatchLimits.DEFAULT,
+                HostShares.WHOLE_PERCENT);
         DeletionHolds deletions = new DeletionHolds(time);
         log.follow((before, changes, after) -> {
             deletions.applied(changes);
@@ -144,7 +151,8 @@ public final class TestNode {
                 leadership,
                 this::leaderAge,
                 () -> condition,
-                (request, requester, fromLoopback) -> admin.handle(request, requester, fromLoopback),
+                access,
+                (request, sender) -> admin.handle(request, sender),
                 submitter,
                 pendingTables,
                 barrier,

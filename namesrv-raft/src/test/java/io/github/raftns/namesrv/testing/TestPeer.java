@@ -4,6 +4,7 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.server.Peer;
 import io.github.raftns.rpc.server.PeerAnswer;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -33,6 +34,21 @@ public final class TestPeer implements Peer {
     @Override
     public long connectionId() {
         return id;
+    }
+
+    @Override
+    public String host() {
+        return "127.0.0.1";
+    }
+
+    @Override
+    public boolean isTls() {
+        return false;
+    }
+
+    @Override
+    public List<String> certificateNames() {
+        return List.of();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.rpc.transport.HostShares;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +37,8 @@ final class WatchedNode {
         watches = new WatchManager(
                 log.window().view(),
                 new WatchManager.Ports(time, time, () -> isolated, new NodeMetrics(registry)),
-                limits);
+                limits,
+                HostShares.WHOLE_PERCENT);
         log.follow(this::follow);
         watches.start();
     }

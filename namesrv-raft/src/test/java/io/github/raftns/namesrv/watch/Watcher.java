@@ -230,6 +230,21 @@ final class Watcher implements Peer {
     }
 
     @Override
+    public String host() {
+        return "127.0.0.1";
+    }
+
+    @Override
+    public boolean isTls() {
+        return false;
+    }
+
+    @Override
+    public List<String> certificateNames() {
+        return List.of();
+    }
+
+    @Override
     public boolean isLoopback() {
         return false;
     }

@@ -8,10 +8,12 @@ import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.Timers;
+import io.github.raftns.rpc.tls.TlsFailures;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,8 +21,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +46,8 @@ final class ClientChannel extends SimpleChannelInboundHandler<Frame> {
     private final InboundRequests askedOfUs;
     private int lastOpaque;
     private boolean closing;
+    private volatile RpcException tlsFailure; // null unless the handshake has failed
+    private boolean hasRead;
 
     ClientChannel(HostPort remote, Channel channel, Timers timers, ClientLimits limits) {
         this.remote = remote;
@@ -168,6 +174,7 @@ final class ClientChannel extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, Frame frame) {
+        hasRead = true;
         if (!frame.header().isResponse()) {
             askedOfUs.take(frame);
             return;
@@ -183,8 +190,12 @@ final class ClientChannel extends SimpleChannelInboundHandler<Frame> {
         List<PendingCall> orphans = new ArrayList<>(pending.values());
         pending.clear();
         for (PendingCall orphan : orphans) {
-            orphan.fail(new RpcException(
-                    RpcException.Kind.CLOSED, "connection to " + remote + " ended before the answer came"));
+            orphan.fail(
+                    tlsFailure != null
+                            ? tlsFailure
+                            : new RpcException(
+                                    RpcException.Kind.CLOSED,
+                                    "connection to " + remote + " ended before the answer came"));
         }
         closed.complete(null);
     }
@@ -194,6 +205,11 @@ final class ClientChannel extends SimpleChannelInboundHandler<Frame> {
         if (event instanceof IdleStateEvent) {
             LOG.debug("closing connection to {}: nothing was sent or received for {}", remote, limits.idleMax());
             context.close();
+        } else if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
+            tlsFailed(
+                    RpcException.Kind.NOT_CONNECTED,
+                    TlsFailures.reason(handshake.cause())
+                            .orElse("it closed the connection, perhaps because it has no TLS"));
         } else {
             context.fireUserEventTriggered(event);
         }
@@ -201,7 +217,11 @@ final class ClientChannel extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        if (cause instanceof IOException || closing) {
+        Optional<String> ofTls = TlsFailures.reason(cause);
+        if (ofTls.isPresent() && !hasRead) {
+            // In TLS 1.3 a server refuses the client's certificate only after the client has begun to send.
+            tlsFailed(RpcException.Kind.CLOSED, ofTls.get());
+        } else if (cause instanceof IOException || ofTls.isPresent() || closing) {
             LOG.debug("connection to {} failed", remote, cause);
         } else if (cause instanceof FrameException) {
             LOG.warn("closing connection to {}: frame refused: {}", remote, cause.getMessage());
@@ -212,7 +232,15 @@ final class ClientChannel extends SimpleChannelInboundHandler<Frame> {
         context.close();
     }
 
+    private void tlsFailed(RpcException.Kind kind, String reason) {
+        if (tlsFailure == null) {
+            tlsFailure = new RpcException(kind, "TLS with " + remote + " failed: " + reason, new SSLException(reason));
+        }
+    }
+
     private RpcException alreadyClosed() {
-        return new RpcException(RpcException.Kind.ALREADY_CLOSED, "connection to " + remote + " is closed");
+        return tlsFailure != null
+                ? new RpcException(RpcException.Kind.ALREADY_CLOSED, tlsFailure.getMessage(), tlsFailure.getCause())
+                : new RpcException(RpcException.Kind.ALREADY_CLOSED, "connection to " + remote + " is closed");
     }
 }

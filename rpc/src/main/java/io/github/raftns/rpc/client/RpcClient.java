@@ -1,5 +1,6 @@
 package io.github.raftns.rpc.client;
 
+import io.github.raftns.rpc.auth.RequestSigner;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.rpc.tls.ServerTls;
@@ -37,19 +38,24 @@ public final class RpcClient implements AutoCloseable {
     private final EventLoops loops;
     private final Timers timers;
     private final ClientLimits limits;
-    private final ServerTls servers;
+    private final ClientSecurity security;
     private final HostResolver resolver;
     private final ReceiveBudget budget;
     /** Closes what is added after it was closed. */
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
     public RpcClient(EventLoops loops, Timers timers, ClientLimits limits) {
-        this(loops, timers, limits, ServerTls.disabled());
+        this(loops, timers, limits, ClientSecurity.NONE);
     }
 
     /** @param servers the TLS of the servers that are connected to; their certificates are not looked at */
     public RpcClient(EventLoops loops, Timers timers, ClientLimits limits, ServerTls servers) {
-        this.servers = servers;
+        this(loops, timers, limits, ClientSecurity.of(servers, RequestSigner.NONE));
+    }
+
+    /** A connection counts as made before its TLS handshake ends. If that fails, so do its requests, with the reason. */
+    public RpcClient(EventLoops loops, Timers timers, ClientLimits limits, ClientSecurity security) {
+        this.security = security;
         this.loops = loops;
         this.timers = timers;
         this.limits = limits;
@@ -110,8 +116,8 @@ public final class RpcClient implements AutoCloseable {
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        servers.newClientHandler(channel.alloc())
-                                .ifPresent(tls -> channel.pipeline().addLast(tls));
+                        security.tls().newHandler(channel.alloc(), address).ifPresent(tls -> channel.pipeline()
+                                .addLast(tls));
                         channel.pipeline().addLast(new FlushConsolidationHandler(FLUSH_AFTER, true));
                         FramePipeline.install(channel.pipeline(), limits.frame(), budget, limits.idleMax());
                         channel.pipeline().addLast(new ClientChannel(address, channel, timers, limits));
@@ -122,7 +128,7 @@ public final class RpcClient implements AutoCloseable {
             Channel channel = ((ChannelFuture) done).channel();
             if (done.isSuccess()) {
                 channels.add(channel);
-                opened.complete(new RpcConnection(channel.pipeline().get(ClientChannel.class)));
+                opened.complete(new RpcConnection(channel.pipeline().get(ClientChannel.class), security.signer()));
             } else {
                 opened.completeExceptionally(new RpcException(
                         RpcException.Kind.NOT_CONNECTED,

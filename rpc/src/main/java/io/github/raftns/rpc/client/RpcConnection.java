@@ -1,5 +1,6 @@
 package io.github.raftns.rpc.client;
 
+import io.github.raftns.rpc.auth.RequestSigner;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.HostPort;
@@ -13,9 +14,11 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class RpcConnection {
     private final ClientChannel channel;
+    private final RequestSigner signer;
 
-    RpcConnection(ClientChannel channel) {
+    RpcConnection(ClientChannel channel, RequestSigner signer) {
         this.channel = channel;
+        this.signer = signer;
     }
 
     /** As it was asked for, not as it was resolved. */
@@ -39,14 +42,14 @@ public final class RpcConnection {
         if (request.oneway()) {
             throw new IllegalArgumentException("a oneway request has no answer; use sendOneway");
         }
-        return channel.send(request, timeout);
+        return channel.send(signer.sign(request), timeout);
     }
 
     /**
      * Sends a request that is not answered. Completes when the socket has taken it; fails with {@link RpcException}.
      */
     public CompletableFuture<Void> sendOneway(OutgoingRequest request) {
-        return channel.sendOneway(request.oneway() ? request : request.asOneway());
+        return channel.sendOneway(signer.sign(request.oneway() ? request : request.asOneway()));
     }
 
     /**

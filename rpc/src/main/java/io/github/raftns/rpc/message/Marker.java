@@ -86,6 +86,12 @@ public final class Marker {
      */
     public static final String BEAT = "raftnsBeat";
 
+    /**
+     * In a request: any value says that a proxy relays it for a stock client. The certificate and the TLS of the
+     * proxy's connection then give it no rights.
+     */
+    public static final String RELAYED = "raftnsRelayed";
+
     private Marker() {}
 
     /** Whether it is the name of one of these fields, of this version or another. */

@@ -38,6 +38,11 @@ public final class Printable {
         return text.length() <= EXCERPT_LENGTH_MAX ? of(text) : of(text.substring(0, EXCERPT_LENGTH_MAX)) + "...";
     }
 
+    /** Returns the text in double quotes, for a field of a log event. Nothing in it can end the line or the field. */
+    public static String quoted(String text) {
+        return '"' + of(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
+    }
+
     /** Whether the character does something instead of being shown. */
     public static boolean isSteering(char c) {
         return Character.isISOControl(c)

@@ -1,9 +1,11 @@
 package io.github.raftns.rpc.server;
 
+import io.github.raftns.rpc.auth.SignedRequest;
 import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
+import java.util.Optional;
 
 /** Gives a {@link RequestHandler} one decoded request, its sender, and the means to reply. */
 public interface Call {
@@ -17,6 +19,12 @@ public interface Call {
      * @throws IllegalStateException later
      */
     IncomingRequest asSent();
+
+    /** Returns the signature, if the request names an access key. Valid only until the handler returns. */
+    Optional<SignedRequest> signed();
+
+    /** Returns whether a proxy relays the request for somebody else. Call it before the handler returns. */
+    boolean isRelayed();
 
     Peer peer();
 

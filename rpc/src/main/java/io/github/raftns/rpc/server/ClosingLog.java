@@ -26,6 +26,7 @@ final class ClosingLog {
         FRAME("frame refused"),
         IDLE("nothing was sent or received"),
         CROWDED("too many connections"),
+        SHARE("too many connections of one host"),
         UNREAD("its replies are not read"),
         FAULT("fault");
 

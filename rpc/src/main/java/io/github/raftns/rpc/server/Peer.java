@@ -2,6 +2,7 @@ package io.github.raftns.rpc.server;
 
 import io.github.raftns.rpc.message.OutgoingRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Represents the client or broker at the other end of one accepted connection. */
@@ -15,7 +16,16 @@ public interface Peer {
      */
     String remoteAddress();
 
-    /** Returns whether the socket itself comes from a loopback address, and no PROXY header named another peer. */
+    /** Returns the IP address of the socket's own peer. */
+    String host();
+
+    /** Returns whether the connection uses TLS. Event loop of this peer only, once a request has arrived. */
+    boolean isTls();
+
+    /** Returns the names in the peer's certificate, or none unless it was verified. Call it as {@link #isTls}. */
+    List<String> certificateNames();
+
+    /** Returns whether the socket itself comes from a loopback address, and did not begin with a PROXY header. */
     boolean isLoopback();
 
     /** What the handler attached, or null. Event loop of this peer only. */

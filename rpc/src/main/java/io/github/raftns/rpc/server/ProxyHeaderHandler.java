@@ -1,6 +1,7 @@
 package io.github.raftns.rpc.server;
 
 import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.tls.PreambleRefused;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderException;
@@ -33,6 +34,7 @@ final class ProxyHeaderHandler extends SimpleChannelInboundHandler<HAProxyMessag
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, HAProxyMessage header) {
+        connection.markProxied();
         AddressFamily family = header.proxiedProtocol().addressFamily();
         boolean speaksForAnother = header.command() == HAProxyCommand.PROXY; // else a health check of its own
         // the path of a UNIX socket is anybody's text, and no address either

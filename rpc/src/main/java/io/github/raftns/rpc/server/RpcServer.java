@@ -1,6 +1,7 @@
 package io.github.raftns.rpc.server;
 
 import io.github.raftns.rpc.tls.ServerTls;
+import io.github.raftns.rpc.tls.TlsDetector;
 import io.github.raftns.rpc.transport.EventLoops;
 import io.github.raftns.rpc.transport.FramePipeline;
 import io.github.raftns.rpc.transport.ReceiveBudget;
@@ -55,7 +56,7 @@ public final class RpcServer implements AutoCloseable {
             InetSocketAddress address, RequestHandler handler, ServerLimits limits, EventLoops loops, ServerTls tls)
             throws IOException {
         ServerConnections connections = new ServerConnections(limits);
-        ReceiveBudget budget = new ReceiveBudget(limits.frame());
+        ReceiveBudget budget = new ReceiveBudget(limits.frame(), limits.hostSharePercent());
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(loops.acceptors(), loops.workers())
                 .channel(loops.serverChannel())
@@ -69,9 +70,9 @@ public final class RpcServer implements AutoCloseable {
                     @Override
                     protected void initChannel(Channel channel) {
                         ServerConnection connection = new ServerConnection(
-                                CONNECTION_IDS.incrementAndGet(), channel, connections, handler, limits);
+                                CONNECTION_IDS.incrementAndGet(), channel, connections, handler, limits, tls);
                         channel.pipeline().addLast(new ProxyDetector(connection));
-                        channel.pipeline().addLast(new TlsDetector(tls));
+                        channel.pipeline().addLast(new TlsDetector(tls, tls.mode()));
                         FramePipeline.install(channel.pipeline(), limits.frame(), budget, limits.idleMax());
                         channel.pipeline().addLast(connection);
                     }

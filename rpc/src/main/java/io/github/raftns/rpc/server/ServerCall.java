@@ -1,12 +1,16 @@
 package io.github.raftns.rpc.server;
 
+import io.github.raftns.rpc.auth.SignedRequest;
+import io.github.raftns.rpc.codec.ExtFields;
 import io.github.raftns.rpc.codec.Frame;
 import io.github.raftns.rpc.codec.RequestDecoder;
 import io.github.raftns.rpc.message.IncomingRequest;
+import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Decodes one frame of a {@link ServerConnection} into a request and makes sure that it is answered at most once. */
@@ -41,10 +45,28 @@ final class ServerCall implements Call {
 
     @Override
     public IncomingRequest asSent() {
+        return RequestDecoder.asSent(frame());
+    }
+
+    @Override
+    public Optional<SignedRequest> signed() {
+        ExtFields fields = frame().header().extFields();
+        return fields.get(SignedRequest.ACCESS_KEY) == null
+                ? Optional.empty()
+                : Optional.of(new SignedRequest(
+                        header.code(), fields.toMap(), frame.body().nioBuffer()));
+    }
+
+    @Override
+    public boolean isRelayed() {
+        return frame().header().extFields().get(Marker.RELAYED) != null;
+    }
+
+    private Frame frame() {
         if (frame == null) {
             throw new IllegalStateException("the handler of request " + header + " has returned");
         }
-        return RequestDecoder.asSent(frame);
+        return frame;
     }
 
     @Override

@@ -7,6 +7,9 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.tls.PreambleRefused;
+import io.github.raftns.rpc.tls.ServerTls;
+import io.github.raftns.rpc.transport.HostShares;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -22,6 +25,7 @@ import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
@@ -63,8 +67,11 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     private final ServerConnections connections;
     private final RequestHandler handler;
     private final ServerLimits limits;
+    private final ServerTls tls;
+    private final String host;
     private final String socketAddress;
     private volatile String remoteAddress; // written on the event loop
+    private volatile boolean proxied; // written on the event loop
     private final OutboundRequests outbound;
     private final Outbox outbox;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -83,9 +90,15 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     private boolean overInFlight;
     private int inFlight;
     private Object attachment;
+    private List<String> certificateNames; // null until they are asked for
 
     ServerConnection(
-            long id, Channel channel, ServerConnections connections, RequestHandler handler, ServerLimits limits) {
+            long id,
+            Channel channel,
+            ServerConnections connections,
+            RequestHandler handler,
+            ServerLimits limits,
+            ServerTls tls) {
         this.id = id;
         this.channel = channel;
         this.outbox = new Outbox(channel, this::flushLater, this::written);
@@ -93,6 +106,8 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         this.connections = connections;
         this.handler = handler;
         this.limits = limits;
+        this.tls = tls;
+        this.host = HostShares.hostOf(channel);
         this.socketAddress = String.valueOf(channel.remoteAddress()).replaceFirst("^.*/", "");
         this.remoteAddress = socketAddress;
     }
@@ -110,8 +125,26 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     }
 
     @Override
+    public String host() {
+        return host;
+    }
+
+    @Override
+    public boolean isTls() {
+        return channel.pipeline().get(SslHandler.class) != null;
+    }
+
+    @Override
+    public List<String> certificateNames() {
+        if (certificateNames == null) {
+            certificateNames = isTls() ? tls.verifiedNames(channel.pipeline().get(SslHandler.class)) : List.of();
+        }
+        return certificateNames;
+    }
+
+    @Override
     public boolean isLoopback() {
-        return remoteAddress.equals(socketAddress)
+        return !proxied
                 && channel.remoteAddress() instanceof InetSocketAddress socket
                 && socket.getAddress().isLoopbackAddress();
     }
@@ -180,6 +213,11 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     /** Completes when the connection has ended and the handler was told. */
     CompletableFuture<Void> ended() {
         return ended;
+    }
+
+    /** Records that the connection began with a PROXY header, whatever that names. Event loop only. */
+    void markProxied() {
+        proxied = true;
     }
 
     /** Sets the peer's address from a PROXY header. Event loop only. */
@@ -487,8 +525,8 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         if (!channel.isActive()) {
             return;
         }
-        SslHandler tls = channel.pipeline().get(SslHandler.class);
-        Future<?> closeNotify = tls == null ? channel.newSucceededFuture() : tls.closeOutbound();
+        SslHandler encryption = channel.pipeline().get(SslHandler.class);
+        Future<?> closeNotify = encryption == null ? channel.newSucceededFuture() : encryption.closeOutbound();
         closeNotify.addListener(
                 sent -> ((DuplexChannel) channel).shutdownOutput().addListener(shut -> {
                     channel.config().setAutoRead(true);

@@ -1,6 +1,7 @@
 package io.github.raftns.rpc.server;
 
 import io.github.raftns.rpc.codec.FrameLimits;
+import io.github.raftns.rpc.transport.HostShares;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -19,6 +20,7 @@ import java.util.Objects;
  * @param idleMax a channel that neither sent nor got a byte for so long is closed
  * @param drainMax how long a channel that is to close after its replies may wait for them
  * @param lingerMax how long a channel that has sent its last reply waits for the other side to close first
+ * @param hostSharePercent how much of the connections, and of the memory for unfinished frames, one host may hold
  */
 public record ServerLimits(
         FrameLimits frame,
@@ -31,7 +33,8 @@ public record ServerLimits(
         int backlog,
         Duration idleMax,
         Duration drainMax,
-        Duration lingerMax) {
+        Duration lingerMax,
+        int hostSharePercent) {
     private static final ServerLimits DEFAULTS = new ServerLimits(
             FrameLimits.defaults(),
             20_000,
@@ -43,7 +46,8 @@ public record ServerLimits(
             1_024,
             Duration.ofMinutes(2),
             Duration.ofSeconds(5),
-            Duration.ofSeconds(1));
+            Duration.ofSeconds(1),
+            HostShares.WHOLE_PERCENT);
 
     /** @throws IllegalArgumentException when two limits contradict each other */
     public ServerLimits {
@@ -78,7 +82,8 @@ public record ServerLimits(
                 backlog,
                 idleMax,
                 drainMax,
-                lingerMax);
+                lingerMax,
+                hostSharePercent);
     }
 
     public ServerLimits withConnectionsMax(int max) {
@@ -93,7 +98,8 @@ public record ServerLimits(
                 backlog,
                 idleMax,
                 drainMax,
-                lingerMax);
+                lingerMax,
+                hostSharePercent);
     }
 
     public ServerLimits withInFlight(int max, int resume) {
@@ -108,7 +114,8 @@ public record ServerLimits(
                 backlog,
                 idleMax,
                 drainMax,
-                lingerMax);
+                lingerMax,
+                hostSharePercent);
     }
 
     public ServerLimits withIdleMax(Duration max) {
@@ -123,7 +130,8 @@ public record ServerLimits(
                 backlog,
                 max,
                 drainMax,
-                lingerMax);
+                lingerMax,
+                hostSharePercent);
     }
 
     public ServerLimits withDrainMax(Duration max) {
@@ -138,7 +146,8 @@ public record ServerLimits(
                 backlog,
                 idleMax,
                 max,
-                lingerMax);
+                lingerMax,
+                hostSharePercent);
     }
 
     public ServerLimits withBacklog(int connections) {
@@ -153,7 +162,8 @@ public record ServerLimits(
                 connections,
                 idleMax,
                 drainMax,
-                lingerMax);
+                lingerMax,
+                hostSharePercent);
     }
 
     public ServerLimits withWriteBuffer(int lowBytes, int highBytes) {
@@ -168,7 +178,8 @@ public record ServerLimits(
                 backlog,
                 idleMax,
                 drainMax,
-                lingerMax);
+                lingerMax,
+                hostSharePercent);
     }
 
     public ServerLimits withUnreadBytesMax(long bytes) {
@@ -183,6 +194,23 @@ public record ServerLimits(
                 backlog,
                 idleMax,
                 drainMax,
-                lingerMax);
+                lingerMax,
+                hostSharePercent);
+    }
+
+    public ServerLimits withHostSharePercent(int percent) {
+        return new ServerLimits(
+                frame,
+                connectionsMax,
+                inFlightMax,
+                inFlightResume,
+                writeBufferLowBytes,
+                writeBufferHighBytes,
+                unreadBytesMax,
+                backlog,
+                idleMax,
+                drainMax,
+                lingerMax,
+                percent);
     }
 }

@@ -12,28 +12,63 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 
 /**
- * A context that is known to work: the key belongs to the certificate, and a client that trusts everybody comes through
- * a handshake with it.
+ * Holds a server context that is known to work: the key belongs to the certificate, and a handshake with it succeeds.
  *
- * @param client of that client, which shows the server's own certificate if it is asked for one
+ * @param client for connections to servers like this one; it shows the same certificate if it is asked for one
  * @param certificate the server's own
+ * @param members what both contexts trust; empty if the client trusts every server
  */
-record LoadedTls(SslContext context, SslContext client, X509Certificate certificate) {
+record LoadedTls(SslContext context, SslContext client, X509Certificate certificate, Optional<MemberTrust> members) {
     private static final String SELF_SIGNED_NAME = "raftns";
 
     /** With the certificate that the files held. */
     static LoadedTls of(TlsSettings settings, TlsFiles files, TlsContents contents) throws TlsFault {
-        certificates(files.chain(), contents.chain());
-        SslContextBuilder builder;
-        SslContextBuilder client;
-        String password = files.keyPassword().orElse(null);
+        SslContextBuilder client = client(files, contents);
+        SslContextBuilder server = server(files, contents);
+        if (!settings.verifyClients()) {
+            server.trustManager(InsecureTrustManagerFactory.INSTANCE);
+        } else if (contents.trusted().isPresent()) {
+            server.trustManager(certificates(
+                    files.trusted().orElseThrow(), contents.trusted().get()));
+        }
+        return proven(settings, server, client, files.chain() + " and " + files.key());
+    }
+
+    /** Does the same for the members of a group, which verify each other. The certificate must itself be a member's. */
+    static LoadedTls mutual(TlsSettings settings, TlsFiles files, TlsContents contents, Supplier<List<String>> hosts)
+            throws TlsFault {
+        MemberTrust trust = new MemberTrust(
+                certificates(files.trusted().orElseThrow(), contents.trusted().orElseThrow()), hosts);
+        SslContextBuilder client = client(files, contents);
+        LoadedTls tried = proven(
+                settings, server(files, contents).trustManager(trust), client, files.chain() + " and " + files.key());
         try {
-            builder = SslContextBuilder.forServer(stream(contents.chain()), stream(contents.key()), password);
-            client = SslContextBuilder.forClient()
-                    .keyManager(stream(contents.chain()), stream(contents.key()), password);
+            trust.check(certificates(files.chain(), contents.chain()));
+            return new LoadedTls(
+                    tried.context(), client.trustManager(trust).build(), tried.certificate(), Optional.of(trust));
+        } catch (CertificateException | SSLException refused) {
+            throw new TlsFault(
+                    files.chain() + ": with " + files.trusted().orElseThrow() + ", other nodes would refuse it: "
+                            + TlsFault.reason(refused),
+                    refused);
+        }
+    }
+
+    /** Returns a client that shows the certificate of the files. */
+    static SslContextBuilder client(TlsFiles files, TlsContents contents) throws TlsFault {
+        certificates(files.chain(), contents.chain());
+        try {
+            return SslContextBuilder.forClient()
+                    .keyManager(
+                            stream(contents.chain()),
+                            stream(contents.key()),
+                            files.keyPassword().orElse(null));
         } catch (IllegalArgumentException wrong) {
             // the chain was readable just now
             throw new TlsFault(
@@ -42,13 +77,14 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
                             + causeOf(wrong),
                     wrong);
         }
-        if (!settings.verifyClients()) {
-            builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
-        } else if (contents.trusted().isPresent()) {
-            builder.trustManager(certificates(
-                    files.trusted().orElseThrow(), contents.trusted().get()));
-        }
-        return proven(settings, builder, client, files.chain() + " and " + files.key());
+    }
+
+    /** Call it after {@link #client}, which reports files that cannot be read. */
+    private static SslContextBuilder server(TlsFiles files, TlsContents contents) {
+        return SslContextBuilder.forServer(
+                stream(contents.chain()),
+                stream(contents.key()),
+                files.keyPassword().orElse(null));
     }
 
     /** With a certificate for this one start, whose key is never written to disk. */
@@ -70,7 +106,8 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
                     .trustManager(InsecureTrustManagerFactory.INSTANCE)
                     .build();
             X509Certificate certificate = TrialHandshake.between(client, trial);
-            return new LoadedTls(server.clientAuth(settings.clients().netty()).build(), client, certificate);
+            return new LoadedTls(
+                    server.clientAuth(settings.clients().netty()).build(), client, certificate, Optional.empty());
         } catch (SSLException | IllegalArgumentException failed) {
             throw new TlsFault(
                     what + ": no handshake succeeds with them (does the key belong to the certificate? protocols "
@@ -91,7 +128,7 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
         return builder;
     }
 
-    private static X509Certificate[] certificates(NamedFile file, ByteBuffer content) throws TlsFault {
+    static X509Certificate[] certificates(NamedFile file, ByteBuffer content) throws TlsFault {
         Collection<X509Certificate> certificates;
         try {
             certificates = CertificateFactory.getInstance("X.509").generateCertificates(stream(content)).stream()

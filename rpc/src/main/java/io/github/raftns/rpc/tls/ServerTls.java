@@ -2,10 +2,15 @@ package io.github.raftns.rpc.tls;
 
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,21 +32,27 @@ public final class ServerTls {
 
     private static final String MADE = "made for as long as this process runs";
 
+    private interface Loader {
+        LoadedTls load(TlsSettings settings, TlsFiles files, TlsContents contents) throws TlsFault;
+    }
+
     private final TlsSettings settings;
+    private final Loader loader;
     private volatile LoadedTls current; // null = a handshake is refused
     private TlsContents inUse; // of the thread that looks, as the two below; null without files
     private TlsContents refused;
-    private String complaint = "";
+    private volatile String complaint = "";
     /** Guarded by this; null = nobody has wanted TLS yet, and there is no certificate. */
     private CompletableFuture<Void> prepared = CompletableFuture.completedFuture(null);
 
-    private ServerTls(TlsSettings settings) {
+    private ServerTls(TlsSettings settings, Loader loader) {
         this.settings = settings;
+        this.loader = loader;
     }
 
     /** A server that refuses handshakes. */
     public static ServerTls disabled() {
-        return new ServerTls(TlsSettings.disabled());
+        return new ServerTls(TlsSettings.disabled(), LoadedTls::of);
     }
 
     /**
@@ -51,7 +62,24 @@ public final class ServerTls {
      * @throws TlsFault when no TLS can be done like that
      */
     public static ServerTls load(TlsSettings settings) throws TlsFault {
-        ServerTls tls = new ServerTls(settings);
+        return load(settings, LoadedTls::of);
+    }
+
+    /**
+     * Reads the files of a server whose peers are servers like it. Both ends of a connection must show a certificate
+     * from the trusted authorities that names one of the hosts.
+     *
+     * @param hosts asked at each handshake, on any thread
+     * @throws TlsFault also if this server's own certificate would be refused
+     */
+    public static ServerTls loadMutual(TlsMode mode, TlsFiles files, Supplier<List<String>> hosts) throws TlsFault {
+        return load(
+                new TlsSettings(mode, Optional.of(files), ClientCertificates.REQUIRE, true, List.of(), List.of()),
+                (settings, named, contents) -> LoadedTls.mutual(settings, named, contents, hosts));
+    }
+
+    private static ServerTls load(TlsSettings settings, Loader loader) throws TlsFault {
+        ServerTls tls = new ServerTls(settings, loader);
         if (settings.mode() == TlsMode.DISABLED) {
             return tls;
         }
@@ -65,7 +93,7 @@ public final class ServerTls {
         }
         TlsFiles files = settings.files().get();
         tls.inUse = TlsContents.read(files, settings.verifyClients());
-        tls.take(LoadedTls.of(settings, files, tls.inUse), files.toString());
+        tls.take(loader.load(settings, files, tls.inUse), files.toString());
         return tls;
     }
 
@@ -93,6 +121,49 @@ public final class ServerTls {
         return settings.mode();
     }
 
+    /** Returns whether clients are asked for certificates, and those are verified. */
+    public boolean verifiesClients() {
+        return settings.verifyClients() && settings.clients() != ClientCertificates.NONE;
+    }
+
+    /** Returns the names in the certificate of an accepted connection's client, or none unless it was verified. */
+    public List<String> verifiedNames(SslHandler connection) {
+        X509Certificate[] chain = peerChain(connection);
+        return verifiesClients() && chain.length > 0 ? CertificateNames.all(chain[0]) : List.of();
+    }
+
+    /**
+     * Returns why the peer of an established connection would be refused now, if it would. Its certificate may have
+     * expired since, or its authority or its host may have been removed. Only after {@link #loadMutual}.
+     */
+    public Optional<String> whyNoLongerTrusted(SslHandler connection) {
+        X509Certificate[] chain = peerChain(connection);
+        if (chain.length == 0) {
+            return Optional.of("the peer has shown no certificate");
+        }
+        try {
+            current.members().orElseThrow().check(chain);
+            return Optional.empty();
+        } catch (CertificateException refused) {
+            return Optional.of(refused.getMessage());
+        }
+    }
+
+    private static X509Certificate[] peerChain(SslHandler connection) {
+        try {
+            return Stream.of(connection.engine().getSession().getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toArray(X509Certificate[]::new);
+        } catch (SSLPeerUnverifiedException none) {
+            return new X509Certificate[0];
+        }
+    }
+
+    /** Returns why the present content of the files is not in use, if it is not. */
+    public Optional<String> whyFilesAreRefused() {
+        return Optional.of(complaint).filter(text -> !text.isEmpty());
+    }
+
     /** Whether there are files that may change. */
     public boolean hasFiles() {
         return current != null && settings.files().isPresent();
@@ -110,9 +181,8 @@ public final class ServerTls {
     }
 
     /**
-     * The handler of a connection to a server like this one, whose certificate is not looked at: for requests that
-     * anybody may send, and whose answers are no secret. Asked for one of its own it shows this server's. Empty when
-     * there is no TLS.
+     * Returns the handler of a connection to another server, which shows this server's certificate if it is asked for
+     * one. It verifies that server only after {@link #loadMutual}. Empty when there is no TLS.
      */
     public Optional<SslHandler> newClientHandler(ByteBufAllocator allocator) {
         return Optional.ofNullable(current).map(loaded -> loaded.client().newHandler(allocator));
@@ -138,7 +208,7 @@ public final class ServerTls {
                 return Look.UNCHANGED;
             }
             refused = contents; // unless it works
-            take(LoadedTls.of(settings, files, contents), files.toString());
+            take(loader.load(settings, files, contents), files.toString());
             refused = null;
             inUse = contents;
             complaint = "";

@@ -22,7 +22,7 @@ record TlsContents(ByteBuffer chain, ByteBuffer key, Optional<ByteBuffer> truste
         return new TlsContents(read(files.chain()), read(files.key()), trusted);
     }
 
-    private static ByteBuffer read(NamedFile named) throws TlsFault {
+    static ByteBuffer read(NamedFile named) throws TlsFault {
         try (InputStream in = Files.newInputStream(named.file())) {
             byte[] bytes = in.readNBytes(FILE_BYTES_MAX + 1);
             if (bytes.length > FILE_BYTES_MAX) {

@@ -14,6 +14,11 @@ public final class TlsFault extends Exception {
         super(message);
     }
 
+    /** Returns the text of the first cause, which the JDK wraps in several exceptions that repeat it. */
+    static String deepestReason(Throwable thrown) {
+        return thrown.getCause() == null ? reason(thrown) : deepestReason(thrown.getCause());
+    }
+
     /** The text of an exception as part of a line. */
     static String reason(Throwable thrown) {
         String text = String.valueOf(thrown.getMessage() == null ? thrown : thrown.getMessage());

@@ -147,7 +147,7 @@ final class FrameSplitter extends ChannelDuplexHandler {
             return null;
         }
         if (reservation == null) {
-            reservation = budget.reserve(frameBytes, () -> resumeLater(context));
+            reservation = budget.reserve(HostShares.hostOf(context.channel()), frameBytes, () -> resumeLater(context));
             scheduleDeadline(context);
         }
         if (reservation.isGranted()) {

@@ -9,25 +9,36 @@ import java.util.Set;
 
 /**
  * Limits the memory that the unfinished frames of all channels of one server or client hold together. A frame reserves
- * its whole length at once, so frames that have memory can always finish. The others wait in arrival order.
- * Thread-safe.
+ * its whole length at once, so frames that have memory can always finish. The others wait in arrival order,
+ * except that a frame whose host holds its whole share lets those of other hosts pass. Thread-safe.
  */
 public final class ReceiveBudget {
     private final long bytesMax;
+    private final HostShares shares;
     private final Set<Reservation> waiting = new LinkedHashSet<>(); // guarded by this
     private long bytesHeld; // guarded by this
 
     public ReceiveBudget(FrameLimits limits) {
-        bytesMax = limits.unfinishedBytesMax();
+        this(limits, HostShares.WHOLE_PERCENT);
+    }
+
+    /** A share is at least one frame of the largest size. The budget grows, if need be, to leave as much to others. */
+    public ReceiveBudget(FrameLimits limits, int hostSharePercent) {
+        shares = HostShares.percentOf(limits.unfinishedBytesMax(), hostSharePercent, limits.frameBytesMax());
+        bytesMax = hostSharePercent == HostShares.WHOLE_PERCENT
+                ? limits.unfinishedBytesMax()
+                : Math.max(limits.unfinishedBytesMax(), shares.share() + limits.frameBytesMax());
     }
 
     /** The memory of one frame, granted or still waited for. */
     static final class Reservation {
+        private final String host;
         private final int bytes;
         private final Runnable onGrant;
         private volatile boolean granted;
 
-        private Reservation(int bytes, Runnable onGrant) {
+        private Reservation(String host, int bytes, Runnable onGrant) {
+            this.host = host;
             this.bytes = bytes;
             this.onGrant = onGrant;
         }
@@ -42,9 +53,9 @@ public final class ReceiveBudget {
      *
      * @param onGrant runs on any thread when the memory is granted, unless that happens at once
      */
-    synchronized Reservation reserve(int bytes, Runnable onGrant) {
-        Reservation reservation = new Reservation(bytes, onGrant);
-        if (!waiting.isEmpty() || !tryGrant(reservation)) {
+    synchronized Reservation reserve(String host, int bytes, Runnable onGrant) {
+        Reservation reservation = new Reservation(host, bytes, onGrant);
+        if (waiting.stream().anyMatch(this::isWithinShare) || !tryGrant(reservation)) {
             waiting.add(reservation);
         }
         return reservation;
@@ -56,9 +67,13 @@ public final class ReceiveBudget {
         synchronized (this) {
             if (!waiting.remove(reservation)) {
                 bytesHeld -= reservation.bytes;
+                shares.release(reservation.host, reservation.bytes);
             }
             for (Iterator<Reservation> queue = waiting.iterator(); queue.hasNext(); ) {
                 Reservation next = queue.next();
+                if (!isWithinShare(next)) {
+                    continue;
+                }
                 if (!tryGrant(next)) {
                     break;
                 }
@@ -69,8 +84,12 @@ public final class ReceiveBudget {
         notifications.forEach(Runnable::run);
     }
 
+    private boolean isWithinShare(Reservation reservation) {
+        return shares.allows(reservation.host, reservation.bytes);
+    }
+
     private boolean tryGrant(Reservation reservation) {
-        if (bytesHeld + reservation.bytes > bytesMax) {
+        if (bytesHeld + reservation.bytes > bytesMax || !shares.tryTake(reservation.host, reservation.bytes)) {
             return false;
         }
         bytesHeld += reservation.bytes;

@@ -11,6 +11,7 @@ import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.testing.RawFrame;
+import io.github.raftns.rpc.tls.ServerTls;
 import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -33,7 +34,12 @@ class ServerConnectionTest {
     private final RecordingHandler handler = new RecordingHandler();
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final ServerConnection connection = new ServerConnection(
-            1, channel, new ServerConnections(ServerLimits.defaults()), handler, ServerLimits.defaults());
+            1,
+            channel,
+            new ServerConnections(ServerLimits.defaults()),
+            handler,
+            ServerLimits.defaults(),
+            ServerTls.disabled());
 
     private void open() {
         channel.pipeline().addLast(connection);

@@ -6,6 +6,7 @@ import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.tls.ServerTls;
 import io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ class UnreadRepliesTest {
     private final ServerConnection other = connection(new EmbeddedChannel());
 
     private ServerConnection connection(EmbeddedChannel under) {
-        return new ServerConnection(1, under, connections, new RecordingHandler(), limits);
+        return new ServerConnection(1, under, connections, new RecordingHandler(), limits, ServerTls.disabled());
     }
 
     @Test

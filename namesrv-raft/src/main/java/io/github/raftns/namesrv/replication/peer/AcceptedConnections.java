@@ -7,24 +7,30 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tracks the connections of one server so that all can be closed, and puts a {@link FrameLimit} first in each pipeline.
+ * Tracks the connections of one server so that all can be closed, and puts TLS and a {@link FrameLimit} before bolt.
  * Bolt closes what it has accepted when it stops, but not what it is accepting just then: such a connection would stay
  * open with nobody behind it, and a leader at its other end would send its snapshot there again and again. Any thread.
  */
 final class AcceptedConnections implements ExtendedNettyChannelHandler, AutoCloseable {
     private final int frameBytesMax;
+    private final PeerTls tls;
     private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
-    AcceptedConnections(int frameBytesMax) {
+    AcceptedConnections(int frameBytesMax, PeerTls tls) {
+        this.tls = tls;
         this.frameBytesMax = frameBytesMax;
     }
 
     @Override
     public List<ChannelHandler> frontChannelHandlers() {
-        return List.of(new Entry(), new FrameLimit(frameBytesMax));
+        List<ChannelHandler> handlers = new ArrayList<>(List.of(new Entry()));
+        handlers.addAll(tls.accepting());
+        handlers.add(new FrameLimit(frameBytesMax));
+        return handlers;
     }
 
     @Override

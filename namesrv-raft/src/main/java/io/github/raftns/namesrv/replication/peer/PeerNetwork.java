@@ -25,6 +25,7 @@ import java.util.UUID;
 public final class PeerNetwork implements AutoCloseable {
     private final int frameBytesMax;
     private final LinkFilter links;
+    private final PeerTls tls;
     private final AddressResolver resolver;
     private final LifecycleClient calls;
     private volatile Optional<ReplicaHandlers> replica = Optional.empty();
@@ -32,18 +33,24 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** @param dumps where JRaft writes what a SIGUSR2 asks for */
     public PeerNetwork(
-            Path dumps, ReplicationTiming timing, ReplicationLimits limits, LinkFilter links, MonotonicClock clock) {
+            Path dumps,
+            ReplicationTiming timing,
+            ReplicationLimits limits,
+            LinkFilter links,
+            PeerTls tls,
+            MonotonicClock clock) {
         JvmSettings.apply(dumps);
         EnvelopeSerializer.install();
         this.frameBytesMax = limits.frameBytesMax();
         this.links = links;
+        this.tls = tls;
         this.resolver = new AddressResolver(clock);
         this.calls = new LifecycleClient(addressClient(), resolver, timing);
     }
 
     /** @throws IllegalStateException when the address cannot be bound */
     public synchronized void listen(InetSocketAddress address, PeerCallHandler lifecycle) {
-        server = new PeerServer(address, frameBytesMax, () -> replica, lifecycle);
+        server = new PeerServer(address, frameBytesMax, tls, () -> replica, lifecycle);
         server.listen();
     }
 
@@ -81,7 +88,7 @@ public final class PeerNetwork implements AutoCloseable {
 
     private com.alipay.remoting.rpc.RpcClient newBoltClient() {
         com.alipay.remoting.rpc.RpcClient client = new BoltClient();
-        client.option(BoltClientOption.EXTENDED_NETTY_CHANNEL_HANDLER, new FrameLimits(frameBytesMax));
+        client.option(BoltClientOption.EXTENDED_NETTY_CHANNEL_HANDLER, new DialledConnections(frameBytesMax, tls));
         return client;
     }
 

@@ -31,6 +31,7 @@ final class PeerServer implements AutoCloseable {
     PeerServer(
             InetSocketAddress address,
             int frameBytesMax,
+            PeerTls tls,
             Supplier<Optional<ReplicaHandlers>> replica,
             PeerCallHandler lifecycle) {
         ExecutorService raft = ThreadPools.direct("raft-rpc", RAFT_THREADS);
@@ -38,7 +39,7 @@ final class PeerServer implements AutoCloseable {
         ExecutorService forwards = ThreadPools.bounded("forwarded", FORWARD_THREADS, FORWARDS_QUEUED);
         ExecutorService liveness = ThreadPools.bounded("signs", LIVENESS_THREADS, LIVENESS_QUEUED);
         pools = List.of(raft, cli, forwards, liveness);
-        accepted = new AcceptedConnections(frameBytesMax);
+        accepted = new AcceptedConnections(frameBytesMax, tls);
         // managed connections: only those are closed when the server stops
         bolt = new com.alipay.remoting.rpc.RpcServer(address.getAddress().getHostAddress(), address.getPort(), true);
         bolt.option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, accepted);

@@ -9,7 +9,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.Test;
 
 class AcceptedConnectionsTest {
-    private final AcceptedConnections accepted = new AcceptedConnections(1 << 20);
+    private final AcceptedConnections accepted = new AcceptedConnections(1 << 20, PeerTls.disabled());
 
     @Test
     void closesWhatItHasAccepted() {

@@ -127,7 +127,12 @@ class PeerClientIT {
     @Test
     void aCallDoesNotFailWhileManyRegistrationsAreUnsent(@TempDir Path dumps) throws Exception {
         try (PeerNetwork network = new PeerNetwork(
-                dumps, ReplicationTiming.DEFAULT, ReplicationLimits.DEFAULT, LinkFilter.OPEN, System::nanoTime)) {
+                dumps,
+                ReplicationTiming.DEFAULT,
+                ReplicationLimits.DEFAULT,
+                LinkFilter.OPEN,
+                PeerTls.disabled(),
+                System::nanoTime)) {
             var forwarder = network.newAddressClient();
             forwarder.init(new RpcOptions());
             try {

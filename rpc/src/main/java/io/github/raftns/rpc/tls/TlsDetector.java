@@ -1,7 +1,5 @@
-package io.github.raftns.rpc.server;
+package io.github.raftns.rpc.tls;
 
-import io.github.raftns.rpc.tls.ServerTls;
-import io.github.raftns.rpc.tls.TlsMode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -19,23 +17,29 @@ import java.util.concurrent.CompletableFuture;
  * it would have at least 352 MiB; a node's configuration allows less.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // what goes wrong in a pipeline is told to its handlers
-final class TlsDetector extends ByteToMessageDecoder {
+public final class TlsDetector extends ByteToMessageDecoder {
     private static final byte HANDSHAKE_RECORD = 22;
+    private static final String DISABLED = "a TLS handshake, and TLS is disabled on this server";
     /** Far more than a client sends before the server's first reply. */
     private static final int HELLO_BYTES_MAX = 64 << 10;
 
     private final ServerTls tls;
+    private final TlsMode mode;
     private boolean refused;
     private boolean waiting;
 
-    TlsDetector(ServerTls tls) {
+    /** @param mode which kinds of connection this port accepts */
+    public TlsDetector(ServerTls tls, TlsMode mode) {
         this.tls = tls;
+        this.mode = mode;
     }
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         if (refused) {
             in.skipBytes(in.readableBytes());
+        } else if (in.getByte(in.readerIndex()) == HANDSHAKE_RECORD && mode == TlsMode.DISABLED) {
+            refuse(context, in, DISABLED);
         } else if (in.getByte(in.readerIndex()) == HANDSHAKE_RECORD) {
             CompletableFuture<Void> prepared = tls.prepared();
             if (prepared.isDone()) {
@@ -46,7 +50,7 @@ final class TlsDetector extends ByteToMessageDecoder {
                 waiting = true;
                 prepared.whenCompleteAsync((done, fault) -> decodeAgain(context), context.executor());
             }
-        } else if (tls.mode() == TlsMode.ENFORCING) {
+        } else if (mode == TlsMode.ENFORCING) {
             refuse(context, in, "no TLS handshake, and this server requires TLS");
         } else {
             context.pipeline().remove(this);
@@ -59,7 +63,7 @@ final class TlsDetector extends ByteToMessageDecoder {
             context.pipeline().addAfter(context.name(), null, handler.get());
             context.pipeline().remove(this); // what was read goes to the next handler
         } else {
-            refuse(context, in, "a TLS handshake, and TLS is disabled on this server");
+            refuse(context, in, DISABLED);
         }
     }
 

@@ -1,0 +1,152 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.tls.ServerTls;
+import io.github.raftns.rpc.tls.TlsFailures;
+import io.github.raftns.rpc.tls.TlsMode;
+import io.github.raftns.rpc.transport.HostShares;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import io.netty.util.ReferenceCountUtil;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Follows the TLS of one Raft connection for {@link PeerTls}. It starts TLS on a dialled one, passes nothing on from a
+ * peer that is refused, and reports why. It runs on the connection's event loop, except where a method says otherwise.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a channel that fails says so by closing, which is watched
+final class PeerConnection extends ChannelDuplexHandler {
+    private final ServerTls tls;
+    private final PeerTls.Refusals refusals;
+    private final Set<PeerConnection> open;
+    private final Set<SocketAddress> dialPlain;
+
+    // These are written before the connection joins the open ones.
+    private Channel channel;
+    private String host;
+    private InetSocketAddress dialled; // null if the peer has dialled
+
+    private volatile SslHandler encryption; // null while none is known
+    private volatile boolean hasRead;
+    private volatile boolean refused;
+    /** Whether the connection ends for a reason that says nothing about the peer's TLS. */
+    private boolean givenUp;
+
+    PeerConnection(ServerTls tls, PeerTls.Refusals refusals, Set<PeerConnection> open, Set<SocketAddress> dialPlain) {
+        this.tls = tls;
+        this.refusals = refusals;
+        this.open = open;
+        this.dialPlain = dialPlain;
+    }
+
+    @Override
+    public void connect(
+            ChannelHandlerContext context, SocketAddress remote, SocketAddress local, ChannelPromise promise) {
+        dialled = (InetSocketAddress) remote;
+        if (!dialPlain.contains(remote)) {
+            encryption = tls.newClientHandler(context.alloc()).orElseThrow();
+            context.pipeline().addFirst(encryption);
+        }
+        context.connect(remote, local, promise).addListener(done -> {
+            if (!done.isSuccess()) {
+                dialPlain.remove(remote);
+            }
+        });
+    }
+
+    @Override
+    public void close(ChannelHandlerContext context, ChannelPromise promise) {
+        givenUp |= !refused && context.channel().isActive();
+        context.close(promise);
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+        channel = context.channel();
+        host = HostShares.hostOf(channel);
+        open.add(this);
+        context.fireChannelActive();
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (!hasRead) {
+            encryption = context.pipeline().get(SslHandler.class);
+            hasRead = true;
+            closeIfUntrusted(); // a handshake that resumes a session verifies no certificate
+        }
+        if (refused) {
+            ReferenceCountUtil.release(message);
+        } else {
+            context.fireChannelRead(message);
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
+            givenUp |= handshake.cause() instanceof SslHandshakeTimeoutException;
+            TlsFailures.reason(handshake.cause()).ifPresent(this::refuse);
+        }
+        context.fireUserEventTriggered(event);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        Optional<String> reason = TlsFailures.reason(cause);
+        if (reason.isPresent()) {
+            refuse(reason.get());
+        } else if (encryption != null && !hasRead && cause instanceof IOException) {
+            context.close(); // a peer without TLS resets the connection
+        } else {
+            context.fireExceptionCaught(cause);
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        open.remove(this);
+        if (dialled != null && encryption == null) {
+            dialPlain.remove(dialled);
+        } else if (dialled != null && !hasRead && !givenUp && tls.mode() == TlsMode.PERMISSIVE) {
+            dialPlain.add(dialled);
+        }
+        context.fireChannelInactive();
+    }
+
+    /** An accepted connection shows its kind with its first bytes. Any thread. */
+    boolean isPlain() {
+        return (dialled != null || hasRead) && encryption == null;
+    }
+
+    /** Any thread. */
+    void closeIfUntrusted() {
+        SslHandler handler = encryption;
+        if (handler != null && (hasRead || handler.handshakeFuture().isSuccess())) {
+            tls.whyNoLongerTrusted(handler).ifPresent(this::refuse);
+        }
+    }
+
+    private void refuse(String reason) {
+        if (!refused) {
+            refused = true;
+            refusals.refused(host, dialled != null, Printable.of(reason));
+        }
+        channel.close();
+    }
+
+    @Override
+    public String toString() {
+        return dialled == null ? "from " + host : "to " + new HostPort(host, dialled.getPort());
+    }
+}

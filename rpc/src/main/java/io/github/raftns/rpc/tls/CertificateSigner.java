@@ -1,0 +1,167 @@
+package io.github.raftns.rpc.tls;
+
+import io.netty.util.NetUtil;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.MessageDigest;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.SecureRandom;
+import java.security.Signature;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import javax.naming.ldap.Rdn;
+import javax.security.auth.x500.X500Principal;
+
+/**
+ * Makes P-256 keys, and signs certificates with one of them.
+ *
+ * <p>The JDK has no public API that makes a certificate, and its internal one changes between releases. So this class
+ * writes the few fields of RFC 5280, section 4.1, in DER itself. The JDK does the cryptography and parses the result.
+ *
+ * @param issuer the common name of the key's owner
+ */
+record CertificateSigner(String issuer, PrivateKey key) {
+    private static final int BOOLEAN = 0x01;
+    private static final int INTEGER = 0x02;
+    private static final int BIT_STRING = 0x03;
+    private static final int OCTET_STRING = 0x04;
+    private static final int OBJECT_IDENTIFIER = 0x06;
+    private static final int UTC_TIME = 0x17;
+    private static final int GENERALIZED_TIME = 0x18;
+    private static final int SEQUENCE = 0x30;
+    private static final int KEY_IDENTIFIER = 0x80;
+    private static final int DNS_NAME = 0x82;
+    private static final int IP_ADDRESS = 0x87;
+    private static final int VERSION_FIELD = 0xa0;
+    private static final int EXTENSIONS_FIELD = 0xa3;
+
+    private static final byte[] TRUE = der(BOOLEAN, new byte[] {-1});
+    private static final byte[] VERSION_3 = der(VERSION_FIELD, der(INTEGER, new byte[] {2}));
+    private static final byte[] ECDSA_WITH_SHA256 = der(SEQUENCE, identifier("2a8648ce3d040302"));
+    private static final byte[] SUBJECT_KEY_IDENTIFIER = identifier("551d0e");
+    private static final byte[] KEY_USAGE = identifier("551d0f");
+    private static final byte[] SUBJECT_ALTERNATIVE_NAME = identifier("551d11");
+    private static final byte[] BASIC_CONSTRAINTS = identifier("551d13");
+    private static final byte[] AUTHORITY_KEY_IDENTIFIER = identifier("551d23");
+    private static final byte[] SIGNS_CERTIFICATES = der(BIT_STRING, new byte[] {2, 4});
+
+    private static final int SERIAL_NUMBER_BITS = 128;
+    private static final int KEY_IDENTIFIER_BYTES = 20;
+    private static final int FIRST_YEAR_WITH_FOUR_DIGITS = 2050;
+
+    static KeyPair newKeys() throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(new ECGenParameterSpec("secp256r1"));
+        return generator.generateKeyPair();
+    }
+
+    /** Returns the extensions that make a certificate an authority's. */
+    static byte[] authorityExtensions(PublicKey own) throws GeneralSecurityException {
+        return extensions(
+                der(SEQUENCE, BASIC_CONSTRAINTS, TRUE, der(OCTET_STRING, der(SEQUENCE, TRUE))),
+                der(SEQUENCE, KEY_USAGE, TRUE, der(OCTET_STRING, SIGNS_CERTIFICATES)),
+                der(SEQUENCE, SUBJECT_KEY_IDENTIFIER, der(OCTET_STRING, der(OCTET_STRING, keyIdentifier(own)))));
+    }
+
+    /** Returns the extensions of a certificate for these host names and IP addresses. */
+    static byte[] hostExtensions(List<String> hosts, PublicKey authority) throws GeneralSecurityException {
+        byte[][] names = hosts.stream().map(CertificateSigner::alternativeName).toArray(byte[][]::new);
+        byte[] issuerKey = der(SEQUENCE, der(KEY_IDENTIFIER, keyIdentifier(authority)));
+        return extensions(
+                der(SEQUENCE, SUBJECT_ALTERNATIVE_NAME, der(OCTET_STRING, der(SEQUENCE, names))),
+                der(SEQUENCE, AUTHORITY_KEY_IDENTIFIER, der(OCTET_STRING, issuerKey)));
+    }
+
+    /** @param extensions may be empty */
+    X509Certificate sign(String subject, PublicKey subjectKey, Instant from, Instant until, byte[] extensions)
+            throws GeneralSecurityException {
+        BigInteger serialNumber = new BigInteger(SERIAL_NUMBER_BITS, new SecureRandom()).add(BigInteger.ONE);
+        byte[] fields = der(
+                SEQUENCE,
+                VERSION_3,
+                der(INTEGER, serialNumber.toByteArray()),
+                ECDSA_WITH_SHA256,
+                name(issuer),
+                der(SEQUENCE, time(from), time(until)),
+                name(subject),
+                subjectKey.getEncoded(),
+                extensions);
+        Signature signature = Signature.getInstance("SHA256withECDSA");
+        signature.initSign(key);
+        signature.update(fields);
+        byte[] noUnusedBits = {0};
+        byte[] encoded = der(SEQUENCE, fields, ECDSA_WITH_SHA256, der(BIT_STRING, noUnusedBits, signature.sign()));
+        return (X509Certificate)
+                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
+    }
+
+    private static byte[] name(String commonName) {
+        return new X500Principal("CN=" + Rdn.escapeValue(commonName)).getEncoded();
+    }
+
+    private static byte[] alternativeName(String host) {
+        byte[] address = NetUtil.createByteArrayFromIpAddressString(host);
+        return address == null ? der(DNS_NAME, host.getBytes(StandardCharsets.US_ASCII)) : der(IP_ADDRESS, address);
+    }
+
+    private static byte[] keyIdentifier(PublicKey key) throws GeneralSecurityException {
+        return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()), KEY_IDENTIFIER_BYTES);
+    }
+
+    private static byte[] time(Instant instant) {
+        OffsetDateTime time = instant.atOffset(ZoneOffset.UTC);
+        boolean twoDigits = time.getYear() < FIRST_YEAR_WITH_FOUR_DIGITS;
+        String text =
+                time.format(DateTimeFormatter.ofPattern((twoDigits ? "uu" : "uuuu") + "MMddHHmmss'Z'", Locale.ROOT));
+        return der(twoDigits ? UTC_TIME : GENERALIZED_TIME, text.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private static byte[] extensions(byte[]... each) {
+        return der(EXTENSIONS_FIELD, der(SEQUENCE, each));
+    }
+
+    private static byte[] identifier(String hex) {
+        return der(OBJECT_IDENTIFIER, HexFormat.of().parseHex(hex));
+    }
+
+    /** Encodes one value: its tag, its length (below 64 KiB) and its parts. */
+    private static byte[] der(int tag, byte[]... parts) {
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        for (byte[] part : parts) {
+            content.writeBytes(part);
+        }
+        ByteArrayOutputStream value = new ByteArrayOutputStream();
+        value.write(tag);
+        int length = content.size();
+        if (length > 0xff) {
+            value.write(0x82);
+            value.write(length >> 8);
+        } else if (length > 0x7f) {
+            value.write(0x81);
+        }
+        value.write(length);
+        value.writeBytes(content.toByteArray());
+        return value.toByteArray();
+    }
+
+    /** Leaves the key out. */
+    @Override
+    public String toString() {
+        return issuer;
+    }
+}

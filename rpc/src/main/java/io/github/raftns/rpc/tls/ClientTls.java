@@ -1,0 +1,124 @@
+package io.github.raftns.rpc.tls;
+
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds the TLS context of a client, and reloads it when its files change. {@link #reload} belongs to one thread; any
+ * thread may call the rest.
+ */
+public final class ClientTls {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientTls.class);
+
+    private final TlsOptions options;
+    private final Optional<TlsFiles> identity;
+    private final Optional<NamedFile> authorities;
+    private volatile SslContext context;
+    private Contents inUse;
+    private String complaint = "";
+
+    private record Contents(Optional<TlsContents> identity, Optional<ByteBuffer> authorities) {}
+
+    /** @throws TlsFault when a file cannot be used */
+    public ClientTls(TlsOptions options) throws TlsFault {
+        this.options = options;
+        identity = options.certificate()
+                .map(chain -> new TlsFiles(
+                        new NamedFile("the TLS certificate", chain),
+                        new NamedFile("the TLS key", options.key().orElseThrow()),
+                        Optional.empty(),
+                        Optional.empty()));
+        authorities = options.authorities().map(file -> new NamedFile("the TLS authority", file));
+        use(read());
+    }
+
+    /** Returns the handler of a new connection to this host. */
+    public SslHandler newHandler(ByteBufAllocator allocator, String host, int port) {
+        SslHandler handler = context.newHandler(allocator, options.serverName().orElse(host), port);
+        if (options.verify()) {
+            SSLParameters parameters = handler.engine().getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            handler.engine().setSSLParameters(parameters);
+        }
+        return handler;
+    }
+
+    /** Applies the same trust and certificate to an HTTPS request that has not connected yet. */
+    public void secure(HttpsURLConnection https) {
+        https.setSSLSocketFactory(((JdkSslContext) context).context().getSocketFactory());
+        // The JDK asks this only if the certificate does not name the host of the URL.
+        https.setHostnameVerifier((host, session) -> !options.verify() || namesServer(session));
+    }
+
+    private boolean namesServer(SSLSession session) {
+        try {
+            List<String> names = CertificateNames.hosts((X509Certificate) session.getPeerCertificates()[0]);
+            return options.serverName().stream()
+                    .anyMatch(server -> names.stream().anyMatch(name -> CertificateNames.covers(name, server)));
+        } catch (SSLPeerUnverifiedException none) {
+            return false;
+        }
+    }
+
+    /** Uses the files for new connections if they have changed and work. Otherwise it logs the reason once. */
+    public void reload() {
+        try {
+            Contents now = read();
+            if (!now.equals(inUse)) {
+                use(now);
+            }
+            complaint = "";
+        } catch (TlsFault bad) {
+            if (!bad.getMessage().equals(complaint)) {
+                complaint = bad.getMessage();
+                LOG.warn("event=tls-refused reason=\"{}\"", complaint);
+            }
+        }
+    }
+
+    private Contents read() throws TlsFault {
+        return new Contents(
+                identity.isPresent() ? Optional.of(TlsContents.read(identity.get(), false)) : Optional.empty(),
+                authorities.isPresent() ? Optional.of(TlsContents.read(authorities.get())) : Optional.empty());
+    }
+
+    private void use(Contents contents) throws TlsFault {
+        SslContextBuilder builder = SslContextBuilder.forClient();
+        if (identity.isPresent()) {
+            // A trial handshake shows whether the key belongs to the certificate.
+            LoadedTls.of(
+                    TlsSettings.of(TlsMode.ENFORCING, identity.get()),
+                    identity.get(),
+                    contents.identity().orElseThrow());
+            builder = LoadedTls.client(identity.get(), contents.identity().orElseThrow());
+        }
+        if (!options.verify()) {
+            builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
+        } else if (authorities.isPresent()) {
+            builder.trustManager(LoadedTls.certificates(
+                    authorities.get(), contents.authorities().orElseThrow()));
+        }
+        try {
+            context = builder.sslProvider(SslProvider.JDK).build();
+        } catch (SSLException failed) {
+            throw new TlsFault("TLS cannot be set up: " + TlsFault.reason(failed), failed);
+        }
+        inUse = contents;
+    }
+}

@@ -1,0 +1,80 @@
+package io.github.raftns.rpc.tls;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+
+/**
+ * Trusts the certificates that come from the given authorities and name one of the given hosts. It decides within the
+ * handshake, so nothing is sent to or read from any other peer. Thread-safe.
+ */
+final class MemberTrust implements X509TrustManager {
+    private final X509TrustManager authorities;
+    private final Supplier<List<String>> hosts;
+
+    MemberTrust(X509Certificate[] trusted, Supplier<List<String>> hosts) throws TlsFault {
+        this.hosts = hosts;
+        try {
+            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            for (int i = 0; i < trusted.length; i++) {
+                store.setCertificateEntry(Integer.toString(i), trusted[i]);
+            }
+            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+            factory.init(store);
+            authorities = (X509TrustManager) factory.getTrustManagers()[0];
+        } catch (GeneralSecurityException | IOException failed) {
+            throw new TlsFault("this JVM cannot verify certificates: " + TlsFault.reason(failed), failed);
+        }
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        check(chain);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        check(chain);
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+        return new X509Certificate[0]; // so that a peer shows a foreign certificate too, and the log can name it
+    }
+
+    /** Every member both dials and accepts, so its certificate must be good for both. */
+    void check(X509Certificate[] chain) throws CertificateException {
+        List<String> names = CertificateNames.hosts(chain[0]);
+        String certificate = "the certificate for " + names;
+        try {
+            chain[0].checkValidity();
+        } catch (CertificateException outside) {
+            throw new CertificateException(
+                    certificate + " is valid only from "
+                            + chain[0].getNotBefore().toInstant() + " to "
+                            + chain[0].getNotAfter().toInstant(),
+                    outside);
+        }
+        try {
+            authorities.checkClientTrusted(chain, "UNKNOWN");
+            authorities.checkServerTrusted(chain, "UNKNOWN");
+        } catch (CertificateException untrusted) {
+            throw new CertificateException(
+                    certificate + " from " + chain[0].getIssuerX500Principal().getName()
+                            + " is not trusted for both clients and servers: " + TlsFault.deepestReason(untrusted),
+                    untrusted);
+        }
+        List<String> members = hosts.get();
+        if (members.stream().noneMatch(host -> names.stream().anyMatch(name -> CertificateNames.covers(name, host)))) {
+            throw new CertificateException(certificate + " names no member; expected one of " + members
+                    + " among its subject alternative names");
+        }
+    }
+}

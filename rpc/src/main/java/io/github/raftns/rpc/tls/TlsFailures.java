@@ -1,0 +1,25 @@
+package io.github.raftns.rpc.tls;
+
+import io.netty.handler.ssl.NotSslRecordException;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+
+/** Finds the failure of TLS in what a Netty pipeline reports. Stateless. */
+public final class TlsFailures {
+    private TlsFailures() {}
+
+    /** Returns one line about it, or nothing if the fault is not one of TLS. */
+    public static Optional<String> reason(Throwable fault) {
+        for (Throwable cause = fault; cause != null; cause = cause.getCause()) {
+            if (cause instanceof NotSslRecordException) {
+                return Optional.of("the peer does not speak TLS"); // Netty's message holds all the bytes
+            }
+            if (cause instanceof SSLException || cause instanceof PreambleRefused) {
+                boolean unknownAuthority = TlsFault.reason(cause).startsWith("PKIX path building failed");
+                return Optional.of(
+                        unknownAuthority ? "its certificate is not from a trusted authority" : TlsFault.reason(cause));
+            }
+        }
+        return Optional.empty();
+    }
+}
