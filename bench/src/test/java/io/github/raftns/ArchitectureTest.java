@@ -440,6 +440,8 @@ class ArchitectureTest {
         allow("bench.lab.rocketmq", "bench.lab.network", "bench.lab.process", "bench.lab.traffic", "rpc.model");
         allow(
                 "bench.cluster",
+                "rpc.auth",
+                "rpc.tls",
                 "bench.lab.node",
                 "bench.lab.process",
                 "bench.lab.rocketmq",
@@ -447,7 +449,7 @@ class ArchitectureTest {
                 "rpc.message",
                 "rpc.model",
                 "store");
-        allow("bench.scenario", "bench.cluster", "bench.load", "rpc.message", "rpc.model");
+        allow("bench.scenario", "rpc.auth", "rpc.tls", "bench.cluster", "bench.load", "rpc.message", "rpc.model");
         allow("bench.report", "bench.scenario");
         allow("bench", "bench.cluster", "bench.lab.process", "bench.lab.rocketmq", "bench.report", "bench.scenario");
     }

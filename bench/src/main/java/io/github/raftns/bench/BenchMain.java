@@ -58,7 +58,9 @@ public final class BenchMain {
                     root.resolve("bench/results").resolve(options.resultFile().get()));
         }
         if (options.writesPage()) {
-            report.writeInto(root.resolve("docs/performance.md"));
+            report.writeInto(
+                    root.resolve("docs/performance.md"),
+                    options.subcommand().equals("all") ? "bin/bench" : "bin/bench " + options.subcommand());
         }
         return !run.failures().isEmpty() || (options.check() && report.missesAMust()) ? FAILED : 0;
     }
@@ -81,7 +83,7 @@ public final class BenchMain {
         settings.put(
                 "servers",
                 options.nodes() + " raftns"
-                        + (options.withStock()
+                        + (options.hasStock()
                                 ? " against " + options.nodes() + " stock "
                                         + options.stock().number()
                                 : "")

@@ -15,6 +15,7 @@ import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.bench.scenario.Registrations;
 import io.github.raftns.bench.scenario.Rounds;
 import io.github.raftns.bench.scenario.Scenario;
+import io.github.raftns.bench.scenario.SecurityCost;
 import io.github.raftns.bench.scenario.Topics;
 import io.github.raftns.bench.scenario.Value;
 import io.github.raftns.bench.scenario.WriteVisibility;
@@ -32,6 +33,11 @@ final class Catalog {
     /** Ten times the brokers or topics may cost this many times the time and memory. */
     private static final Bound GROWTH = atMost(12);
 
+    /** The median time in seconds to the next write after the leader is killed, with and without security. */
+    private static final double STEADY_FAILOVER = 2;
+
+    private static final double FAST_FAILOVER = 0.75;
+
     /** Makes a row from the results by the name of the benchmark, or none if a benchmark that it needs has not run. */
     private interface Line {
         Optional<Row> from(Map<String, Rounds> results);
@@ -46,9 +52,10 @@ final class Catalog {
         shrink = pace.shrink();
         addFloods();
         addRequests();
-        addFailovers("steady", 2, 3.5);
-        addFailovers("fast", 0.75, 1.5);
+        addFailovers("steady", STEADY_FAILOVER, 3.5);
+        addFailovers("fast", FAST_FAILOVER, 1.5);
         selections.put("all", List.copyOf(scenarios));
+        addSecurity();
         for (String profile : List.of("steady", "fast")) {
             Calm calm = add(new Calm(profile), "calm");
             row(calm, Figure.ELECTIONS, ZERO, NONE);
@@ -119,11 +126,41 @@ final class Catalog {
     }
 
     private void addFailovers(String profile, double medianSeconds, double longestSeconds) {
-        Failover killed = add(new Failover(Failover.Kind.KILLED, profile), "failover");
+        Failover killed = add(new Failover(Failover.Kind.KILLED, profile, false), "failover");
         row(killed, Figure.MEDIAN_WAIT, atMost(medianSeconds), NONE);
         row(killed, Figure.LONGEST_WAIT, atMost(longestSeconds), NONE);
-        row(add(new Failover(Failover.Kind.PAUSED, profile), "failover"), Figure.MEDIAN_WAIT, NONE, NONE);
-        row(add(new Failover(Failover.Kind.TERMINATED, profile), "failover"), Figure.LONGEST_WAIT, atMost(0.3), NONE);
+        row(add(new Failover(Failover.Kind.PAUSED, profile, false), "failover"), Figure.MEDIAN_WAIT, NONE, NONE);
+        row(
+                add(new Failover(Failover.Kind.TERMINATED, profile, false), "failover"),
+                Figure.LONGEST_WAIT,
+                atMost(0.3),
+                NONE);
+    }
+
+    private void addSecurity() {
+        Topics topics = new Topics(4, 1_000 / shrink, true);
+        securityRows(SecurityCost.ofLookups(topics, SecurityCost.Protection.UNSIGNED), atMost(1.1));
+        securityRows(SecurityCost.ofLookups(topics, SecurityCost.Protection.SIGNED), NONE);
+        securityRows(SecurityCost.ofLookups(topics, SecurityCost.Protection.TLS), NONE);
+        securityRows(SecurityCost.ofRegistrations(10_000 / shrink, SecurityCost.Protection.SIGNED), NONE);
+        securityRows(SecurityCost.ofRegistrations(10_000 / shrink, SecurityCost.Protection.TLS), NONE);
+        row(
+                add(new Failover(Failover.Kind.KILLED, "steady", true), "security"),
+                Figure.MEDIAN_WAIT,
+                atMost(STEADY_FAILOVER),
+                NONE);
+        row(
+                add(new Failover(Failover.Kind.KILLED, "fast", true), "security"),
+                Figure.MEDIAN_WAIT,
+                atMost(FAST_FAILOVER),
+                NONE);
+    }
+
+    private void securityRows(SecurityCost cost, Bound ratio) {
+        add(cost, "security");
+        row(cost, Figure.OPEN_CPU, NONE, NONE);
+        row(cost, Figure.SECURED_CPU, NONE, NONE);
+        row(cost, Figure.SECURED_RATIO, ratio, NONE);
     }
 
     private <S extends Scenario> S add(S scenario, String... subcommands) {

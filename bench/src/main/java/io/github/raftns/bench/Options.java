@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,6 +57,11 @@ record Options(
                 Path.of(given.get("installation")));
     }
 
+    /** Tells whether the run starts stock servers. */
+    boolean hasStock() {
+        return withStock && !subcommand.equals("security");
+    }
+
     Pace pace() {
         Pace pace = quick ? Pace.QUICK : Pace.FULL;
         return pace.withRounds(rounds.orElse(pace.rounds()));
@@ -66,12 +72,14 @@ record Options(
         if (!pattern.isEmpty() || rounds.isPresent() || !withStock || !nodeFlags.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(subcommand + "-" + stock.number() + (nodes == USUAL_NODES ? "" : "-nodes-" + nodes)
-                + (quick ? "-quick" : "") + ".json");
+        return Optional.of(subcommand + (hasStock() ? "-" + stock.number() : "")
+                + (nodes == USUAL_NODES ? "" : "-nodes-" + nodes) + (quick ? "-quick" : "") + ".json");
     }
 
-    /** Tells whether this is the run that the performance page describes. */
+    /** Tells whether this is one of the runs that the performance page describes. */
     boolean writesPage() {
-        return resultFile().equals(Optional.of("all-5.5.0.json"));
+        return resultFile()
+                .filter(Set.of("all-5.5.0.json", "security.json")::contains)
+                .isPresent();
     }
 }

@@ -31,6 +31,9 @@ final class VersusE2E {
         "all,  failover-paused-steady,    3",
         "all,  failover-terminated-steady, 3",
         "all,  failover-killed-fast,      3",
+        "security, security-lookup-tls, 1",
+        "security, security-registration-signed, 1",
+        "security, security-failover-killed-fast, 3",
         "calm, calm-steady,               3"
     })
     void aBenchmarkMeasuresEveryFigureOfItsRows(String subcommand, String name, int servers) throws Exception {

@@ -7,10 +7,12 @@ import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.bench.lab.rocketmq.StockNameServer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -18,8 +20,9 @@ import java.util.stream.Stream;
  * The name that each method takes is that of the directory with the servers' output. Main thread.
  *
  * @param size how many servers each side has
+ * @param withSecurity whether nodes run as {@link SecuredNodes}
  */
-public record Launcher(Installation installation, RocketmqVersion stockVersion, int size) {
+public record Launcher(Installation installation, RocketmqVersion stockVersion, int size, boolean withSecurity) {
     private static final Duration LIFETIME_MAX = Duration.ofHours(2);
 
     /** The flags of RocketMQ's {@code runserver.sh}, without the size of the heap and the log of the collector. */
@@ -33,6 +36,14 @@ public record Launcher(Installation installation, RocketmqVersion stockVersion, 
             "-XX:SoftRefLRUPolicyMSPerMB=0",
             "-XX:-OmitStackTraceInFastThrow",
             "-XX:-UseLargePages");
+
+    public Launcher(Installation installation, RocketmqVersion stockVersion, int size) {
+        this(installation, stockVersion, size, false);
+    }
+
+    public Launcher secured() {
+        return new Launcher(installation, stockVersion, size, true);
+    }
 
     public Server stock(String name, String heap) throws InterruptedException {
         String classPath = installation.readable(stockVersion.classPath());
@@ -62,11 +73,17 @@ public record Launcher(Installation installation, RocketmqVersion stockVersion, 
         return new ProfiledCluster(raftns(name, heap, 3, Map.of("raft.profile", profile)));
     }
 
-    private RaftnsServer raftns(String name, String heap, int nodes, Map<String, String> settings)
+    private RaftnsServer raftns(String name, String heap, int nodes, Map<String, String> given)
             throws InterruptedException {
         NodePlace place = new NodePlace(
                 NodePlace.LOOPBACK.host(), NodePlace.LOOPBACK.name(), installation.wrapper(), Optional.empty());
-        List<String> flags = flags(heap, installation.nodeFlags());
+        List<String> flags = new ArrayList<>(flags(heap, installation.nodeFlags()));
+        Map<String, String> settings = new TreeMap<>(given);
+        if (withSecurity) {
+            SecuredNodes secured = SecuredNodes.in(installation.directory());
+            flags.addAll(secured.flags());
+            settings.putAll(secured.settings());
+        }
         boolean recording = flags.stream().anyMatch(flag -> flag.startsWith("-XX:StartFlightRecording"));
         return start(name, lab -> {
             RaftnsCluster cluster = RaftnsCluster.start(

@@ -1,13 +1,17 @@
 package io.github.raftns.bench.load;
 
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.tls.ClientTls;
 import io.github.raftns.rpc.transport.EventLoops;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -44,12 +48,18 @@ public final class Load implements AutoCloseable {
 
     /** Opens so many connections to each server: the first to all servers, then the second, and so on. */
     public static Load connect(List<HostPort> servers, int connections) throws InterruptedException {
+        return connect(servers, connections, Optional.empty());
+    }
+
+    /** Does the same with TLS, if there is any. */
+    public static Load connect(List<HostPort> servers, int connections, Optional<ClientTls> tls)
+            throws InterruptedException {
         Load load = new Load(EventLoops.start("load", 1));
         boolean connected = false;
         try {
             for (int i = 0; i < connections; i++) {
                 for (HostPort server : servers) {
-                    load.add(server);
+                    load.add(server, tls);
                 }
             }
             connected = true;
@@ -61,15 +71,19 @@ public final class Load implements AutoCloseable {
         }
     }
 
-    private void add(HostPort server) throws InterruptedException {
+    private void add(HostPort server, Optional<ClientTls> tls) throws InterruptedException {
         LoadConnection connection = new LoadConnection(new Bootstrap()
                 .group(loop)
                 .channel(loops.clientChannel())
                 .option(ChannelOption.TCP_NODELAY, true)
                 .remoteAddress(server.host(), server.port()));
-        if (!connection.connect().await().isSuccess()) {
+        ChannelFuture connected = connection.connect().await();
+        if (!connected.isSuccess()) {
             throw new IllegalStateException("no connection to " + server);
         }
+        Channel channel = connected.channel();
+        tls.ifPresent(loaded ->
+                channel.pipeline().addFirst(loaded.newHandler(channel.alloc(), server.host(), server.port())));
         connections.add(connection);
     }
 

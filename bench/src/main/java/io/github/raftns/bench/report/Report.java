@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Presents a run as Markdown that also reads well on a terminal.
@@ -18,8 +19,6 @@ import java.util.stream.IntStream;
  * @param settings what somebody must know to repeat the run, by name
  */
 public record Report(List<Row> rows, List<String> failures, SortedMap<String, String> settings) {
-    private static final String BEGIN = "<!-- bin/bench: begin -->\n";
-    private static final String END = "<!-- bin/bench: end -->\n";
 
     public boolean missesAMust() {
         return rows.stream().anyMatch(Row::missesMust);
@@ -44,16 +43,28 @@ public record Report(List<Row> rows, List<String> failures, SortedMap<String, St
                 .filter(row -> !bound.apply(row).equals(Bound.NONE))
                 .map(row -> bound.apply(row).check(row.stock(), row.ours()))
                 .toList();
+        if (outcomes.isEmpty()) {
+            return "";
+        }
         int unknown = Collections.frequency(outcomes, Bound.Outcome.UNKNOWN);
         return "- " + kind + ": " + Collections.frequency(outcomes, Bound.Outcome.MET) + " met, "
                 + Collections.frequency(outcomes, Bound.Outcome.MISSED) + " missed"
                 + (unknown == 0 ? "" : ", " + unknown + " not measured") + ".\n";
     }
 
+    /** Leaves out the columns that are empty in every row. */
     private static String table(List<String> head, List<List<String>> body) {
-        List<List<String>> lines = new ArrayList<>(body);
-        lines.add(0, head);
-        List<Integer> widths = IntStream.range(0, head.size())
+        List<List<String>> lines = Stream.concat(Stream.of(head), body.stream())
+                .<List<String>>map(ArrayList::new)
+                .collect(Collectors.toCollection(ArrayList::new));
+        for (int column = head.size() - 1; column > 0; column--) {
+            int index = column;
+            if (body.stream().allMatch(line -> line.get(index).isEmpty())) {
+                lines.forEach(line -> line.remove(index));
+            }
+        }
+        int columns = lines.get(0).size();
+        List<Integer> widths = IntStream.range(0, columns)
                 .mapToObj(column -> lines.stream()
                         .mapToInt(line -> line.get(column).length())
                         .max()
@@ -62,7 +73,7 @@ public record Report(List<Row> rows, List<String> failures, SortedMap<String, St
         lines.add(1, widths.stream().map("-"::repeat).toList());
         StringBuilder text = new StringBuilder();
         for (List<String> line : lines) {
-            for (int column = 0; column < head.size(); column++) {
+            for (int column = 0; column < columns; column++) {
                 String cell = line.get(column);
                 text.append("| ").append(cell).append(" ".repeat(widths.get(column) - cell.length() + 1));
             }
@@ -72,18 +83,21 @@ public record Report(List<Row> rows, List<String> failures, SortedMap<String, St
     }
 
     /**
-     * Replaces the text between the markers of a Markdown file.
+     * Replaces the text between two markers of a Markdown file.
      *
+     * @param command names the markers, since a page may have the tables of several commands
      * @throws IllegalStateException if the file has no markers
      */
-    public void writeInto(Path document) throws IOException {
+    public void writeInto(Path document, String command) throws IOException {
+        String first = "<!-- " + command + ": begin -->\n";
+        String last = "<!-- " + command + ": end -->\n";
         String former = Files.readString(document);
-        int begin = former.indexOf(BEGIN);
-        int end = former.indexOf(END);
+        int begin = former.indexOf(first);
+        int end = former.indexOf(last);
         if (begin < 0 || end < begin) {
             throw new IllegalStateException(
-                    document + " has no place for the table; add the lines " + BEGIN.strip() + " and " + END.strip());
+                    document + " has no place for the table; add the lines " + first.strip() + " and " + last.strip());
         }
-        Files.writeString(document, former.substring(0, begin + BEGIN.length()) + text() + former.substring(end));
+        Files.writeString(document, former.substring(0, begin + first.length()) + text() + former.substring(end));
     }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.bench.scenario;
 
+import io.github.raftns.bench.cluster.Launcher;
 import io.github.raftns.bench.cluster.LeaderLoss;
 import io.github.raftns.bench.cluster.ProfiledCluster;
 import io.github.raftns.bench.load.BrokerTable;
@@ -26,8 +27,9 @@ import org.HdrHistogram.Histogram;
  * accepted change that was sent after it. For a leader that shuts down, it is the longest wait until the leader is gone.
  *
  * @param profile a value of {@code raft.profile}
+ * @param secured whether every security feature is on
  */
-public record Failover(Kind kind, String profile) implements Scenario {
+public record Failover(Kind kind, String profile, boolean secured) implements Scenario {
     /** Says how the leader is lost, and how often in each round. */
     public enum Kind {
         KILLED(ProfiledCluster::kills, 5),
@@ -64,17 +66,18 @@ public record Failover(Kind kind, String profile) implements Scenario {
 
     @Override
     public String name() {
-        return "failover-" + kind + "-" + profile;
+        return (secured ? "security-" : "") + "failover-" + kind + "-" + profile;
     }
 
     @Override
     public String title() {
-        return "leader " + kind + ", " + profile + " profile";
+        return "leader " + kind + ", " + profile + " profile" + (secured ? ", everything on" : "");
     }
 
     @Override
     public Rounds run(Setup setup) throws InterruptedException {
-        try (ProfiledCluster cluster = setup.launcher().profiled(name(), HEAP, profile)) {
+        Launcher launcher = secured ? setup.launcher().secured() : setup.launcher();
+        try (ProfiledCluster cluster = launcher.profiled(name(), HEAP, profile)) {
             int times = Math.max(
                     1, kind.times * setup.pace().rounds() / setup.pace().shrink());
             return new Rounds(List.of(), List.of(measure(kind.loss.apply(cluster), times, setup.progress())));

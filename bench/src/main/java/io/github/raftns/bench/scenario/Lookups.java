@@ -8,6 +8,7 @@ import io.github.raftns.bench.load.Frames;
 import io.github.raftns.bench.load.Load;
 import io.github.raftns.bench.load.LoadResult;
 import io.github.raftns.bench.load.RequestSource;
+import io.github.raftns.bench.load.Sender;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import java.time.Duration;
@@ -25,9 +26,16 @@ public final class Lookups extends RequestScenario {
     private final String name;
     private final Topics topics;
     private final boolean changing;
+    private final Sender sender;
 
     /** @param changing whether the first broker changes one topic each second meanwhile */
     public Lookups(String name, Topics topics, boolean changing) {
+        this(name, topics, changing, Sender.PLAIN);
+    }
+
+    /** @param sender of the lookups */
+    public Lookups(String name, Topics topics, boolean changing, Sender sender) {
+        this.sender = sender;
         this.name = name;
         this.topics = topics;
         this.changing = changing;
@@ -53,9 +61,11 @@ public final class Lookups extends RequestScenario {
         resources.add(LiveBrokers.register(server.addresses(), steady), LiveBrokers::close);
         CompletableFuture<LoadResult> changes =
                 changing ? keepChanging(tables.get(0), server, resources) : new CompletableFuture<>();
-        Load load = resources.add(Load.connect(server.addresses().get(0), CONNECTIONS), Load::close);
+        Load load =
+                resources.add(Load.connect(server.addresses().subList(0, 1), CONNECTIONS, sender.tls()), Load::close);
         List<OutgoingRequest> lookups = IntStream.range(0, topics.each())
                 .mapToObj(number -> BrokerTable.lookup(topics.topic(number % topics.brokers(), number)))
+                .map(sender.signer()::sign)
                 .toList();
         List<RequestSource> sources = Frames.of(HeaderForm.JSON, lookups).sources(CONNECTIONS);
         return time -> {

@@ -5,6 +5,7 @@ import io.github.raftns.bench.load.BrokerPorts;
 import io.github.raftns.bench.load.BrokerTable;
 import io.github.raftns.bench.load.Frames;
 import io.github.raftns.bench.load.Load;
+import io.github.raftns.bench.load.Sender;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.Locale;
@@ -18,9 +19,15 @@ import java.util.stream.Stream;
 public final class Registrations extends RequestScenario {
     private final Topics topics;
     private final boolean changing;
+    private final Sender sender;
 
     /** @param changing whether one topic changes before each registration */
     public Registrations(int topics, boolean changing) {
+        this(topics, changing, Sender.PLAIN);
+    }
+
+    public Registrations(int topics, boolean changing, Sender sender) {
+        this.sender = sender;
         this.topics = new Topics(1, topics, true);
         this.changing = changing;
     }
@@ -39,13 +46,13 @@ public final class Registrations extends RequestScenario {
     @Override
     Trial prepare(Server server, Resources resources) throws InterruptedException {
         BrokerTable table = topics.table(0, resources.add(new BrokerPorts(), BrokerPorts::close));
-        Load load = resources.add(Load.connect(server.addresses(), 1), Load::close);
+        Load load = resources.add(Load.connect(server.addresses(), 1, sender.tls()), Load::close);
         int servers = server.addresses().size();
-        Frames first = Frames.of(table.registration());
+        Frames first = Frames.of(sender.signer().sign(table.registration()));
         load.untilAccepted(first.sources(servers), LiveBrokers.AFTER_REFUSAL);
         Iterator<Frames> registrations = changing
                 ? Stream.iterate(table.changed(), BrokerTable::changed)
-                        .map(next -> Frames.of(next.registration()))
+                        .map(next -> Frames.of(sender.signer().sign(next.registration())))
                         .iterator()
                 : Stream.generate(() -> first).iterator();
         return time -> {

@@ -11,7 +11,7 @@ import java.util.List;
  * so that both meet the same conditions on the machine.
  */
 abstract class RequestScenario implements Scenario {
-    private static final String HEAP = "1g";
+    static final String HEAP = "1g";
 
     /** Sends requests to one side. */
     interface Trial {

@@ -84,8 +84,8 @@ final class ReportTest {
                 directory.resolve("page.md"),
                 "before\n<!-- bin/bench: begin -->\nstale\n<!-- bin/bench: end -->\nafter\n");
 
-        report.writeInto(page);
-        report.writeInto(page);
+        report.writeInto(page, "bin/bench");
+        report.writeInto(page, "bin/bench");
 
         assertThat(report.missesAMust()).isTrue();
         assertThat(Files.readString(page))
