@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * Applies the present policy to requests according to its mode, and reports what is or would be refused. It also signs
@@ -22,7 +21,6 @@ import java.util.function.Function;
  */
 public final class AccessControl {
     private static final int OWN_SECRET_BYTES = 32;
-    private static final Function<BrokerScope, Optional<String>> NAMES_NO_BROKER = scope -> Optional.empty();
 
     private final WallClock clock;
     private final RefusalLog refusals;
@@ -106,15 +104,19 @@ public final class AccessControl {
         if (present.policy().mode() == AccessMode.OFF) {
             return Decision.UNCHECKED;
         }
-        Decision decision = present.decide(proof, needed, NAMES_NO_BROKER);
+        Decision decision = present.decide(proof, needed, AccessControl::namesNoBroker);
         return decision.refusal().isEmpty() ? decision : refuseOrAudit(present, decision, host, route);
     }
 
     /** Finds out, in every mode, whether the sender of a cluster command is a verified admin. It reports nothing. */
     public Decision decideClusterCommand(Proof proof) {
         PolicyRules present = rules;
-        Decision decision = present.decide(proof, Privilege.ADMINISTER, NAMES_NO_BROKER);
+        Decision decision = present.decide(proof, Privilege.ADMINISTER, AccessControl::namesNoBroker);
         return decision.verified() || present.policy().mode() != AccessMode.OFF ? decision : Decision.UNCHECKED;
+    }
+
+    private static Optional<String> namesNoBroker(BrokerScope scope) {
+        return Optional.empty();
     }
 
     private Decision refuseOrAudit(PolicyRules present, Decision decision, String host, String what) {

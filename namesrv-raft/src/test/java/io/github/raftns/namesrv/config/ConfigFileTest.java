@@ -135,15 +135,19 @@ class ConfigFileTest {
                         node: bindAddress=0.0.0.0
                         node: configBlackList=configBlackList;configStorePath;kvConfigPath
                         node: listenPort=9876
+                        node: raft.accessPolicy=
                         node: raft.bindAddress=
                         node: raft.bootstrap=all
+                        node: raft.brokerTls=false
                         node: raft.clusterId=
                         node: raft.dataDir=
                         node: raft.disconnectGrace=2s
                         node: raft.electionTimeout=
                         node: raft.fenceAfter=10s
                         node: raft.frameBytesMax=16m
+                        node: raft.hostSharePercent=100
                         node: raft.httpPort=
+                        node: raft.httpTls=disabled
                         node: raft.inflatedBytesMax=64m
                         node: raft.logDir=
                         node: raft.logFileBytesMax=64m
@@ -162,6 +166,11 @@ class ConfigFileTest {
                         node: raft.snapshotInterval=30m
                         node: raft.stuckAfter=5s
                         node: raft.tableBytesMax=
+                        node: raft.tls.certPath=
+                        node: raft.tls.keyPath=
+                        node: raft.tls.mode=disabled
+                        node: raft.tls.sharedName=
+                        node: raft.tls.trustCertPath=
                         node: serverChannelMaxIdleTimeSeconds=120
                         node: serverSelectorThreads=
                         node: serverSocketBacklog=1024
@@ -243,13 +252,32 @@ class ConfigFileTest {
 
     /** What scripts look for in the reply to {@code GET_NAMESRV_CONFIG}, beside the keys that have no value. */
     @Test
+    void tlsOnTheRaftPortNeedsAllThreeFiles(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("node.properties"),
+                "raft.tls.mode=permissive\nraft.tls.certPath=a\nraft.tls.keyPath=b\n");
+
+        assertThatThrownBy(() -> ConfigFile.read(file, folder, new Properties()))
+                .hasMessageContainingAll("node.properties:1", "raft.tls.trustCertPath is missing");
+    }
+
+    @Test
     void everyKeyThatHasAValueIsShown() throws Exception {
         NodeConfig config = new Invocation(directory).read();
 
         assertThat(Settings.all().keySet())
                 .filteredOn(key -> !config.effective().containsKey(key))
                 .containsExactlyInAnyOrder(
-                        "raft.clusterId", "raft.logDir", "raft.peers", "raft.restoreFrom", "rocketmqHome");
+                        "raft.accessPolicy",
+                        "raft.clusterId",
+                        "raft.logDir",
+                        "raft.peers",
+                        "raft.restoreFrom",
+                        "raft.tls.certPath",
+                        "raft.tls.keyPath",
+                        "raft.tls.sharedName",
+                        "raft.tls.trustCertPath",
+                        "rocketmqHome");
         assertThat(config.effective())
                 .containsEntry(
                         "kvConfigPath",

@@ -6,12 +6,7 @@ import io.github.raftns.namesrv.access.RefusalLog;
 import io.github.raftns.namesrv.access.Role;
 import io.github.raftns.namesrv.node.TestNodes;
 import io.github.raftns.rpc.auth.RequestSigner;
-import io.github.raftns.rpc.codec.Frame;
 import io.github.raftns.rpc.codec.FrameException;
-import io.github.raftns.rpc.codec.FrameLimits;
-import io.github.raftns.rpc.codec.FrameParser;
-import io.github.raftns.rpc.codec.RequestEncoder;
-import io.github.raftns.rpc.codec.ResponseDecoder;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OutgoingRequest;
@@ -20,17 +15,8 @@ import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminResult;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
-import io.netty.buffer.UnpooledByteBufAllocator;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.lang.reflect.Field;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -224,41 +210,12 @@ class AccessTableIT {
                 new OutgoingRequest(request.code(), new TreeMap<>(FIELDS), EncodedBody.EMPTY, request.oneway());
         OutgoingRequest answered =
                 RequestSigner.stock(SecurityFiles.key(Role.READER)).sign(OutgoingRequest.probe());
-        try (Socket socket = new Socket(
-                InetAddress.getLoopbackAddress(), cluster.member(1).remoting().port())) {
-            socket.setSoTimeout((int) Cluster.PATIENCE.toMillis());
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            bytes.writeBytes("PROXY TCP4 127.0.0.1 127.0.0.1 1 2\r\n".getBytes(StandardCharsets.US_ASCII));
-            bytes.writeBytes(encode(request.form(), signer.sign(unsigned)));
-            if (request.oneway()) {
-                bytes.writeBytes(encode(request.form(), answered));
-            }
-            bytes.writeTo(socket.getOutputStream());
-            return read(new DataInputStream(socket.getInputStream()));
-        }
-    }
-
-    private static byte[] encode(HeaderForm form, OutgoingRequest request) {
-        ByteBuf frame = RequestEncoder.encode(UnpooledByteBufAllocator.DEFAULT, form, request, 1);
-        try {
-            return ByteBufUtil.getBytes(frame);
-        } finally {
-            frame.release();
-        }
-    }
-
-    private static Optional<IncomingResponse> read(DataInputStream in) throws IOException, FrameException {
-        while (true) {
-            byte[] length = in.readNBytes(Integer.BYTES);
-            if (length.length == 0) {
-                return Optional.empty();
-            }
-            Frame frame = new FrameParser(FrameLimits.defaults())
-                    .parse(Unpooled.wrappedBuffer(
-                            in.readNBytes(ByteBuffer.wrap(length).getInt())));
-            if (frame.header().isResponse()) {
-                return Optional.of(ResponseDecoder.response(frame));
-            }
+        try (RawConnection connection =
+                new RawConnection("127.0.0.1", cluster.member(1).remoting(), request.form())) {
+            connection
+                    .add("PROXY TCP4 127.0.0.1 127.0.0.1 1 2\r\n".getBytes(StandardCharsets.US_ASCII))
+                    .add(signer.sign(unsigned));
+            return (request.oneway() ? connection.add(answered) : connection).send();
         }
     }
 
