@@ -70,7 +70,7 @@ class ArchitectureTest {
         allow("namesrv.cluster", "rpc.model");
         allow("namesrv.lifecycle", "namesrv.cluster", "namesrv.command", "rpc.model", "rpc.time", "rpc.wire");
         allow("namesrv.access", "namesrv.cluster", "rpc.auth", "rpc.message", "rpc.model", "rpc.server", "rpc.time");
-        allow("namesrv.admin", "namesrv.access", "namesrv.lifecycle", "namesrv.request", "rpc.wire");
+        allow("namesrv.admin", "rpc.model", "namesrv.access", "namesrv.lifecycle", "namesrv.request", "rpc.wire");
         allow(
                 "namesrv.backup",
                 "namesrv.cluster",
@@ -335,6 +335,7 @@ class ArchitectureTest {
                 "rpc.wire");
         allow(
                 "client.call",
+                "rpc.auth",
                 "client.api",
                 "client.cluster",
                 "rpc.client",

@@ -1,6 +1,7 @@
 package io.github.raftns.client.call;
 
 import io.github.raftns.client.api.Freshness;
+import io.github.raftns.rpc.auth.SignedRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.KvNamespace;
@@ -99,9 +100,14 @@ public record Call(
         };
     }
 
-    /** Returns the code and the fields, for messages. */
+    /** Returns the code and the fields, for messages. A proxy's call has its caller's signature, which is left out. */
     String describe() {
-        return "request " + code + (fields.isEmpty() ? "" : " " + Printable.excerpt(fields.toString()));
+        return "request " + code
+                + (fields.isEmpty()
+                        ? ""
+                        : " "
+                                + Printable.excerpt(
+                                        SignedRequest.withoutProof(fields).toString()));
     }
 
     public Call with(String field, String value) {

@@ -31,12 +31,10 @@ public final class AdminOverHttp {
 
     private AdminOverHttp() {}
 
-    /** Blocks until the node has answered. The timeout applies to connecting and to each read. */
-    public static AdminReply send(HostPort address, AdminRequest request, Duration timeout) throws CallFailed {
-        return send(address, request, timeout, Optional.empty(), Optional.empty());
-    }
-
-    /** Does the same, over HTTPS if there is TLS. The key's secret is sent only then, since it travels as a password. */
+    /**
+     * Blocks until the node has answered. The timeout applies to connecting and to each read. A key's secret travels as
+     * a password, so it is sent only over TLS to a server that is verified.
+     */
     public static AdminReply send(
             HostPort address,
             AdminRequest request,
@@ -87,7 +85,9 @@ public final class AdminOverHttp {
                             .openConnection(Proxy.NO_PROXY);
             if (http instanceof HttpsURLConnection https) {
                 tls.orElseThrow().secure(https);
-                credentials.ifPresent(key -> https.setRequestProperty("Authorization", basic(key)));
+                credentials
+                        .filter(key -> tls.orElseThrow().verifiesServers())
+                        .ifPresent(key -> https.setRequestProperty("Authorization", basic(key)));
             }
             http.setConnectTimeout(Math.toIntExact(timeout.toMillis()));
             http.setReadTimeout(Math.toIntExact(timeout.toMillis()));

@@ -33,6 +33,13 @@ final class LastRoutes {
      * @param signature of the lookup, which is the same each time for one key; empty for an unsigned one
      */
     record Key(LookupRouteRequest request, String signature) {
+        /** Longer than any real signature, so what is cut off could never be verified. */
+        private static final int SIGNATURE_LENGTH_MAX = 64;
+
+        Key {
+            signature = signature.substring(0, Math.min(signature.length(), SIGNATURE_LENGTH_MAX));
+        }
+
         /** Leaves the signature out. */
         @Override
         public String toString() {

@@ -3,7 +3,11 @@ package io.github.raftns.namesrv.access;
 import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.auth.RequestSigner;
+import io.github.raftns.rpc.auth.SignedRequest;
+import io.github.raftns.rpc.message.NativeRequest;
+import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.SequencedRequest;
 import io.github.raftns.rpc.message.UnsupportedRequest;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Peer;
@@ -86,12 +90,30 @@ public final class AccessControl {
         if (present.policy().mode() == AccessMode.OFF) {
             return Decision.UNCHECKED;
         }
-        // An unknown request is only ever told that it is unknown.
-        Privilege needed = call.request() instanceof UnsupportedRequest ? Privilege.READ : Privilege.of(code);
-        Decision decision = present.decide(proofOf(call), needed, scope -> scope.excess(call.request(), registered));
+        Decision decision =
+                present.decide(proofOf(call), neededFor(call), scope -> scope.excess(call.request(), registered));
         return decision.refusal().isEmpty()
                 ? decision
-                : refuseOrAudit(present, decision, call.peer().host(), "request " + code);
+                : refuseOrAudit(
+                        present,
+                        decision,
+                        call.peer().host(),
+                        call.request() instanceof UnsupportedRequest ? "an unknown request" : "request " + code);
+    }
+
+    private static Privilege neededFor(Call call) {
+        if (call.request() instanceof UnsupportedRequest) {
+            return Privilege.READ; // it is only ever told that it is unknown
+        }
+        // Sessions have no owner, so whoever writes in one could use up the sequence numbers of an operator.
+        return call.request() instanceof SequencedRequest
+                ? Privilege.OPERATE
+                : Privilege.of(call.header().code());
+    }
+
+    /** Returns whether the policy refuses anything now. */
+    public boolean isEnforcing() {
+        return policy().mode() == AccessMode.ENFORCE;
     }
 
     /**
@@ -130,17 +152,23 @@ public final class AccessControl {
         return new Decision(
                 decision.caller(),
                 decision.verified(),
+                decision.mayOperate(),
                 enforced ? Optional.of(what + " is refused: " + reason) : Optional.empty());
     }
 
     private Proof proofOf(Call call) {
-        Optional<Proof.Key> key = call.signed()
-                .map(signed ->
-                        new Proof.Key(signed.accessKey(), signed::isSignedWith, signed.isCurrent(clock.millis())));
+        Optional<Proof.Key> key = call.signed().map(signed -> keyOf(signed, call.request()));
         Peer peer = call.peer();
         return peer.isTls() && !call.isRelayed()
                 ? new Proof(peer.certificateNames(), key, true)
                 : new Proof(List.of(), key, false);
+    }
+
+    /** No stock peer sends a native request, so a stock signature on one can only have been taken from another request. */
+    private Proof.Key keyOf(SignedRequest signed, Request request) {
+        boolean counts = signed.isNative() || !(request instanceof NativeRequest);
+        return new Proof.Key(
+                signed.accessKey(), secret -> counts && signed.isSignedWith(secret), signed.isCurrent(clock.millis()));
     }
 
     /** Returns the signer of requests to the members. Without a key for that, only this node itself can verify them. */

@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
@@ -32,6 +33,13 @@ public record AccessPolicy(
     public AccessPolicy {
         keys = Collections.unmodifiableSortedMap(new TreeMap<>(keys));
         certificates = Collections.unmodifiableSortedMap(new TreeMap<>(certificates));
+    }
+
+    /** Returns whether a broker could leave its scope by showing no identity at all. */
+    public boolean hasLimitsThatAnonymousCallersLack() {
+        return Privilege.REGISTER.isGrantedTo(anonymous)
+                && Stream.concat(keys.values().stream(), certificates.values().stream())
+                        .anyMatch(identity -> !identity.scope().equals(BrokerScope.ALL));
     }
 
     /**

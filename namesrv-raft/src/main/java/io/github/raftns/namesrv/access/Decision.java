@@ -7,11 +7,12 @@ import java.util.Optional;
  *
  * @param caller such as {@code key ops} or {@code anonymous}; empty while the mode is {@code off}
  * @param verified whether the caller has proven an identity of the policy
+ * @param mayOperate whether an operator's request of this caller would be served too
  * @param refusal why the request must not be served, for its sender
  */
-public record Decision(String caller, boolean verified, Optional<String> refusal) {
+public record Decision(String caller, boolean verified, boolean mayOperate, Optional<String> refusal) {
     /** The decision on every request while the mode is {@code off}. */
-    public static final Decision UNCHECKED = new Decision("", false, Optional.empty());
+    public static final Decision UNCHECKED = new Decision("", false, true, Optional.empty());
 
     /** Returns whether the caller is verified and has the privilege that was asked for. */
     public boolean isProven() {

@@ -16,14 +16,15 @@ import java.util.function.Function;
  */
 final class PolicyRules {
     private static final String ANONYMOUS = "anonymous";
-    private static final Decision ANONYMOUS_ALLOWED = new Decision(ANONYMOUS, false, Optional.empty());
 
     private final AccessPolicy policy;
     private final Map<String, Identity> keys;
+    private final Decision anonymousAllowed;
 
     /** @param own the key with which this node signs requests to itself */
     PolicyRules(AccessPolicy policy, Credentials own) {
         this.policy = policy;
+        anonymousAllowed = new Decision(ANONYMOUS, false, mayOperate(policy.anonymous()), Optional.empty());
         keys = new HashMap<>(policy.keys());
         keys.put(
                 own.accessKey(),
@@ -49,17 +50,22 @@ final class PolicyRules {
         Identity key = proof.key().map(claim -> keys.get(claim.accessKey())).orElse(null);
         if (key != null) {
             Optional<String> unproven = whyUnproven(key, proof);
-            return unproven.isPresent() ? new Decision(ANONYMOUS, false, unproven) : decide(key, needed, excess);
+            return unproven.isPresent()
+                    ? new Decision(ANONYMOUS, false, mayOperate(Role.NONE), unproven)
+                    : decide(key, needed, excess);
         }
         return byCertificate != null ? byCertificate : decideAnonymous(proof, needed);
     }
 
-    private static Decision decide(
-            Identity identity, Privilege needed, Function<BrokerScope, Optional<String>> excess) {
+    private boolean mayOperate(Role role) {
+        return policy.mode() != AccessMode.ENFORCE || Privilege.OPERATE.isGrantedTo(role);
+    }
+
+    private Decision decide(Identity identity, Privilege needed, Function<BrokerScope, Optional<String>> excess) {
         Optional<String> refusal = needed.isGrantedTo(identity.role())
                 ? excess.apply(identity.scope()).map(how -> identity.name() + " " + how)
                 : Optional.of(lacks(identity.name(), identity.role(), needed));
-        return new Decision(identity.name(), true, refusal);
+        return new Decision(identity.name(), true, mayOperate(identity.role()), refusal);
     }
 
     private static Optional<String> whyUnproven(Identity key, Proof proof) {
@@ -82,7 +88,7 @@ final class PolicyRules {
     /** An unknown access key is not named, since it may be a secret in the wrong field. */
     private Decision decideAnonymous(Proof proof, Privilege needed) {
         if (needed.isGrantedTo(policy.anonymous())) {
-            return ANONYMOUS_ALLOWED;
+            return anonymousAllowed;
         }
         String hint = proof.key().isPresent() ? "; its access key is not in the policy" : "";
         if (!proof.certificateNames().isEmpty()) {
@@ -90,7 +96,10 @@ final class PolicyRules {
                     + ", is not in the policy";
         }
         return new Decision(
-                ANONYMOUS, false, Optional.of(lacks("an anonymous caller", policy.anonymous(), needed) + hint));
+                ANONYMOUS,
+                false,
+                mayOperate(policy.anonymous()),
+                Optional.of(lacks("an anonymous caller", policy.anonymous(), needed) + hint));
     }
 
     private static String lacks(String caller, Role role, Privilege needed) {

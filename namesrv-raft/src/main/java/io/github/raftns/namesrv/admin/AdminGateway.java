@@ -5,11 +5,14 @@ import io.github.raftns.namesrv.access.Decision;
 import io.github.raftns.namesrv.access.RefusalLog;
 import io.github.raftns.namesrv.lifecycle.AdminReplies;
 import io.github.raftns.namesrv.request.ClusterAdministration;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.AdminResult;
 import java.nio.ByteBuffer;
+import java.util.Locale;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +26,7 @@ public final class AdminGateway implements ClusterAdministration {
 
     private final AdminToken token;
     private final RefusalLog refusals;
+    private final AtomicReference<AdminRequest> lastLogged = new AtomicReference<>();
     private final Function<AdminRequest, CompletionStage<AdminReply>> commands;
 
     public AdminGateway(
@@ -57,8 +61,21 @@ public final class AdminGateway implements ClusterAdministration {
             refusals.record(RefusalLog.Result.REFUSED, access.requesterAt(sender.host()), "a cluster command", reason);
             return AdminReplies.now(AdminResult.NOT_AUTHORIZED, reason);
         }
-        return commands.apply(request.toBuilder()
+        AdminRequest command = request.toBuilder()
                 .setRequester(access.requesterAt(sender.address()))
-                .build());
+                .build();
+        log(command, access.isProven() ? "role" : sender.onLoopback() ? "loopback" : "token");
+        return commands.apply(command);
+    }
+
+    /** A backup or a recovery makes no event, so this is its only record. A command that is repeated while it is pending gets one line. */
+    private void log(AdminRequest command, String allowedBy) {
+        if (!command.hasListMembers() && !command.hasReadBackup() && !command.equals(lastLogged.getAndSet(command))) {
+            LOG.info(
+                    "event=cluster-command command={} by={} allowed-by={}",
+                    command.getCommandCase().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                    Printable.quoted(command.getRequester()),
+                    allowedBy);
+        }
     }
 }

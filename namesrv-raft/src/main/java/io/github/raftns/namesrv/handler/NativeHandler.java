@@ -84,8 +84,9 @@ final class NativeHandler {
         }
         if (request.code() == RequestCode.NODE_STATUS) {
             // No permit is needed: an overloaded node must still report its status.
-            context.reply(Response.ok(
-                    EncodedBody.owning(replies.status(context.view()).toByteArray())));
+            context.reply(Response.ok(EncodedBody.owning(
+                    replies.status(context.view(), context.access().mayOperate())
+                            .toByteArray())));
             return;
         }
         Optional<Permit> permit = isRecount(request.code()) ? admission.recount() : admission.nativeRequest();

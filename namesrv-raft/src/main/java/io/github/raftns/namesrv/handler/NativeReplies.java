@@ -63,7 +63,7 @@ final class NativeReplies {
         this.audit = audit;
     }
 
-    NodeStatus status(RouteView view) {
+    NodeStatus status(RouteView view, boolean forOperator) {
         Leadership raft = leadership.current();
         NodeCondition health = condition.get();
         NodeStatus.Builder status = NodeStatus.newBuilder()
@@ -92,6 +92,13 @@ final class NativeReplies {
                 .setAccessMode(health.security().accessMode())
                 .setAccessPolicyDigest(health.security().accessPolicyDigest())
                 .setRaftTlsMode(health.security().raftTlsMode());
+        List<String> restricted = health.security().operatorWarnings();
+        if (forOperator) {
+            status.addAllWarnings(restricted);
+        } else if (!restricted.isEmpty()) {
+            status.addWarnings(
+                    "there are refusals or faults of the policy, which only an operator's key or certificate shows");
+        }
         Membership membership = view.configuration().membership();
         for (ClusterMember row : membership.orElseExpect(nodeInfo.members())) {
             Member member = row.id().equals(nodeInfo.self().id()) ? nodeInfo.self() : row.addresses();

@@ -8,9 +8,9 @@ import io.github.raftns.namesrv.registration.HeartbeatHandler;
 import io.github.raftns.namesrv.registration.QueryDataVersionHandler;
 import io.github.raftns.namesrv.registration.RegisterBrokerHandler;
 import io.github.raftns.namesrv.registration.UnregisterBrokerHandler;
-import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.request.RequestContextFactory;
+import io.github.raftns.namesrv.view.GroupView;
 import io.github.raftns.rpc.message.ChangePermissionRequest;
 import io.github.raftns.rpc.message.ClusterInfoRequest;
 import io.github.raftns.rpc.message.ClusterTopicsRequest;
@@ -126,29 +126,26 @@ public final class RequestRouter implements RequestHandler {
         }
         call.request().accept(new Dispatch(contexts.create(call, decision)));
         // Only after the dispatch: a handler needs to see how long the broker was silent before this request.
-        connections.requestReceived(call.peer());
+        // Under an enforced policy only a broker's own requests count, or lookups would keep a revoked broker routed.
+        if (!access.isEnforcing() || Privilege.of(call.header().code()) == Privilege.REGISTER) {
+            connections.requestReceived(call.peer());
+        }
     }
 
     /** A refused request is no heartbeat, and takes no permit. */
     private void refuse(Call call, Decision decision) {
         RequestContext context = contexts.create(call, decision);
-        int code = call.header().code();
-        if (code == RequestCode.LOOKUP_ROUTE && !call.header().marked()) {
+        if (call.header().code() == RequestCode.LOOKUP_ROUTE && !call.header().marked()) {
             context.closeInstead(); // on any error code a stock producer creates the topic on default brokers
             return;
         }
         context.reply(
                 Response.error(ResponseCode.NO_PERMISSION, decision.refusal().orElseThrow()));
-        if (Privilege.of(code) == Privilege.REGISTER && BrokerConnection.find(call.peer()) != null) {
-            // Any request on a connection with a registration counts as a heartbeat, which would keep the broker
-            // routed.
-            call.peer().closeAfterReplies();
-        }
     }
 
     private Optional<ClusterName> clusterOf(BrokerName name) {
         return Optional.ofNullable(contexts.currentView().group(name))
-                .filter(group -> !group.members().isEmpty())
+                .filter(GroupView::hasLiveMember)
                 .map(group -> group.row().cluster());
     }
 

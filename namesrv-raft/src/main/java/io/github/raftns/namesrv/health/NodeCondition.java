@@ -10,9 +10,14 @@ import java.util.List;
  * @param warnings what the operator should look at although the node is well
  */
 public record NodeCondition(boolean ready, List<String> troubles, List<String> warnings, Security security) {
-    /** Holds the fields of the same names in {@code NodeStatus}. Each is empty if the node does not use the feature. */
-    public record Security(String accessMode, String accessPolicyDigest, String raftTlsMode) {
-        public static final Security NONE = new Security("", "", "");
+    /**
+     * Describes the node's security. Each text is empty if the node does not use the feature.
+     *
+     * @param operatorWarnings those that name keys or lines of the policy, and so are not for every reader
+     */
+    public record Security(
+            String accessMode, String accessPolicyDigest, String raftTlsMode, List<String> operatorWarnings) {
+        public static final Security NONE = new Security("", "", "", List.of());
     }
 
     public NodeCondition {

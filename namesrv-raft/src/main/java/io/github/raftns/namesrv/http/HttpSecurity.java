@@ -2,7 +2,6 @@ package io.github.raftns.namesrv.http;
 
 import io.github.raftns.namesrv.access.AccessControl;
 import io.github.raftns.namesrv.access.Decision;
-import io.github.raftns.namesrv.access.Privilege;
 import io.github.raftns.namesrv.access.Proof;
 import io.github.raftns.rpc.tls.ServerTls;
 import io.github.raftns.rpc.tls.TlsDetector;
@@ -31,11 +30,6 @@ public record HttpSecurity(ServerTls tls, TlsMode mode, AccessControl access) {
     /** Describes the client of a connection. */
     record Client(InetAddress address, boolean encrypted, List<String> certificateNames) {}
 
-    /** Returns the security of a port without TLS and without a policy. */
-    public static HttpSecurity off() {
-        return new HttpSecurity(ServerTls.disabled(), TlsMode.DISABLED, AccessControl.off());
-    }
-
     /** Returns the handler that comes first in a connection. Which routes need TLS is decided for each request. */
     ChannelHandler detector() {
         return new TlsDetector(tls, mode == TlsMode.DISABLED ? mode : TlsMode.PERMISSIVE);
@@ -61,11 +55,11 @@ public record HttpSecurity(ServerTls tls, TlsMode mode, AccessControl access) {
         boolean confidential = client.encrypted() || client.address().isLoopbackAddress();
         Proof proof = new Proof(
                 client.certificateNames(), confidential ? keyOf(headers) : Optional.empty(), client.encrypted());
-        Privilege needed = route.privilege().get();
-        if (needed == Privilege.ADMINISTER) {
-            return access.decideClusterCommand(proof);
+        if (route.handler() instanceof AdminRoute) {
+            return access.decideClusterCommand(proof); // the token or loopback may yet allow it
         }
-        Decision decision = access.decide(proof, needed, client.address().getHostAddress(), "GET " + route.path());
+        Decision decision =
+                access.decide(proof, route.privilege().get(), client.address().getHostAddress(), "GET " + route.path());
         if (decision.refusal().isPresent()) {
             throw confidential
                     ? RequestFailed.unauthorized(decision.refusal().get())

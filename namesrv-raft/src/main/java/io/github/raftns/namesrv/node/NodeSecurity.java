@@ -45,7 +45,7 @@ final class NodeSecurity {
     private final SecurityConfig config;
     private final SystemTime time;
     private final Optional<PolicyReloader> policyFile;
-    private volatile NodeCondition.Security summary;
+    private volatile String policyDigest = "";
 
     /** @param knownMembers the members beside those of {@code raft.peers}; asked on any thread */
     NodeSecurity(NodeConfig node, Supplier<List<Member>> knownMembers, SystemTime time) throws StartRefused {
@@ -53,7 +53,7 @@ final class NodeSecurity {
         config = node.security();
         refusals = new RefusalLog(time);
         access = new AccessControl(AccessPolicy.NONE, node.self().id(), time, refusals);
-        summary = new NodeCondition.Security("", "", raftTlsMode());
+
         try {
             remoting = ServerTls.load(node.tls());
             raft = config.raftFiles().isEmpty()
@@ -90,7 +90,7 @@ final class NodeSecurity {
 
     private void use(AccessPolicy policy) {
         access.use(policy);
-        summary = new NodeCondition.Security(policy.mode().toString(), policy.digest(), raftTlsMode());
+        policyDigest = policy.digest();
     }
 
     private String raftTlsMode() {
@@ -123,17 +123,28 @@ final class NodeSecurity {
     }
 
     NodeCondition.Security summary() {
-        return summary;
+        List<String> operatorWarnings = new ArrayList<>();
+        policyRefusal().ifPresent(why -> operatorWarnings.add("the former access policy stays in use: " + why));
+        if (access.policy().hasLimitsThatAnonymousCallersLack()) {
+            operatorWarnings.add(
+                    "the access policy limits brokers, but anonymous callers may register any; set anonymous=reader");
+        }
+        operatorWarnings.addAll(refusals.recent());
+        return new NodeCondition.Security(
+                policyFile.isPresent() ? access.policy().mode().toString() : "",
+                policyDigest,
+                raftTlsMode(),
+                operatorWarnings);
     }
 
     Optional<String> policyRefusal() {
         return policyFile.flatMap(PolicyReloader::refusal);
     }
 
-    /** Returns the lines that {@code ns status} shows. */
+    /** Returns the lines that {@code ns status} shows to every reader. */
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
-        policyRefusal().ifPresent(why -> warnings.add("the former access policy stays in use: " + why));
+
         if (!access.policy().certificates().isEmpty() && !remoting.verifiesClients()) {
             warnings.add("the access policy names certificates, but none is verified; set tls.server.authClient=true,"
                     + " tls.server.need.client.auth=optional and tls.server.trustCertPath");
@@ -144,7 +155,7 @@ final class NodeSecurity {
         if (!plain.isEmpty()) {
             warnings.add("Raft connections are still plain, so do not enforce TLS yet: " + String.join(", ", plain));
         }
-        warnings.addAll(refusals.recent());
+
         return warnings;
     }
 

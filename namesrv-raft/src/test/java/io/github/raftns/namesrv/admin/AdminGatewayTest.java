@@ -50,7 +50,7 @@ class AdminGatewayTest {
 
     @Test
     void aVerifiedAdminNeedsNoTokenAndIsNamed() throws IOException {
-        access = new Decision("key root", true, Optional.empty());
+        access = new Decision("key root", true, true, Optional.empty());
 
         assertThat(send(withToken(""), false).getResult()).isEqualTo(AdminResult.DONE);
         assertThat(passedOn).extracting(AdminRequest::getRequester).containsExactly("key root at 127.0.0.1:50000");
@@ -58,10 +58,10 @@ class AdminGatewayTest {
 
     @Test
     void neitherAnAnonymousAdminNorAVerifiedOperatorIsAdmitted() throws IOException {
-        access = new Decision("anonymous", false, Optional.empty());
+        access = new Decision("anonymous", false, true, Optional.empty());
         assertThat(send(withToken(""), false).getResult()).isEqualTo(AdminResult.NOT_AUTHORIZED);
 
-        access = new Decision("key ops", true, Optional.of("the role admin is needed"));
+        access = new Decision("key ops", true, true, Optional.of("the role admin is needed"));
         assertThat(send(withToken(""), false).getMessage()).endsWith("the role admin is needed");
 
         assertThat(passedOn).isEmpty();

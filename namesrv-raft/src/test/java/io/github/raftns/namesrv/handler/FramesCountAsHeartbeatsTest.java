@@ -3,13 +3,19 @@ package io.github.raftns.namesrv.handler;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.access.AccessMode;
+import io.github.raftns.namesrv.access.AccessPolicy;
+import io.github.raftns.namesrv.access.Role;
 import io.github.raftns.namesrv.command.UnregisterBroker;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
 import io.github.raftns.rpc.message.ClusterInfoRequest;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.message.UnsupportedRequest;
 import io.github.raftns.rpc.model.Epoch;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +39,16 @@ class FramesCountAsHeartbeatsTest {
         assertThat(node.activity.heard)
                 .containsExactly(
                         broker("b").identity().key(), broker("b").identity().key());
+    }
+
+    @Test
+    void underAnEnforcedPolicyAReadIsNone() {
+        node.access.use(new AccessPolicy(
+                AccessMode.ENFORCE, Role.ADMIN, new TreeMap<>(), new TreeMap<>(), Optional.empty(), Optional.empty()));
+
+        assertThat(node.ask(new UnsupportedRequest(9999)).answer().code())
+                .isEqualTo(ResponseCode.REQUEST_CODE_NOT_SUPPORTED);
+        assertThat(node.activity.heard).isEmpty();
     }
 
     @Test

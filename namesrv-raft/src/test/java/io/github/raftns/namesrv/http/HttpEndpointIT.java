@@ -2,7 +2,10 @@ package io.github.raftns.namesrv.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.access.AccessControl;
 import io.github.raftns.namesrv.metrics.Health;
+import io.github.raftns.rpc.tls.ServerTls;
+import io.github.raftns.rpc.tls.TlsMode;
 import io.github.raftns.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -22,6 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpEndpointIT {
+    private static final HttpSecurity NO_SECURITY =
+            new HttpSecurity(ServerTls.disabled(), TlsMode.DISABLED, AccessControl.off());
     private final HttpClient client = HttpClient.newHttpClient();
     private volatile Readiness readiness = new Readiness(true, "", "LEADER", 3, "1", 42);
     private volatile Health health = Health.LIVE;
@@ -42,7 +47,7 @@ class HttpEndpointIT {
                         (request, sender) -> CompletableFuture.completedFuture(
                                 (request.remaining() + " " + sender.onLoopback()).getBytes(StandardCharsets.UTF_8))),
                 HttpLimits.DEFAULT,
-                HttpSecurity.off());
+                NO_SECURITY);
     }
 
     @AfterEach

@@ -3,6 +3,9 @@ package io.github.raftns.namesrv.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.raftns.namesrv.access.AccessControl;
+import io.github.raftns.rpc.tls.ServerTls;
+import io.github.raftns.rpc.tls.TlsMode;
 import io.github.raftns.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,6 +24,8 @@ import org.junit.jupiter.api.Timeout;
 /** Checks over raw sockets what slow, broken and numerous clients can do to the HTTP port. */
 @Timeout(60)
 class HttpLimitsIT {
+    private static final HttpSecurity NO_SECURITY =
+            new HttpSecurity(ServerTls.disabled(), TlsMode.DISABLED, AccessControl.off());
     private static final HttpLimits SMALL = new HttpLimits(8, 1, 48 << 20, Duration.ofMinutes(5));
     /** More than the kernel buffers for one connection. */
     private static final int LARGE_BYTES = 32 << 20;
@@ -47,7 +52,7 @@ class HttpLimitsIT {
                         "other",
                         request -> CompletableFuture.completedFuture(
                                 Response.ok("text/plain", request.body().remaining() + " bytes"))));
-        endpoint = HttpEndpoint.start(address, routes, limits, HttpSecurity.off());
+        endpoint = HttpEndpoint.start(address, routes, limits, NO_SECURITY);
     }
 
     @AfterEach
@@ -163,7 +168,7 @@ class HttpLimitsIT {
     @Test
     void aPortThatIsTakenIsReported() throws IOException {
         start(SMALL);
-        assertThatThrownBy(() -> HttpEndpoint.start(address, List.of(), SMALL, HttpSecurity.off()))
+        assertThatThrownBy(() -> HttpEndpoint.start(address, List.of(), SMALL, NO_SECURITY))
                 .isInstanceOf(IOException.class);
     }
 

@@ -9,6 +9,7 @@ import io.github.raftns.rpc.auth.RequestSigner;
 import io.github.raftns.rpc.codec.FrameException;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -119,9 +120,7 @@ class AccessTableIT {
 
         for (Case request : cases()) {
             assertEnforced(
-                    request,
-                    RequestSigner.stock(SecurityFiles.key(role)),
-                    ROLES.get(request.name()).contains(role));
+                    request, request.signerWith(role), ROLES.get(request.name()).contains(role));
         }
     }
 
@@ -146,7 +145,7 @@ class AccessTableIT {
         for (Case request : cases()) {
             if (request.isClusterCommand()) {
                 assertEnforced(request, RequestSigner.NONE, false);
-                assertEnforced(request, RequestSigner.stock(SecurityFiles.key(Role.ADMIN)), true);
+                assertEnforced(request, request.signerWith(Role.ADMIN), true);
             } else {
                 long audited = count(RefusalLog.Result.AUDITED);
                 assertEnforced(request, RequestSigner.NONE, true);
@@ -157,7 +156,44 @@ class AccessTableIT {
         }
     }
 
+    @Test
+    void aStockSignatureProvesNothingForANativeRequest() throws Exception {
+        usePolicy("enforce", Role.NONE);
+        RequestSigner replayed = RequestSigner.stock(SecurityFiles.key(Role.ADMIN));
+
+        assertEnforced(
+                new Case("ADMINISTER_CLUSTER", RequestCode.ADMINISTER_CLUSTER, HeaderForm.JSON, false),
+                replayed,
+                false);
+        assertThat(send(new Case("MARK_STATE", RequestCode.MARK_STATE, HeaderForm.JSON, false), replayed)
+                        .orElseThrow()
+                        .code())
+                .isEqualTo(ResponseCode.NO_PERMISSION);
+    }
+
+    @Test
+    void aBrokerMayNotWriteInASession() throws Exception {
+        usePolicy("enforce", Role.BROKER);
+        Map<String, String> fields = Map.of(
+                "topic", "orders", Marker.REQUEST, "1", Marker.SESSION, "1", Marker.SEQUENCE, "1", Marker.LOWEST, "1");
+
+        try (RawConnection connection =
+                new RawConnection("127.0.0.1", cluster.member(1).remoting(), HeaderForm.JSON)) {
+            connection.add(OutgoingRequest.of(
+                    RequestCode.REGISTER_TOPIC, new TreeMap<>(fields), EncodedBody.utf8("{\"queueDatas\":[]}")));
+
+            assertThat(connection.send().orElseThrow().remark()).contains("the role operator is needed");
+        }
+    }
+
     private record Case(String name, int code, HeaderForm form, boolean oneway) {
+        /** Signs as the peers do that send this request. */
+        RequestSigner signerWith(Role role) {
+            return code >= RequestCode.NODE_STATUS
+                    ? RequestSigner.forNodes(SecurityFiles.key(role), System::currentTimeMillis)
+                    : RequestSigner.stock(SecurityFiles.key(role));
+        }
+
         boolean isClusterCommand() {
             return code == RequestCode.ADMINISTER_CLUSTER;
         }

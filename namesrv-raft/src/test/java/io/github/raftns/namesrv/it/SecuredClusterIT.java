@@ -153,7 +153,7 @@ class SecuredClusterIT {
     }
 
     @Test
-    void aBrokerOutsideItsScopeIsRefusedAndLosesItsConnection() throws Exception {
+    void aBrokerOutsideItsScopeIsRefusedAndOnlyAnOperatorSeesThat() throws Exception {
         try (RpcClient client = rpc(true, new Credentials("east", "secret-of-east"))) {
             RpcConnection connection =
                     client.connect(follower(), Cluster.PATIENCE).join();
@@ -169,8 +169,11 @@ class SecuredClusterIT {
 
             assertThat(refused.code()).isEqualTo(ResponseCode.NO_PERMISSION);
             assertThat(refused.remark()).contains("key east is limited to the clusters east");
-            assertThat(connection.onClose()).succeedsWithin(Cluster.PATIENCE);
         }
+        assertThat(ns(Role.OPERATOR, "status").output()).contains(": refused ");
+        assertThat(ns(Role.READER, "status").output())
+                .contains("only an operator's key")
+                .doesNotContain("key east");
     }
 
     @Test
@@ -224,6 +227,9 @@ class SecuredClusterIT {
                                 files.file("ca.pem").toString())
                         .code())
                 .isZero();
+        assertThat(log.messages())
+                .anyMatch(line -> line.matches(
+                        "event=cluster-command command=begin-backup by=\"anonymous at .*\" allowed-by=loopback"));
         assertThat(Files.readString(backup, StandardCharsets.ISO_8859_1)).doesNotContain("secret-of-");
         assertThat(new String(configuration.body().toByteArray(), StandardCharsets.UTF_8))
                 .contains("raft.accessPolicy=")

@@ -18,7 +18,7 @@ public interface RequestSigner {
     static RequestSigner stock(Credentials credentials) {
         return request -> {
             SortedMap<String, String> fields = new TreeMap<>(request.extFields());
-            fields.put(Signatures.ACCESS_KEY, credentials.accessKey());
+            fields.put(SignedRequest.ACCESS_KEY, credentials.accessKey());
             fields.put(
                     Signatures.STOCK_FIELD,
                     Signatures.stock(
@@ -37,7 +37,7 @@ public interface RequestSigner {
                 return request;
             }
             SortedMap<String, String> fields = new TreeMap<>(request.extFields());
-            fields.put(Signatures.ACCESS_KEY, credentials.accessKey());
+            fields.put(SignedRequest.ACCESS_KEY, credentials.accessKey());
             fields.put(Signatures.TIME_FIELD, Long.toString(clock.millis()));
             fields.put(
                     Signatures.NATIVE_FIELD,

@@ -10,7 +10,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** Computes the two signatures that {@code docs/reference/wire-protocol.md} describes, in Base64. */
 final class Signatures {
-    static final String ACCESS_KEY = "AccessKey";
+
     static final String STOCK_FIELD = "Signature";
     static final String NATIVE_FIELD = "raftnsSignature";
     static final String TIME_FIELD = "raftnsTime";

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  */
 public record SignedRequest(int code, SortedMap<String, String> fields, ByteBuffer body) {
     /** The field that names the key. A request without it is not signed. */
-    public static final String ACCESS_KEY = Signatures.ACCESS_KEY;
+    public static final String ACCESS_KEY = "AccessKey";
 
     /** How far the time in a native signature may be from the receiver's clock. */
     public static final Duration CLOCK_DIFFERENCE_MAX = Duration.ofMinutes(5);
@@ -28,6 +28,13 @@ public record SignedRequest(int code, SortedMap<String, String> fields, ByteBuff
      */
     private static final List<Set<String>> UNSIGNED_FIELDS =
             List.of(Set.of(), Set.of("__ZONE_NAME", "__ZONE_MODE"), Set.of("SecurityToken"));
+
+    /** Returns the fields without those that let a request be replayed, for messages. */
+    public static SortedMap<String, String> withoutProof(SortedMap<String, String> fields) {
+        SortedMap<String, String> rest = new TreeMap<>(fields);
+        rest.keySet().removeAll(Set.of(Signatures.STOCK_FIELD, Signatures.NATIVE_FIELD, "SecurityToken"));
+        return rest;
+    }
 
     public String accessKey() {
         return fields.get(ACCESS_KEY);
@@ -67,7 +74,8 @@ public record SignedRequest(int code, SortedMap<String, String> fields, ByteBuff
                 && Math.abs(Long.parseLong(time) - nowMillis) <= CLOCK_DIFFERENCE_MAX.toMillis();
     }
 
-    private boolean isNative() {
+    /** Returns whether the signature is that of raftns, which covers the code and the time. */
+    public boolean isNative() {
         return fields.containsKey(Signatures.NATIVE_FIELD);
     }
 

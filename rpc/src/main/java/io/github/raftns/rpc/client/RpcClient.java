@@ -1,9 +1,7 @@
 package io.github.raftns.rpc.client;
 
-import io.github.raftns.rpc.auth.RequestSigner;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.Timers;
-import io.github.raftns.rpc.tls.ServerTls;
 import io.github.raftns.rpc.transport.EventLoops;
 import io.github.raftns.rpc.transport.FramePipeline;
 import io.github.raftns.rpc.transport.ReceiveBudget;
@@ -46,11 +44,6 @@ public final class RpcClient implements AutoCloseable {
 
     public RpcClient(EventLoops loops, Timers timers, ClientLimits limits) {
         this(loops, timers, limits, ClientSecurity.NONE);
-    }
-
-    /** @param servers the TLS of the servers that are connected to; their certificates are not looked at */
-    public RpcClient(EventLoops loops, Timers timers, ClientLimits limits, ServerTls servers) {
-        this(loops, timers, limits, ClientSecurity.of(servers, RequestSigner.NONE));
     }
 
     /** A connection counts as made before its TLS handshake ends. If that fails, so do its requests, with the reason. */

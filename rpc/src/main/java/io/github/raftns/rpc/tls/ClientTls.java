@@ -48,6 +48,10 @@ public final class ClientTls {
         use(read());
     }
 
+    public boolean verifiesServers() {
+        return options.verify();
+    }
+
     /** Returns the handler of a new connection to this host. */
     public SslHandler newHandler(ByteBufAllocator allocator, String host, int port) {
         SslHandler handler = context.newHandler(allocator, options.serverName().orElse(host), port);

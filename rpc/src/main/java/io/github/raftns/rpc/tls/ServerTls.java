@@ -121,9 +121,14 @@ public final class ServerTls {
         return settings.mode();
     }
 
-    /** Returns whether clients are asked for certificates, and those are verified. */
+    /**
+     * Returns whether clients are asked for certificates, and those are verified against a file of authorities. The
+     * JDK's authorities do not count, since any of them could then issue an identity.
+     */
     public boolean verifiesClients() {
-        return settings.verifyClients() && settings.clients() != ClientCertificates.NONE;
+        return settings.verifyClients()
+                && settings.clients() != ClientCertificates.NONE
+                && settings.files().flatMap(TlsFiles::trusted).isPresent();
     }
 
     /** Returns the names in the certificate of an accepted connection's client, or none unless it was verified. */

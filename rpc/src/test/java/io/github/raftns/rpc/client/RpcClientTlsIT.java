@@ -2,6 +2,7 @@ package io.github.raftns.rpc.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.rpc.auth.RequestSigner;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.HostPort;
@@ -63,7 +64,8 @@ class RpcClientTlsIT {
         try (EventLoops loops = EventLoops.start("client-tls-test", 1);
                 SystemTime time = new SystemTime("client-tls-test-timers");
                 RpcServer server = RpcServer.bind(anyPort, SERVED, ServerLimits.defaults(), loops, tls);
-                RpcClient client = new RpcClient(loops, time, ClientLimits.defaults(), tls)) {
+                RpcClient client = new RpcClient(
+                        loops, time, ClientLimits.defaults(), ClientSecurity.of(tls, RequestSigner.NONE))) {
             return client.connect(new HostPort("127.0.0.1", server.port()), LONG)
                     .thenCompose(connection -> connection.send(OutgoingRequest.of(29_001, new TreeMap<>()), LONG))
                     .get(30, TimeUnit.SECONDS)

@@ -29,7 +29,7 @@ final class PeerConnection extends ChannelDuplexHandler {
     private final ServerTls tls;
     private final PeerTls.Refusals refusals;
     private final Set<PeerConnection> open;
-    private final Set<SocketAddress> dialPlain;
+    private final Set<InetSocketAddress> dialPlain;
 
     // These are written before the connection joins the open ones.
     private Channel channel;
@@ -42,7 +42,8 @@ final class PeerConnection extends ChannelDuplexHandler {
     /** Whether the connection ends for a reason that says nothing about the peer's TLS. */
     private boolean givenUp;
 
-    PeerConnection(ServerTls tls, PeerTls.Refusals refusals, Set<PeerConnection> open, Set<SocketAddress> dialPlain) {
+    PeerConnection(
+            ServerTls tls, PeerTls.Refusals refusals, Set<PeerConnection> open, Set<InetSocketAddress> dialPlain) {
         this.tls = tls;
         this.refusals = refusals;
         this.open = open;
@@ -53,13 +54,13 @@ final class PeerConnection extends ChannelDuplexHandler {
     public void connect(
             ChannelHandlerContext context, SocketAddress remote, SocketAddress local, ChannelPromise promise) {
         dialled = (InetSocketAddress) remote;
-        if (!dialPlain.contains(remote)) {
+        if (!dialPlain.contains(dialled)) {
             encryption = tls.newClientHandler(context.alloc()).orElseThrow();
             context.pipeline().addFirst(encryption);
         }
         context.connect(remote, local, promise).addListener(done -> {
             if (!done.isSuccess()) {
-                dialPlain.remove(remote);
+                dialPlain.remove(dialled);
             }
         });
     }
@@ -97,8 +98,18 @@ final class PeerConnection extends ChannelDuplexHandler {
         if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
             givenUp |= handshake.cause() instanceof SslHandshakeTimeoutException;
             TlsFailures.reason(handshake.cause()).ifPresent(this::refuse);
+        } else if (event instanceof SslHandshakeCompletionEvent && dialled == null) {
+            redialWithTls();
         }
         context.fireUserEventTriggered(event);
+    }
+
+    /** The peer's host has TLS now, so whatever made this node dial it plain may be over. */
+    private void redialWithTls() {
+        dialPlain.removeIf(address -> address.getAddress().getHostAddress().equals(host));
+        open.stream()
+                .filter(other -> other.dialled != null && other.isPlain() && other.host.equals(host))
+                .forEach(other -> other.channel.close());
     }
 
     @Override

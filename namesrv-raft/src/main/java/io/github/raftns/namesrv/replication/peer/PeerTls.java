@@ -4,7 +4,7 @@ import io.github.raftns.rpc.tls.ServerTls;
 import io.github.raftns.rpc.tls.TlsDetector;
 import io.github.raftns.rpc.tls.TlsMode;
 import io.netty.channel.ChannelHandler;
-import java.net.SocketAddress;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,8 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * Puts mutual TLS in front of bolt at both ends of every Raft connection, and tracks which connections are plain. Bolt's
  * own TLS checks no names and cannot mix with plain connections.
  *
- * <p>A permissive node accepts both kinds and dials TLS. If a peer refuses that, it dials plain until a plain connection
- * to that address ends or none can be made, as happens when the peer restarts. Thread-safe.
+ * <p>A permissive node accepts both kinds and dials TLS. If that fails, it dials plain until a plain connection to
+ * that address ends, none can be made, or the peer's host dials in with TLS. A peer that restarts causes all three.
+ * Thread-safe.
  */
 public final class PeerTls {
     /** Receives each connection that was refused or closed because of TLS. */
@@ -27,7 +28,7 @@ public final class PeerTls {
     private final ServerTls tls;
     private final Refusals refusals;
     private final Set<PeerConnection> open = ConcurrentHashMap.newKeySet();
-    private final Set<SocketAddress> dialPlain = ConcurrentHashMap.newKeySet();
+    private final Set<InetSocketAddress> dialPlain = ConcurrentHashMap.newKeySet();
 
     /** @param tls from {@link ServerTls#loadMutual}, or disabled */
     public PeerTls(ServerTls tls, Refusals refusals) {
