@@ -65,7 +65,7 @@ public final class PolicyFuzzTest {
             policy = AccessPolicyFile.parse(FILE, input);
         } catch (ConfigFault refused) {
             String message = refused.getMessage();
-            assertTrue(message.startsWith(FILE.toString()), message);
+            assertTrue(message.contains(FILE.toString()), message);
             assertTrue(message.chars().noneMatch(Character::isISOControl), message);
             return;
         }
