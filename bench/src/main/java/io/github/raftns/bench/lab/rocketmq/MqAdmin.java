@@ -34,6 +34,12 @@ public final class MqAdmin {
         StockHome.addLogbackFiles(home);
     }
 
+    /** Signs the commands that this lab's {@code mqadmin} of this release starts from now on. */
+    public MqAdmin signWith(AccessKey key) {
+        key.writeTo(home.resolve("conf/tools.yml"));
+        return this;
+    }
+
     /**
      * Creates a topic on the broker's cluster and waits until that is done, not until the command ends: it idles for
      * five seconds before that.

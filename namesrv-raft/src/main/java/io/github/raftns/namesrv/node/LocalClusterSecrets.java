@@ -1,0 +1,157 @@
+package io.github.raftns.namesrv.node;
+
+import io.github.raftns.rpc.auth.Credentials;
+import io.github.raftns.rpc.time.SystemTime;
+import io.github.raftns.rpc.tls.TemporaryAuthority;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Properties;
+
+/**
+ * Writes the certificates, the access policy and the callers' credentials for {@code bin/cluster start --secure}. Their
+ * directory appears complete or not at all, and only its owner can read it. No secret is printed. Runs on the main
+ * thread.
+ */
+final class LocalClusterSecrets {
+    private static final Duration VALIDITY = Duration.ofDays(365);
+
+    /** The certificates stay valid if the clock is set back by less than this. */
+    private static final Duration BACKDATING = Duration.ofDays(1);
+
+    private static final int SECRET_BYTES = 24;
+
+    /** All nodes have the same host, so they share one certificate. */
+    private static final List<String> NODE_NAMES = List.of("127.0.0.1", "localhost");
+
+    /** Must not be the host of a node, or the Raft port would accept a broker as a member. */
+    private static final String BROKER_NAME = "broker";
+
+    /** A broker with a key does not start without a provider, even if it checks no caller itself. */
+    private static final String PROVIDER =
+            "org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider";
+
+    private final SecureRandom random = new SecureRandom();
+    private final Path directory;
+    private final Path staging;
+
+    private LocalClusterSecrets(Path directory) throws IOException {
+        this.directory = directory;
+        staging = Files.createTempDirectory(directory.getParent(), directory.getFileName() + ".new-");
+    }
+
+    /** Takes the directory to create, which lies beside the working directories of the nodes. */
+    public static void main(String[] arguments) {
+        try {
+            new LocalClusterSecrets(Path.of(arguments[0]).toAbsolutePath()).create();
+        } catch (IOException | GeneralSecurityException failure) {
+            System.err.println(failure);
+            System.exit(1);
+        }
+    }
+
+    private void create() throws IOException, GeneralSecurityException {
+        writeCertificates();
+        writeNodeTls();
+        writeBrokerTls();
+        writePolicyAndCredentials();
+        Files.move(staging, directory, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private void writeCertificates() throws IOException, GeneralSecurityException {
+        Instant now;
+        try (SystemTime time = new SystemTime("raftns-timer")) {
+            now = Instant.ofEpochMilli(time.millis());
+        }
+        TemporaryAuthority authority =
+                new TemporaryAuthority("raftns local cluster", now.minus(BACKDATING), now.plus(VALIDITY));
+        write("ca.pem", authority.pem());
+        authority.issue(NODE_NAMES, staging.resolve("node.pem"), staging.resolve("node.key"));
+        authority.issue(List.of(BROKER_NAME), staging.resolve("broker.pem"), staging.resolve("broker.key"));
+    }
+
+    private void writeNodeTls() throws IOException {
+        write(
+                "node-tls.properties",
+                """
+                # The remoting and HTTP ports of all nodes. Paths start at a node's directory.
+                tls.test.mode.enable=false
+                tls.server.certPath=../%1$s/node.pem
+                tls.server.keyPath=../%1$s/node.key
+                tls.server.need.client.auth=optional
+                tls.server.authClient=true
+                tls.server.trustCertPath=../%1$s/ca.pem
+                """
+                        .formatted(directory.getFileName()));
+    }
+
+    /** Outside test mode, a stock broker also needs a certificate for its own port. */
+    private void writeBrokerTls() throws IOException {
+        Properties tls = new Properties();
+        tls.setProperty("tls.test.mode.enable", "false");
+        for (String side : List.of("tls.client.", "tls.server.")) {
+            tls.setProperty(side + "certPath", directory.resolve("broker.pem").toString());
+            tls.setProperty(side + "keyPath", directory.resolve("broker.key").toString());
+        }
+        tls.setProperty("tls.client.authServer", "true");
+        tls.setProperty("tls.client.trustCertPath", directory.resolve("ca.pem").toString());
+        ByteArrayOutputStream escaped = new ByteArrayOutputStream();
+        tls.store(escaped, " The tls.config.file of a broker that shows a certificate.");
+        write("broker-tls.properties", escaped.toString(StandardCharsets.ISO_8859_1));
+    }
+
+    private void writePolicyAndCredentials() throws IOException {
+        Credentials nodes = newKey("nodes");
+        Credentials broker = newKey("broker");
+        Credentials operator = newKey("operator");
+        Credentials admin = newKey("admin");
+        write(
+                "access.properties",
+                """
+                # The access policy of all nodes. A change needs no restart.
+                mode=enforce
+                anonymous=reader
+                members.key=%s
+                cert.%s.role=broker
+                """
+                                .formatted(nodes.accessKey(), BROKER_NAME)
+                        + policyLines(nodes, "operator")
+                        + policyLines(broker, "broker")
+                        + policyLines(operator, "operator")
+                        + policyLines(admin, "admin"));
+        // This is appended to a broker's file, whose last line may lack its end.
+        write(
+                "broker.conf",
+                "\ninnerClientAuthenticationCredentials={\"accessKey\":\"%s\",\"secretKey\":\"%s\"}\n%s=%s\n"
+                        .formatted(broker.accessKey(), broker.secret(), "authenticationMetadataProvider", PROVIDER));
+        for (Credentials key : List.of(operator, admin)) {
+            // Without quotes, YAML would read some secrets as numbers.
+            write(
+                    key.accessKey() + ".yml",
+                    "accessKey: %s\nsecretKey: \"%s\"\n".formatted(key.accessKey(), key.secret()));
+        }
+    }
+
+    private static String policyLines(Credentials key, String role) {
+        return "key.%1$s.role=%2$s\nkey.%1$s.secret=%3$s\n".formatted(key.accessKey(), role, key.secret());
+    }
+
+    private Credentials newKey(String name) {
+        byte[] secret = new byte[SECRET_BYTES];
+        random.nextBytes(secret);
+        return new Credentials(name, HexFormat.of().formatHex(secret));
+    }
+
+    private void write(String name, String text) throws IOException {
+        TemporaryAuthority.replace(staging.resolve(name), text);
+    }
+}
