@@ -34,8 +34,20 @@ resources:
 #   orderMessageEnable: true
 config: {}
 
-# More flags for the node's JVM, one in each item, such as -Dtls.server.mode=enforcing.
+# More flags for the node's JVM, one in each item, such as -Duser.timezone=UTC.
 javaOptions: []
+
+# Names of Secrets that you create. Nodes use their changed content without a restart. The modes raft.tls.mode,
+# raft.httpTls and tls.server.mode go into config.
+security:
+  # Holds the access policy as access.properties.
+  policySecret: ""
+  # Holds tools.yml, with the key that "ns" uses inside the pods.
+  nsCredentialsSecret: ""
+  # Holds tls.crt, tls.key and ca.crt for the Raft port. The certificate must name every pod's host.
+  raftTlsSecret: ""
+  # The same for the remoting and HTTP ports. Its ca.crt also verifies the certificates of clients.
+  tlsSecret: ""
 
 # Kubernetes does not let these change after the installation.
 persistence:

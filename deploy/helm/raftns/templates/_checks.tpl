@@ -6,6 +6,7 @@
 {{- include "raftns.checkName" . -}}
 {{- include "raftns.checkMemory" . -}}
 {{- include "raftns.checkSettings" . -}}
+{{- include "raftns.checkRaftTlsMode" . -}}
 {{- include "raftns.checkAgainstRunningCluster" . -}}
 {{- end -}}
 
@@ -90,6 +91,9 @@
   "RAFTNS_BIND_ADDRESS" $fixed
   "RAFTNS_RAFT_BIND_ADDRESS" $fixed
   "RAFTNS_RAFT_HTTP_PORT" $fixed -}}
+{{- range $name, $_ := include "raftns.securityVariables" . | fromJson -}}
+  {{- $_ := set $reasons $name "it follows from the Secrets in security" -}}
+{{- end -}}
 {{- $sources := dict -}}
 {{- range $name, $_ := include "raftns.configVariables" . | fromJson -}}
   {{- $_ := set $sources $name "config" -}}
@@ -105,6 +109,10 @@
 {{- range .Values.javaOptions -}}
   {{- if regexMatch "^-(Xm[sx]|D(raft\\.|listenPort|bindAddress))" . -}}
     {{- fail (printf "javaOptions has %s, which would override the chart. Use the values heap and config." .) -}}
+  {{- end -}}
+  {{- if and (hasKey $reasons "RAFTNS_TLS_SERVER_CERT_PATH") (regexMatch "^-Dtls\\.(config|test|server)\\." .) -}}
+    {{- $name := regexFind "^[^=]*" . -}}
+    {{- fail (printf "javaOptions has %s beside security.tlsSecret. Remove it; tls.server.mode goes into config." $name) -}}
   {{- end -}}
 {{- end -}}
 {{- range $label := list "app.kubernetes.io/name" "app.kubernetes.io/instance" -}}

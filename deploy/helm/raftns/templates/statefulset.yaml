@@ -122,7 +122,8 @@ spec:
             - name: RAFTNS_JAVA_OPTS
               value: {{ join " " . | include "raftns.literal" }}
             {{- end }}
-            {{- range $name, $value := include "raftns.configVariables" . | fromJson }}
+            {{- $variables := include "raftns.configVariables" . | fromJson }}
+            {{- range $name, $value := include "raftns.securityVariables" . | fromJson | merge $variables }}
             - name: {{ quote $name }}
               value: {{ include "raftns.literal" $value }}
             {{- end }}
@@ -154,12 +155,24 @@ spec:
             # RocksDB and Netty unpack their native libraries here.
             - name: tmp
               mountPath: /tmp
+            # Whole directories, because Kubernetes does not update a file that is mounted with subPath.
+            {{- range $volume, $_ := include "raftns.secrets" . | fromJson }}
+            - name: {{ $volume }}
+              mountPath: /etc/raftns/{{ $volume }}
+              readOnly: true
+            {{- end }}
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
       volumes:
         - name: tmp
           emptyDir: {}
+        {{- range $volume, $secret := include "raftns.secrets" . | fromJson }}
+        - name: {{ $volume }}
+          secret:
+            secretName: {{ quote $secret }}
+            defaultMode: 0440
+        {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}

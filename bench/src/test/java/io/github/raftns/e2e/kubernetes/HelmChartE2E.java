@@ -217,6 +217,10 @@ final class HelmChartE2E {
                     javaOptions={-Draft.bootstrap=all}         | would override the chart
                     javaOptions={-Xmx8g}                       | would override the chart
                     podLabels.app\\.kubernetes\\.io/name=other | by which the Services find the pods
+                    security.raftTlsSecret=raft                | needs raft.tls.mode in config
+                    security.policySecret=mode=enforce         | does not match pattern
+                    security.tlsSecret=a,extraEnv[0].name=NS_TLS_CA | follows from the Secrets
+                    security.tlsSecret=a,javaOptions={-Dtls.config.file=b} | beside security.tlsSecret
                     """)
     void aBadValueIsRefusedWithTheReason(String assignment, String reason) {
         assertThatThrownBy(() -> chart.set(assignment).render()).hasMessageContaining(reason);
