@@ -351,6 +351,29 @@ tests:
         exp_samples:
           - {labels: '{alertname="RaftnsCertificateExpiring",cluster="a",instance="n1"}', value: 1}
 
+  - name: Raft certificates expire in a day and in a year, and one node has none
+    interval: 1m
+    input_series:
+      - {series: 'raftns_raft_certificate_expiry_timestamp_seconds{cluster="a",instance="n1"}', values: '86400+0x30'}
+      - {series: 'raftns_raft_certificate_expiry_timestamp_seconds{cluster="b",instance="n1"}', values: '3e7+0x30'}
+      - {series: 'raftns_raft_certificate_expiry_timestamp_seconds{cluster="b",instance="n2"}', values: '0+0x30'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="RaftnsRaftCertificateExpiring",cluster="a",instance="n1"}', value: 1}
+
+  - name: a policy file stays wrong, and another is corrected
+    interval: 1m
+    input_series:
+      - {series: 'raftns_access_policy_refused{cluster="a",instance="n1"}', values: '1+0x30'}
+      - {series: 'raftns_access_policy_refused{cluster="b",instance="n1"}', values: '1 1 0+0x28'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="RaftnsAccessPolicyRefused",cluster="a",instance="n1"}', value: 1}
+
   - name: a renewal fails, and another succeeds once both files are written
     interval: 1m
     input_series:

@@ -253,6 +253,17 @@ groups:
           summary: The TLS certificate of {{ $labels.instance }} expires within 14 days, or has expired.
           description: Replace the certificate and key files. The node loads them without a restart.
 
+      - alert: RaftnsRaftCertificateExpiring
+        expr: (raftns_raft_certificate_expiry_timestamp_seconds > 0) - time() < 14 * 24 * 3600
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: The Raft certificate of {{ $labels.instance }} expires within 14 days, or has expired.
+          description: >-
+            The node drops out of the cluster when it expires. Replace the files of raft.tls.certPath and
+            raft.tls.keyPath. The node loads them without a restart.
+
       - alert: RaftnsCertificateRefused
         expr: |
           increase(raftns_tls_reloads_total{result="refused"}[1h]) > 0
@@ -263,6 +274,15 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot use its changed certificate files, and keeps the old certificate."
           description: Search its log for event=tls-refused, and correct the files before the node restarts.
+
+      - alert: RaftnsAccessPolicyRefused
+        expr: raftns_access_policy_refused == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot use its changed access policy, and keeps the former one."
+          description: "`ns status` names the line and the cause. Correct it, or the node will refuse its next start."
 
       - alert: RaftnsControllerMissing
         expr: raftns_controller_missing == 1
