@@ -19,10 +19,14 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Fuzzes {@link AccessPolicyFile#parse}. Only {@link ConfigFault} may be thrown, with one printable line that names the
- * file. A policy that is accepted has no weak secret, limits only brokers, and lets the nodes reach each other.
+ * file and shows no secret. A policy that is accepted has no weak secret, limits only brokers, and lets the nodes reach
+ * each other.
  */
 public final class PolicyFuzzTest {
     private static final Path FILE = Path.of("access.properties");
+
+    /** Begins every secret of the seeds. No name may hold a comma, so it cannot pass into a message as a name. */
+    private static final String SECRET = "hidden,";
 
     private static final String EVERY_LINE =
             """
@@ -31,12 +35,12 @@ public final class PolicyFuzzTest {
             anonymous=none
             members.key=nodes
             brokers.accessKey=probes
-            brokers.secret=secret of the probes
+            brokers.secret=hidden, of the probes
             key.nodes.role=operator
-            key.nodes.secret=secret of the nodes
-            key.nodes.secondSecret=the former secret
+            key.nodes.secret=hidden, of the nodes
+            key.nodes.secondSecret=hidden, the former
             key.root.role=admin
-            key.root.secret=secret\\\\of\\u0020the \\
+            key.root.secret=hidden,\\\\of\\u0020the \\
                 admin
             key.root.requireTls=false
             cert.Broker-A.example.role : broker
@@ -67,6 +71,7 @@ public final class PolicyFuzzTest {
             String message = refused.getMessage();
             assertTrue(message.contains(FILE.toString()), message);
             assertTrue(message.chars().noneMatch(Character::isISOControl), message);
+            assertFalse(message.contains(SECRET), message);
             return;
         }
         for (Identity key : policy.keys().values()) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.testing.Headers;
 import io.github.raftns.testkit.FuzzCorpus;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -128,16 +129,7 @@ public final class HeaderFuzzTest {
     }
 
     private static List<Object> described(FrameHeader header) {
-        return header == null
-                ? List.of("refused")
-                : Arrays.asList(
-                        header.form(),
-                        header.code(),
-                        header.version(),
-                        header.opaque(),
-                        header.flags(),
-                        header.remark(),
-                        header.extFields().toMap());
+        return header == null ? List.of("refused") : Headers.values(header);
     }
 
     private static FrameHeader orNull(Parse parse) {

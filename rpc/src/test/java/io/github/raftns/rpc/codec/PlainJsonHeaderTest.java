@@ -2,6 +2,7 @@ package io.github.raftns.rpc.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.rpc.testing.Headers;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -92,13 +93,6 @@ class PlainJsonHeaderTest {
 
     private static List<Object> described(FrameHeader header) {
         assertThat(header).isNotNull();
-        return Arrays.asList(
-                header.form(),
-                header.code(),
-                header.version(),
-                header.opaque(),
-                header.flags(),
-                header.remark(),
-                header.extFields().toMap());
+        return Headers.values(header);
     }
 }

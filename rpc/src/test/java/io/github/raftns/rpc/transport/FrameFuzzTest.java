@@ -17,6 +17,7 @@ import io.github.raftns.rpc.codec.ResponseDecoder;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.testing.Headers;
 import io.github.raftns.rpc.testing.RawFrame;
 import io.github.raftns.testkit.FuzzCorpus;
 import io.netty.buffer.ByteBuf;
@@ -29,7 +30,6 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -182,15 +182,7 @@ public final class FrameFuzzTest {
         FrameHeader header = frame.header();
         ByteBuffer body = ByteBuffer.wrap(ByteBufUtil.getBytes(frame.body()));
         frame.release();
-        return Arrays.asList(
-                header.form(),
-                header.code(),
-                header.version(),
-                header.opaque(),
-                header.flags(),
-                header.remark(),
-                header.extFields().toMap(),
-                body);
+        return List.of(Headers.values(header), body);
     }
 
     private static RawFrame request(int code, String extFields, String body) {
