@@ -109,7 +109,7 @@ public final class AccessPolicyFile {
         for (Map.Entry<String, PolicyLines> certificate : certificateLines.entrySet()) {
             certificates.put(certificate.getKey(), certificate(certificate.getKey(), certificate.getValue()));
         }
-        return new AccessPolicy(mode, anonymous, keys, certificates, forMembers(anonymous, keys), forBrokers());
+        return new AccessPolicy(mode, anonymous, keys, certificates, forMembers(anonymous, keys), forBrokers(keys));
     }
 
     private static Identity key(String name, PolicyLines lines) throws ConfigFault {
@@ -190,13 +190,19 @@ public final class AccessPolicyFile {
         return Optional.of(new Credentials(name.get(), key.secrets().get(0)));
     }
 
-    private Optional<Credentials> forBrokers() throws ConfigFault {
+    private Optional<Credentials> forBrokers(Map<String, Identity> keys) throws ConfigFault {
         Optional<String> name = keyName(BROKERS_KEY);
         Optional<String> secret = secret(general, BROKERS_SECRET);
         if (name.isPresent() != secret.isPresent()) {
             throw name.isPresent()
                     ? general.fault(BROKERS_KEY, "needs a line " + BROKERS_SECRET + "=...; add one")
                     : general.fault(BROKERS_SECRET, "needs a line " + BROKERS_KEY + "=...; add one");
+        }
+        if (keys.values().stream()
+                .anyMatch(key -> secret.filter(key.secrets()::contains).isPresent())) {
+            throw general.fault(
+                    BROKERS_SECRET,
+                    "is also the secret of a key, whose signature every broker would then get; choose another secret");
         }
         return name.map(accessKey -> new Credentials(accessKey, secret.orElseThrow()));
     }

@@ -90,6 +90,7 @@ class AccessPolicyFileTest {
             cert.a.role=broker;cert.a.clusters=                         | policy:4: cert.a.clusters has a wrong value
             cert.a.role=broker;cert.a.brokerPrefixes=a-*                | expected names without wildcards
             members.key=hunter2hunter2                                  | policy:3: members.key must name a key of this file
+            key.a.role=admin;key.a.secret=hunter2hunter2;brokers.accessKey=a;brokers.secret=hunter2hunter2 | policy:6: brokers.secret is also the secret of a key
             brokers.secret=hunter2hunter2                               | policy:3: brokers.secret needs a line brokers.accessKey=
             """)
     void aWrongLineIsRefusedWithItsNumberAndCauseButNeverItsValue(String lines, String message) {
