@@ -26,7 +26,7 @@ public final class AdminGateway implements ClusterAdministration {
 
     private final AdminToken token;
     private final RefusalLog refusals;
-    private final AtomicReference<AdminRequest> lastLogged = new AtomicReference<>();
+    private final AtomicReference<AdminRequest> lastPending = new AtomicReference<>();
     private final Function<AdminRequest, CompletionStage<AdminReply>> commands;
 
     public AdminGateway(
@@ -65,12 +65,21 @@ public final class AdminGateway implements ClusterAdministration {
                 .setRequester(access.requesterAt(sender.address()))
                 .build();
         log(command, access.isProven() ? "role" : sender.onLoopback() ? "loopback" : "token");
-        return commands.apply(command);
+        return commands.apply(command).whenComplete((reply, failure) -> {
+            if (failure == null && reply.getResult() == AdminResult.PENDING) {
+                lastPending.set(command);
+            } else {
+                lastPending.updateAndGet(pending -> command.equals(pending) ? null : pending);
+            }
+        });
     }
 
-    /** A backup or a recovery makes no event, so this is its only record. A command that is repeated while it is pending gets one line. */
+    /**
+     * A backup or a recovery makes no event, so this is its only record. A command that is repeated while it is pending
+     * gets one line.
+     */
     private void log(AdminRequest command, String allowedBy) {
-        if (!command.hasListMembers() && !command.hasReadBackup() && !command.equals(lastLogged.getAndSet(command))) {
+        if (!command.hasListMembers() && !command.hasReadBackup() && !command.equals(lastPending.get())) {
             LOG.info(
                     "event=cluster-command command={} by={} allowed-by={}",
                     command.getCommandCase().name().toLowerCase(Locale.ROOT).replace('_', '-'),

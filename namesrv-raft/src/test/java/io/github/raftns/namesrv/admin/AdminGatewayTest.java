@@ -9,13 +9,16 @@ import io.github.raftns.namesrv.request.ClusterAdministration;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.AdminResult;
+import io.github.raftns.rpc.wire.BeginBackup;
 import io.github.raftns.rpc.wire.ListMembers;
+import io.github.raftns.testkit.CapturedLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -90,6 +93,27 @@ class AdminGatewayTest {
         assertThat(passedOn).isEmpty();
     }
 
+    @Test
+    void aCommandIsLoggedOnceWhileItIsPendingAndAgainWhenItComesAnew() throws IOException {
+        Iterator<AdminResult> results =
+                List.of(AdminResult.PENDING, AdminResult.DONE, AdminResult.DONE).iterator();
+        AdminGateway gateway =
+                new AdminGateway(AdminToken.load(directory), refusals, command -> AdminReplies.now(results.next(), ""));
+        byte[] backup = AdminRequest.newBuilder()
+                .setBeginBackup(BeginBackup.getDefaultInstance())
+                .build()
+                .toByteArray();
+
+        try (CapturedLog log = new CapturedLog(AdminGateway.class)) {
+            send(gateway, backup, true);
+            send(gateway, backup, true);
+            assertThat(log.messages()).hasSize(1);
+
+            send(gateway, backup, true);
+            assertThat(log.messages()).hasSize(2).allMatch(line -> line.contains("command=begin-backup"));
+        }
+    }
+
     private String storedToken() throws IOException {
         AdminToken.load(directory);
         return Files.readString(directory.resolve(AdminToken.FILE_NAME)).strip();
@@ -108,6 +132,10 @@ class AdminGatewayTest {
             passedOn.add(command);
             return AdminReplies.now(AdminResult.DONE, "");
         });
+        return send(gateway, request, fromLoopback);
+    }
+
+    private AdminReply send(AdminGateway gateway, byte[] request, boolean fromLoopback) throws IOException {
         return AdminReply.parseFrom(gateway.handle(
                         ByteBuffer.wrap(request),
                         new ClusterAdministration.Sender(access, "127.0.0.1", "127.0.0.1:50000", fromLoopback))
