@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.raftns.namesrv.access.RefusalLog;
 import io.github.raftns.namesrv.node.TestNodes;
 import io.github.raftns.rpc.tls.TemporaryAuthority;
 import io.github.raftns.rpc.tls.TlsOptions;
@@ -126,10 +127,14 @@ class RaftTlsIT {
                     TlsOptions.unverified().withCertificate(files.file("127.0.0.1.pem"), files.file("127.0.0.1.key")));
             try (Socket open = connect(cluster, former)) {
                 assertThat(answers(open)).isTrue();
+                long refused = TestNodes.refusals(cluster.node(1)).count(RefusalLog.Result.REFUSED);
                 rotateAuthority(cluster);
                 assertThat(answers(open))
                         .as("a connection with a certificate of the former authority")
                         .isFalse();
+                assertThat(TestNodes.refusals(cluster.node(1)).count(RefusalLog.Result.REFUSED))
+                        .as("refusals during the rotation")
+                        .isEqualTo(refused);
             }
             assertThat(answers(cluster, former))
                     .as("a resumed session of the former authority")

@@ -16,28 +16,32 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.X509TrustManager;
 
 /**
  * Holds a server context that is known to work: the key belongs to the certificate, and a handshake with it succeeds.
  *
  * @param client for connections to servers like this one; it shows the same certificate if it is asked for one
  * @param certificate the server's own
- * @param members what both contexts trust; empty if the client trusts every server
+ * @param trust verifies clients against a file of authorities; empty if the server does not
  */
-record LoadedTls(SslContext context, SslContext client, X509Certificate certificate, Optional<MemberTrust> members) {
+record LoadedTls(SslContext context, SslContext client, X509Certificate certificate, Optional<X509TrustManager> trust) {
     private static final String SELF_SIGNED_NAME = "raftns";
 
     /** With the certificate that the files held. */
     static LoadedTls of(TlsSettings settings, TlsFiles files, TlsContents contents) throws TlsFault {
         SslContextBuilder client = client(files, contents);
         SslContextBuilder server = server(files, contents);
+        Optional<X509TrustManager> trust = Optional.empty();
         if (!settings.verifyClients()) {
             server.trustManager(InsecureTrustManagerFactory.INSTANCE);
         } else if (contents.trusted().isPresent()) {
-            server.trustManager(certificates(
-                    files.trusted().orElseThrow(), contents.trusted().get()));
+            trust = Optional.of(MemberTrust.authorities(certificates(
+                    files.trusted().orElseThrow(), contents.trusted().get())));
+            server.trustManager(trust.get());
         }
-        return proven(settings, server, client, files.chain() + " and " + files.key());
+        LoadedTls tried = proven(settings, server, client, files.chain() + " and " + files.key());
+        return new LoadedTls(tried.context(), tried.client(), tried.certificate(), trust);
     }
 
     /** Does the same for the members of a group, which verify each other. The certificate must itself be a member's. */

@@ -20,6 +20,11 @@ final class MemberTrust implements X509TrustManager {
 
     MemberTrust(X509Certificate[] trusted, Supplier<List<String>> hosts) throws TlsFault {
         this.hosts = hosts;
+        authorities = authorities(trusted);
+    }
+
+    /** Returns a trust manager that checks only the authority, the dates and the usage of a certificate. */
+    static X509TrustManager authorities(X509Certificate[] trusted) throws TlsFault {
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
@@ -28,7 +33,7 @@ final class MemberTrust implements X509TrustManager {
             }
             TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
             factory.init(store);
-            authorities = (X509TrustManager) factory.getTrustManagers()[0];
+            return (X509TrustManager) factory.getTrustManagers()[0];
         } catch (GeneralSecurityException | IOException failed) {
             throw new TlsFault("this JVM cannot verify certificates: " + TlsFault.reason(failed), failed);
         }

@@ -131,15 +131,20 @@ public final class ServerTls {
                 && settings.files().flatMap(TlsFiles::trusted).isPresent();
     }
 
-    /** Returns the names in the certificate of an accepted connection's client, or none unless it was verified. */
+    /**
+     * Returns the names in the certificate of an accepted connection's client, or none unless it passes verification
+     * now. The handshake does not show that, since one that resumes a session verifies nothing.
+     */
     public List<String> verifiedNames(SslHandler connection) {
-        X509Certificate[] chain = peerChain(connection);
-        return verifiesClients() && chain.length > 0 ? CertificateNames.all(chain[0]) : List.of();
+        return verifiesClients() && whyNoLongerTrusted(connection).isEmpty()
+                ? CertificateNames.all(peerChain(connection)[0])
+                : List.of();
     }
 
     /**
      * Returns why the peer of an established connection would be refused now, if it would. Its certificate may have
-     * expired since, or its authority or its host may have been removed. Only after {@link #loadMutual}.
+     * expired since, or its authority or its host may have been removed. Only if this server {@link
+     * #verifiesClients}.
      */
     public Optional<String> whyNoLongerTrusted(SslHandler connection) {
         X509Certificate[] chain = peerChain(connection);
@@ -147,7 +152,7 @@ public final class ServerTls {
             return Optional.of("the peer has shown no certificate");
         }
         try {
-            current.members().orElseThrow().check(chain);
+            current.trust().orElseThrow().checkClientTrusted(chain, "UNKNOWN");
             return Optional.empty();
         } catch (CertificateException refused) {
             return Optional.of(refused.getMessage());

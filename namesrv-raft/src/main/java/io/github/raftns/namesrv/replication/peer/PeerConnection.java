@@ -19,6 +19,8 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Follows the TLS of one Raft connection for {@link PeerTls}. It starts TLS on a dialled one, passes nothing on from a
@@ -26,6 +28,8 @@ import java.util.Set;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel that fails says so by closing, which is watched
 final class PeerConnection extends ChannelDuplexHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
+
     private final ServerTls tls;
     private final PeerTls.Refusals refusals;
     private final Set<PeerConnection> open;
@@ -84,7 +88,7 @@ final class PeerConnection extends ChannelDuplexHandler {
         if (!hasRead) {
             encryption = context.pipeline().get(SslHandler.class);
             hasRead = true;
-            closeIfUntrusted(); // a handshake that resumes a session verifies no certificate
+            whyUntrusted().ifPresent(this::refuse); // a handshake that resumes a session verifies no certificate
         }
         if (refused) {
             ReferenceCountUtil.release(message);
@@ -140,12 +144,24 @@ final class PeerConnection extends ChannelDuplexHandler {
         return (dialled != null || hasRead) && encryption == null;
     }
 
-    /** Any thread. */
+    /**
+     * Ends a connection whose certificate is no longer trusted. That is no refusal, since the peer may have a new
+     * certificate for its next connection. Any thread.
+     */
     void closeIfUntrusted() {
+        whyUntrusted().filter(reason -> !refused).ifPresent(reason -> {
+            refused = true;
+            LOG.info(
+                    "event=tls-closed connection={} reason={}", Printable.quoted(toString()), Printable.quoted(reason));
+            channel.close();
+        });
+    }
+
+    private Optional<String> whyUntrusted() {
         SslHandler handler = encryption;
-        if (handler != null && (hasRead || handler.handshakeFuture().isSuccess())) {
-            tls.whyNoLongerTrusted(handler).ifPresent(this::refuse);
-        }
+        return handler != null && (hasRead || handler.handshakeFuture().isSuccess())
+                ? tls.whyNoLongerTrusted(handler)
+                : Optional.empty();
     }
 
     private void refuse(String reason) {

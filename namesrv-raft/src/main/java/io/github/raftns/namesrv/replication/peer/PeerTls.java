@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Thread-safe.
  */
 public final class PeerTls {
-    /** Receives each connection that was refused or closed because of TLS. */
+    /** Receives each connection that was refused because of TLS. */
     @FunctionalInterface
     public interface Refusals {
         /** @param dialled whether this node had dialled */
