@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.access.RefusalLog;
 import io.github.raftns.namesrv.access.Role;
 import io.github.raftns.namesrv.node.TestNodes;
 import io.github.raftns.rpc.auth.RequestSigner;
+import io.github.raftns.rpc.auth.SignedRequest;
 import io.github.raftns.rpc.codec.FrameException;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.IncomingResponse;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends every request code to a real node, as every role, in both header forms, and with and without a reply. */
 @Timeout(300)
@@ -169,6 +172,51 @@ class AccessTableIT {
                         .orElseThrow()
                         .code())
                 .isEqualTo(ResponseCode.NO_PERMISSION);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-1, 1})
+    void aNativeSignatureOfAnotherTimeIsRefused(long direction) throws Exception {
+        usePolicy("enforce", Role.NONE);
+        long offset =
+                direction * SignedRequest.CLOCK_DIFFERENCE_MAX.multipliedBy(2).toMillis();
+        RequestSigner signer =
+                RequestSigner.forNodes(SecurityFiles.key(Role.ADMIN), () -> System.currentTimeMillis() + offset);
+
+        IncomingResponse reply = send(new Case("PUT_KV", RequestCode.PUT_KV, HeaderForm.JSON, false), signer)
+                .orElseThrow();
+
+        assertThat(reply.code()).isEqualTo(ResponseCode.NO_PERMISSION);
+        assertThat(reply.remark()).contains("check both clocks");
+    }
+
+    /** The last write is acknowledged, so the oneway one before it would have been applied by then. */
+    @Test
+    void aRefusedOnewayWriteChangesNothing() throws Exception {
+        usePolicy("enforce", Role.READER);
+        SortedMap<String, String> item = new TreeMap<>(Map.of("namespace", "oneway", "key", "k", "value", "v"));
+        RequestSigner operator = RequestSigner.stock(SecurityFiles.key(Role.OPERATOR));
+
+        try (RawConnection connection =
+                new RawConnection("127.0.0.1", cluster.member(1).remoting(), HeaderForm.JSON)) {
+            connection.add(new OutgoingRequest(RequestCode.PUT_KV, item, EncodedBody.EMPTY, true));
+            connection.add(operator.sign(OutgoingRequest.of(RequestCode.PUT_KV, new TreeMap<>(FIELDS))));
+            assertThat(connection.send().orElseThrow().code()).isZero();
+
+            connection.add(OutgoingRequest.of(RequestCode.GET_KV, item));
+            assertThat(connection.send().orElseThrow().code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
+        }
+    }
+
+    @Test
+    void theStatusSaysWhyAPolicyWasRefusedAndTheFormerOneStays() throws Exception {
+        usePolicy("enforce", Role.READER);
+
+        usePolicy("enforse", Role.ADMIN);
+
+        assertEnforced(new Case("PUT_KV", RequestCode.PUT_KV, HeaderForm.JSON, false), RequestSigner.NONE, false);
+        assertThat(new Operator(cluster).run("status", "--credentials", files.credentials(Role.OPERATOR)))
+                .contains("the former access policy stays in use", "policy:1: mode has a wrong value");
     }
 
     @Test
