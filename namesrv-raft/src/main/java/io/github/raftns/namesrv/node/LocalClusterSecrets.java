@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.node;
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.tls.TemporaryAuthority;
+import io.github.raftns.store.Disk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -36,8 +37,8 @@ final class LocalClusterSecrets {
     /** Must not be the host of a node, or the Raft port would accept a broker as a member. */
     private static final String BROKER_NAME = "broker";
 
-    /** A broker with a key does not start without a provider, even if it checks no caller itself. */
-    private static final String PROVIDER =
+    /** A broker of 5.5.0 with a key does not start without this provider, even if it checks no caller itself. */
+    private static final String AUTHENTICATION_METADATA_PROVIDER =
             "org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider";
 
     private final SecureRandom random = new SecureRandom();
@@ -60,11 +61,15 @@ final class LocalClusterSecrets {
     }
 
     private void create() throws IOException, GeneralSecurityException {
-        writeCertificates();
-        writeNodeTls();
-        writeBrokerTls();
-        writePolicyAndCredentials();
-        Files.move(staging, directory, StandardCopyOption.ATOMIC_MOVE);
+        try {
+            writeCertificates();
+            writeNodeTls();
+            writeBrokerTls();
+            writePolicyAndCredentials();
+            Files.move(staging, directory, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Disk.deleteTree(staging);
+        }
     }
 
     private void writeCertificates() throws IOException, GeneralSecurityException {
@@ -132,7 +137,11 @@ final class LocalClusterSecrets {
         write(
                 "broker.conf",
                 "\ninnerClientAuthenticationCredentials={\"accessKey\":\"%s\",\"secretKey\":\"%s\"}\n%s=%s\n"
-                        .formatted(broker.accessKey(), broker.secret(), "authenticationMetadataProvider", PROVIDER));
+                        .formatted(
+                                broker.accessKey(),
+                                broker.secret(),
+                                "authenticationMetadataProvider",
+                                AUTHENTICATION_METADATA_PROVIDER));
         for (Credentials key : List.of(operator, admin)) {
             // Without quotes, YAML would read some secrets as numbers.
             write(
