@@ -33,11 +33,6 @@ final class Catalog {
     /** Ten times the brokers or topics may cost this many times the time and memory. */
     private static final Bound GROWTH = atMost(12);
 
-    /** The median time in seconds to the next write after the leader is killed, with and without security. */
-    private static final double STEADY_FAILOVER = 2;
-
-    private static final double FAST_FAILOVER = 0.75;
-
     /** Makes a row from the results by the name of the benchmark, or none if a benchmark that it needs has not run. */
     private interface Line {
         Optional<Row> from(Map<String, Rounds> results);
@@ -52,8 +47,8 @@ final class Catalog {
         shrink = pace.shrink();
         addFloods();
         addRequests();
-        addFailovers("steady", STEADY_FAILOVER, 3.5);
-        addFailovers("fast", FAST_FAILOVER, 1.5);
+        addFailovers("steady");
+        addFailovers("fast");
         selections.put("all", List.copyOf(scenarios));
         addSecurity();
         for (String profile : List.of("steady", "fast")) {
@@ -125,10 +120,8 @@ final class Catalog {
         row(add(new WriteVisibility(), "versus"), Figure.VISIBLE_P90, atMost(20), atMost(5));
     }
 
-    private void addFailovers(String profile, double medianSeconds, double longestSeconds) {
-        Failover killed = add(new Failover(Failover.Kind.KILLED, profile, false), "failover");
-        row(killed, Figure.MEDIAN_WAIT, atMost(medianSeconds), NONE);
-        row(killed, Figure.LONGEST_WAIT, atMost(longestSeconds), NONE);
+    private void addFailovers(String profile) {
+        killedLeaderRows(add(new Failover(Failover.Kind.KILLED, profile, false), "failover"));
         row(add(new Failover(Failover.Kind.PAUSED, profile, false), "failover"), Figure.MEDIAN_WAIT, NONE, NONE);
         row(
                 add(new Failover(Failover.Kind.TERMINATED, profile, false), "failover"),
@@ -144,16 +137,14 @@ final class Catalog {
         securityRows(SecurityCost.ofLookups(topics, SecurityCost.Protection.TLS), NONE);
         securityRows(SecurityCost.ofRegistrations(10_000 / shrink, SecurityCost.Protection.SIGNED), NONE);
         securityRows(SecurityCost.ofRegistrations(10_000 / shrink, SecurityCost.Protection.TLS), NONE);
-        row(
-                add(new Failover(Failover.Kind.KILLED, "steady", true), "security"),
-                Figure.MEDIAN_WAIT,
-                atMost(STEADY_FAILOVER),
-                NONE);
-        row(
-                add(new Failover(Failover.Kind.KILLED, "fast", true), "security"),
-                Figure.MEDIAN_WAIT,
-                atMost(FAST_FAILOVER),
-                NONE);
+        killedLeaderRows(add(new Failover(Failover.Kind.KILLED, "steady", true), "security"));
+        killedLeaderRows(add(new Failover(Failover.Kind.KILLED, "fast", true), "security"));
+    }
+
+    private void killedLeaderRows(Failover killed) {
+        boolean fast = killed.profile().equals("fast");
+        row(killed, Figure.MEDIAN_WAIT, atMost(fast ? 0.75 : 2), NONE);
+        row(killed, Figure.LONGEST_WAIT, atMost(fast ? 1.5 : 3.5), NONE);
     }
 
     private void securityRows(SecurityCost cost, Bound ratio) {

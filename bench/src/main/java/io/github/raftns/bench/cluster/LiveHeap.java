@@ -12,7 +12,6 @@ final class LiveHeap {
 
     /** Returns the bytes of all objects after a full collection. */
     static long of(long pid) throws InterruptedException {
-
         String histogram = Command.jcmd(pid, "GC.class_histogram");
         Matcher total = TOTAL.matcher(histogram);
         if (!total.find()) {

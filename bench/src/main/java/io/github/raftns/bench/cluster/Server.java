@@ -62,6 +62,15 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
+    /** Returns for how long the JIT compilers of all processes have worked so far. */
+    public final Duration compilerTime() throws InterruptedException {
+        Duration total = Duration.ZERO;
+        for (RestartableProcess process : processes()) {
+            total = total.plus(CompilerTime.of(process.current().pid()));
+        }
+        return total;
+    }
+
     /**
      * Returns the body of the reply that a process gives to a lookup.
      *

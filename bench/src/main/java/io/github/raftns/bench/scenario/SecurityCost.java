@@ -22,6 +22,11 @@ import java.util.function.Function;
 public final class SecurityCost implements Scenario {
     private static final int ROUNDS_FACTOR = 3;
 
+    /** The warm-up is repeated until the compilers are this idle, but at most twice for each round of the pace. */
+    private static final int COMPILING_PERCENT_MAX = 10;
+
+    private static final int WARM_UPS_FACTOR = 2;
+
     /** Says what the requests to the secured cluster have. */
     public enum Protection {
         UNSIGNED,
@@ -73,9 +78,8 @@ public final class SecurityCost implements Scenario {
                     resources.add(setup.launcher().secured().raftns(name(), RequestScenario.HEAP), Server::close);
             RequestScenario.Trial open = requests.apply(Sender.PLAIN).prepare(openServer, resources);
             RequestScenario.Trial secured = requests.apply(sender()).prepare(securedServer, resources);
-            setup.progress().println("  warming up ...");
-            open.measure(setup.pace().warmUp());
-            secured.measure(setup.pace().warmUp());
+            warmUp(open, openServer, setup);
+            warmUp(secured, securedServer, setup);
 
             Setup longer = new Setup(
                     setup.launcher(),
@@ -96,6 +100,22 @@ public final class SecurityCost implements Scenario {
             }
         }
         return new Rounds(List.of(), rounds);
+    }
+
+    /** A secured node has more code to compile, and a fixed warm-up would count that as a cost of its requests. */
+    private static void warmUp(RequestScenario.Trial trial, Server server, Setup setup) throws InterruptedException {
+        Duration step = setup.pace().warmUp();
+        Duration before = server.compilerTime();
+        for (int steps = 1; steps <= WARM_UPS_FACTOR * setup.pace().rounds(); steps++) {
+            trial.measure(step);
+            Duration after = server.compilerTime();
+            long percent = after.minus(before).multipliedBy(100).dividedBy(step);
+            setup.progress().println("  warming up: the compilers worked for " + percent + " % of the time");
+            if (percent < COMPILING_PERCENT_MAX) {
+                return;
+            }
+            before = after;
+        }
     }
 
     private static double cpu(RequestScenario.Trial trial, Duration time) throws InterruptedException {
