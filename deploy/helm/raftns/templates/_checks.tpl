@@ -106,11 +106,12 @@
     {{- fail (printf "%s sets %s, which belongs to the chart. Remove it; %s." $source $name .) -}}
   {{- end -}}
 {{- end -}}
+{{- $hasTlsSecret := hasKey (include "raftns.secrets" . | fromJson) "remoting-tls" -}}
 {{- range .Values.javaOptions -}}
   {{- if regexMatch "^-(Xm[sx]|D(raft\\.|listenPort|bindAddress))" . -}}
     {{- fail (printf "javaOptions has %s, which would override the chart. Use the values heap and config." .) -}}
   {{- end -}}
-  {{- if and (hasKey $reasons "RAFTNS_TLS_SERVER_CERT_PATH") (regexMatch "^-Dtls\\.(config|test|server)\\." .) -}}
+  {{- if and $hasTlsSecret (regexMatch "^-Dtls\\.(config|test|server)\\." .) -}}
     {{- $name := regexFind "^[^=]*" . -}}
     {{- fail (printf "javaOptions has %s beside security.tlsSecret. Remove it; tls.server.mode goes into config." $name) -}}
   {{- end -}}

@@ -1,15 +1,19 @@
 package io.github.raftns.bench.lab.driver;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.rocketmq.acl.common.AclUtils;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.remoting.RPCHook;
 
 /**
  * A stock producer with its own, default retries that sends numbered messages, one after another.
- * Arguments: NameServer list, topic, number of messages, messages a second (0 = as fast as it goes).
+ * Arguments: NameServer list, topic, number of messages, messages a second (0 = as fast as it goes), and optionally a file
+ * like tools.yml with the key to sign with.
  * First sends unnumbered messages until one succeeds, so that the start of this JVM on a loaded machine is not taken for a failure of
  * the servers; each that does not is a line COLD reason. Then prints READY, one line a message (SENT n, or FAILED n reason when send()
  * threw or said anything but OK), DONE.
@@ -26,7 +30,8 @@ public final class LabProducer {
         String topic = args[1];
         int count = Integer.parseInt(args[2]);
         int perSecond = Integer.parseInt(args[3]);
-        DefaultMQProducer producer = new DefaultMQProducer("lab-producer");
+        RPCHook signer = args.length > 4 ? Objects.requireNonNull(AclUtils.getAclRPCHook(args[4]), args[4]) : null;
+        DefaultMQProducer producer = new DefaultMQProducer("lab-producer", signer);
         producer.setNamesrvAddr(args[0]);
         producer.setPollNameServerInterval(ASK_INTERVAL_MILLIS);
         producer.start();

@@ -438,7 +438,13 @@ class ArchitectureTest {
                 "rpc.wire",
                 "testkit");
         allow("bench.lab.node", "bench.lab.network", "bench.lab.process", "bench.lab.traffic", "rpc.model");
-        allow("bench.lab.rocketmq", "bench.lab.network", "bench.lab.process", "bench.lab.traffic", "rpc.model");
+        allow(
+                "bench.lab.rocketmq",
+                "bench.lab.network",
+                "bench.lab.process",
+                "bench.lab.traffic",
+                "rpc.auth",
+                "rpc.model");
         allow(
                 "bench.cluster",
                 "rpc.auth",

@@ -52,6 +52,13 @@ public final class Scripts {
         return run(builder);
     }
 
+    /** Runs {@code bin/cluster} on the cluster in this directory below the working directory. */
+    public Result cluster(String directory, String... words) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(words));
+        arguments.addAll(List.of("--dir", scratch.resolve(directory).toString()));
+        return run("cluster", arguments.toArray(String[]::new));
+    }
+
     /** Runs any command to its end, in the environment that the builder has. */
     public Result run(ProcessBuilder builder) throws IOException, InterruptedException {
         Path out = Files.createTempFile(scratch, "out", ".txt");

@@ -8,7 +8,6 @@ import io.github.raftns.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -106,10 +105,7 @@ final class ClusterScriptE2E {
     }
 
     private Scripts.Result cluster(String name, String... words) throws IOException, InterruptedException {
-        String[] all = Arrays.copyOf(words, words.length + 2);
-        all[words.length] = "--dir";
-        all[words.length + 1] = scratch.resolve(name).toString();
-        return new Scripts(scratch).run("cluster", all);
+        return new Scripts(scratch).cluster(name, words);
     }
 
     /** Identity, address, process, role, term and applied index of each; one of them leads. */

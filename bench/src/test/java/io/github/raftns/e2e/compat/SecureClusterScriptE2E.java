@@ -5,21 +5,21 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.bench.Scripts;
 import io.github.raftns.bench.lab.process.Lab;
-import io.github.raftns.bench.lab.rocketmq.AccessKey;
 import io.github.raftns.bench.lab.rocketmq.BrokerSpec;
 import io.github.raftns.bench.lab.rocketmq.MqAdmin;
 import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.bench.lab.rocketmq.StockBroker;
+import io.github.raftns.bench.lab.rocketmq.StockCredentials;
 import io.github.raftns.e2e.Group;
 import io.github.raftns.testkit.FreePorts;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Properties;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -84,8 +84,10 @@ final class SecureClusterScriptE2E {
                         .withFlag("-Dtls.config.file=" + file("broker-tls.properties")));
         await("both brokers").atMost(TIMEOUT).untilAsserted(() -> assertThat(events(nameServers))
                 .contains("key broker at 127.0.0.1:", "certificate broker at 127.0.0.1:"));
-        assertThat(putKv(nameServers, AccessKey.SAMPLE)).contains("CODE: 16", "the role operator is needed");
-        assertThat(putKv(nameServers, new AccessKey("operator", secret))).contains("success");
+        MqAdmin admin = new MqAdmin(lab, RocketmqVersion.V5_5_0).signWith(StockCredentials.SAMPLE);
+        assertThat(putKv(admin, nameServers)).contains("CODE: 16", "the role operator is needed");
+        Files.copy(Path.of(file("operator.yml")), admin.toolsFile(), StandardCopyOption.REPLACE_EXISTING);
+        assertThat(putKv(admin, nameServers)).contains("success");
 
         assertThat(cluster("stop").code()).isZero();
         Scripts.Result again = cluster("start");
@@ -114,8 +116,7 @@ final class SecureClusterScriptE2E {
     }
 
     /** Repeats a command that has timed out, as the first request of a new process may on a busy machine. */
-    private String putKv(String nameServers, AccessKey key) {
-        MqAdmin admin = new MqAdmin(lab, RocketmqVersion.V5_5_0).signWith(key);
+    private static String putKv(MqAdmin admin, String nameServers) {
         return await("an answer")
                 .atMost(TIMEOUT)
                 .until(
@@ -137,8 +138,6 @@ final class SecureClusterScriptE2E {
     }
 
     private Scripts.Result cluster(String... words) throws IOException, InterruptedException {
-        Stream<String> directory = Stream.of("--dir", scratch.resolve("cluster").toString());
-        return new Scripts(scratch)
-                .run("cluster", Stream.concat(Stream.of(words), directory).toArray(String[]::new));
+        return new Scripts(scratch).cluster("cluster", words);
     }
 }

@@ -3,13 +3,20 @@ package io.github.raftns.e2e.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.bench.lab.node.Ns;
+import io.github.raftns.bench.lab.node.NsProxy;
+import io.github.raftns.bench.lab.node.RaftnsCluster;
 import io.github.raftns.bench.lab.node.RaftnsNode;
+import io.github.raftns.bench.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.bench.lab.process.ChildExit;
 import io.github.raftns.bench.lab.process.Command;
 import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.lab.process.PropertiesFile;
 import io.github.raftns.bench.lab.rocketmq.MqAdmin;
 import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.bench.lab.traffic.RawClient;
 import io.github.raftns.e2e.Group;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.Pem;
 import java.io.IOException;
@@ -25,11 +32,15 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Connects stock clients with {@code tls.enable=true} to a node that is configured with stock's TLS properties. */
+/**
+ * Connects stock clients with {@code tls.enable=true}, and our own tools, to a node that is configured with stock's TLS
+ * properties.
+ */
 @Tag(Group.COMPAT)
 @Timeout(240)
 final class StockTlsE2E {
@@ -90,6 +101,28 @@ final class StockTlsE2E {
         assertThat(answer(version, verifying(trustedFirst), address))
                 .contains(NOT_CONNECTED)
                 .doesNotContain(NO_SUCH_TOPIC);
+    }
+
+    @Test
+    void nsAndItsProxyReachANodeThatEnforcesTls() throws Exception {
+        RaftnsCluster cluster =
+                RaftnsCluster.start(lab, 1, new ReadyzLeaderLookup(), Map.of(), List.of("-Dtls.server.mode=enforcing"));
+        cluster.awaitReady(READY_TIMEOUT);
+
+        ChildExit encrypted = Ns.run(lab, cluster, "--tls-no-verify", "status");
+        assertThat(encrypted.code()).as(encrypted.output()).isZero();
+        ChildExit plain = Ns.run(lab, cluster, "status");
+        assertThat(plain.code()).as(plain.output()).isOne();
+
+        NsProxy proxy = NsProxy.start(lab, cluster.nameServers(), "--tls-no-verify");
+        proxy.awaitReady();
+        await("the node's answer through the proxy")
+                .atMost(READY_TIMEOUT)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(
+                        () -> RawClient.route(proxy.address(), "NoSuchTopic", Routes.ASK_TIMEOUT)
+                                .code(),
+                        code -> code == ResponseCode.TOPIC_NOT_EXIST);
     }
 
     private RaftnsNode start(List<String> flags) throws InterruptedException {

@@ -11,15 +11,20 @@ import io.github.raftns.bench.lab.network.RootAccess;
 import io.github.raftns.bench.lab.process.Command;
 import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.lab.process.TestJvm;
+import io.github.raftns.bench.lab.rocketmq.StockCredentials;
 import io.github.raftns.bench.lab.traffic.RawClient;
 import io.github.raftns.e2e.Group;
 import io.github.raftns.e2e.kubernetes.Dockerfile.Keyword;
+import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.tls.TemporaryAuthority;
 import io.github.raftns.store.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -204,6 +209,46 @@ final class ContainersE2E {
         }
 
         assertHealthy(set);
+    }
+
+    @Test
+    void twoUpgradesSecureARunningClusterWithSecrets() throws Exception {
+        StatefulSet set = install(chart);
+        String anyPod = set.dnsName(0).replace(set.podName(0) + ".", "*.");
+        Instant now = Instant.now();
+        for (String name : List.of("raft", "remoting")) {
+            Path secret = set.secret(name);
+            TemporaryAuthority authority =
+                    new TemporaryAuthority(name, now.minus(Duration.ofDays(1)), now.plus(Duration.ofDays(90)));
+            Files.writeString(secret.resolve("ca.crt"), authority.pem());
+            authority.issue(List.of(anyPod), secret.resolve("tls.crt"), secret.resolve("tls.key"));
+        }
+        Credentials admin = new Credentials("root", "secret-of-the-admin");
+        StockCredentials.write(admin, set.secret("ns").resolve("tools.yml"));
+        Path policy = set.secret("policy").resolve("access.properties");
+        String rules = "anonymous=reader\nkey.root.role=admin\nkey.root.secret=" + admin.secret() + "\n";
+        Files.writeString(policy, "mode=audit\n" + rules);
+        Chart secured = chart.set("security.policySecret=policy,security.nsCredentialsSecret=ns")
+                .set("security.raftTlsSecret=raft,security.tlsSecret=remoting,config.raft.httpTls=permissive");
+
+        set.rollOut(secured.set("config.raft.tls\\.mode=permissive").render());
+        write(set.pod(1), "audited");
+        set.rollOut(secured.set("config.raft.tls\\.mode=enforcing").render());
+        Files.writeString(policy, "mode=enforce\n" + rules);
+
+        Pattern enforced = Pattern.compile(" enforce +[0-9a-f]{8} +enforcing");
+        await("every pod to enforce")
+                .atMost(PATIENCE)
+                .ignoreExceptionsInstanceOf(IllegalStateException.class)
+                .until(() -> enforced.matcher(set.pod(2).exec("ns", "status", "--timeout", "20s"))
+                                .results()
+                                .count()
+                        == set.replicas());
+        assertHealthy(set);
+        Map<String, String> item = Map.of("namespace", NAMESPACE, "key", "anonymous", "value", "refused");
+        assertThat(RawClient.ask(set.pod(0).address(REMOTING_PORT), RequestCode.PUT_KV, item, ASK_TIMEOUT)
+                        .code())
+                .isEqualTo(ResponseCode.NO_PERMISSION);
     }
 
     private Container runAlone(String name, Path volume) throws InterruptedException {

@@ -151,6 +151,35 @@ final class HelmChartE2E {
     }
 
     @Test
+    void eachSecretIsMountedWhereItsVariablesPoint() throws Exception {
+        Manifests manifests = chart.set("security.policySecret=policy,security.nsCredentialsSecret=ns")
+                .set("security.raftTlsSecret=raft,security.tlsSecret=remoting,config.raft.tls\\.mode=enforcing")
+                .render();
+
+        Map<String, String> files = Map.of(
+                "RAFTNS_RAFT_ACCESS_POLICY", "policy/access.properties",
+                "NS_CREDENTIALS", "ns/tools.yml",
+                "RAFTNS_RAFT_TLS_CERT_PATH", "raft/tls.crt",
+                "RAFTNS_RAFT_TLS_KEY_PATH", "raft/tls.key",
+                "RAFTNS_RAFT_TLS_TRUST_CERT_PATH", "raft/ca.crt",
+                "RAFTNS_TLS_SERVER_CERT_PATH", "remoting/tls.crt",
+                "RAFTNS_TLS_SERVER_KEY_PATH", "remoting/tls.key",
+                "RAFTNS_TLS_SERVER_TRUST_CERT_PATH", "remoting/ca.crt",
+                "NS_TLS_CA", "remoting/ca.crt");
+        files.forEach((variable, secretAndKey) -> {
+            Path path = Path.of(manifests.environment().get(variable));
+            YamlNode mount = manifests.container().items("volumeMounts").stream()
+                    .filter(each -> Path.of(each.text("mountPath")).equals(path.getParent()))
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(mount.text("readOnly")).isEqualTo("true");
+            assertThat(manifests.secretOf(mount.text("name")).orElseThrow() + "/" + path.getFileName())
+                    .as(variable)
+                    .isEqualTo(secretAndKey);
+        });
+    }
+
+    @Test
     void dollarSignsAreDoubledSoThatKubernetesPassesThemOn() throws Exception {
         Manifests manifests = chart.set("config.productEnvName=$(RAFTNS_HEAP)")
                 .set("javaOptions={-Dtls.server.keyPassword=a$$b}")

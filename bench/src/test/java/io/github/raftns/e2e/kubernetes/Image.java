@@ -98,8 +98,12 @@ final class Image implements AutoCloseable {
     Container run(Lab lab, Spec spec) {
         List<String> script = new ArrayList<>();
         script.add(line("hostname", spec.hostName()));
-        spec.mounts()
-                .forEach((target, source) -> script.add(line("mount", "--bind", source.toString(), root + target)));
+        spec.mounts().forEach((target, source) -> {
+            if (Files.isDirectory(source)) {
+                script.add(line("mkdir", "-p", root + target));
+            }
+            script.add(line("mount", "--bind", source.toString(), root + target));
+        });
         script.add(line("mount", "-o", "remount,bind,ro", root));
         script.add(line("exec", "chroot", root) + " \"$@\"");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Holds the Kubernetes objects that the chart has rendered. */
 record Manifests(List<YamlNode> objects) {
@@ -48,6 +49,15 @@ record Manifests(List<YamlNode> objects) {
                     .isNull();
         }
         return environment;
+    }
+
+    /** Returns the name of the Secret that a volume holds, if it holds one. */
+    Optional<String> secretOf(String volumeName) {
+        return pod().items("spec", "volumes").stream()
+                .filter(volume -> volume.text("name").equals(volumeName))
+                .findFirst()
+                .flatMap(volume -> volume.find("secret", "secretName"))
+                .map(name -> name.text());
     }
 
     int containerPort(String name) {

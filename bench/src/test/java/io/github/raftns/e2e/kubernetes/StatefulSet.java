@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -81,6 +82,14 @@ final class StatefulSet {
         LabNetwork.Host host = network.host();
         Map<String, Path> mounts = new LinkedHashMap<>();
         for (YamlNode mount : manifests.container().items("volumeMounts")) {
+            Optional<Path> secret = manifests.secretOf(mount.text("name")).map(this::secret);
+            if (secret.isPresent()) {
+                Command.run(
+                        "chgrp", "-R", security.text("fsGroup"), secret.get().toString());
+                Command.run("chmod", "-R", "u=rwX,g=rX,o=", secret.get().toString());
+                mounts.put(mount.text("mountPath"), secret.get());
+                continue;
+            }
             Path directory = mount.text("name").equals(claimName())
                     ? volume(ordinal)
                     : lab.directory(mount.text("name") + "-" + host.address());
@@ -146,6 +155,11 @@ final class StatefulSet {
 
     Path volume(int ordinal) {
         return lab.directory(claimName() + "-" + podName(ordinal));
+    }
+
+    /** Returns the directory whose files are the keys of a Secret. */
+    Path secret(String name) {
+        return lab.directory("secret-" + name);
     }
 
     /** Waits until all three probes pass on every pod. */

@@ -7,6 +7,7 @@ import io.github.raftns.bench.lab.process.TestJvm;
 import io.github.raftns.rpc.model.HostPort;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -29,15 +30,19 @@ public final class NsProxy {
      * Starts it on loopback; does not wait.
      *
      * @param nameServers nodes of the cluster, joined by semicolons
+     * @param options further words of its command line
      */
-    public static NsProxy start(Lab lab, String nameServers) {
+    public static NsProxy start(Lab lab, String nameServers, String... options) {
         HostPort address = new HostPort("127.0.0.1", lab.freePort());
         Path home = lab.directory("ns-proxy-" + address.port());
+        List<String> words =
+                new ArrayList<>(List.of("proxy", "--listen", address.toString(), "--address", nameServers));
+        words.addAll(List.of(options));
         JavaProgram program = new JavaProgram(
                 TestJvm.classPath(),
                 List.of("-Xmx128m", "-XX:+UseSerialGC", "-Duser.home=" + home),
                 "io.github.raftns.client.cli.NsMain",
-                List.of("proxy", "--listen", address.toString(), "--address", nameServers));
+                words);
         return new NsProxy(address, new RestartableProcess(lab, "ns-proxy", home, program, Map.of()));
     }
 

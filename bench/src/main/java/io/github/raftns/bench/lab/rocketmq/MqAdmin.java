@@ -4,6 +4,7 @@ import io.github.raftns.bench.lab.process.ChildExit;
 import io.github.raftns.bench.lab.process.ChildProcess;
 import io.github.raftns.bench.lab.process.JavaProgram;
 import io.github.raftns.bench.lab.process.Lab;
+import io.github.raftns.rpc.auth.Credentials;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,9 +36,14 @@ public final class MqAdmin {
     }
 
     /** Signs the commands that this lab's {@code mqadmin} of this release starts from now on. */
-    public MqAdmin signWith(AccessKey key) {
-        key.writeTo(home.resolve("conf/tools.yml"));
+    public MqAdmin signWith(Credentials key) {
+        StockCredentials.write(key, toolsFile());
         return this;
+    }
+
+    /** Returns the file from which it reads the key to sign with. */
+    public Path toolsFile() {
+        return home.resolve("conf/tools.yml");
     }
 
     /**

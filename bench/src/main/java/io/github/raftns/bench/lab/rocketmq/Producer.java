@@ -3,6 +3,7 @@ package io.github.raftns.bench.lab.rocketmq;
 import io.github.raftns.bench.lab.process.ChildProcess;
 import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.rpc.model.HostPort;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -42,6 +43,23 @@ public final class Producer {
             Lab lab, RocketmqVersion version, String nameServers, String topic, int count, int perSecond)
             throws InterruptedException {
         List<String> arguments = List.of(nameServers, topic, Integer.toString(count), Integer.toString(perSecond));
+        return new Producer(listener -> Driver.start(lab, version, "LabProducer", arguments, listener));
+    }
+
+    /**
+     * Starts one that signs its requests, and sends until it is killed.
+     *
+     * @param credentials a file that {@link StockCredentials#write} has written
+     */
+    public static Producer startSigning(
+            Lab lab, RocketmqVersion version, String nameServers, String topic, int perSecond, Path credentials)
+            throws InterruptedException {
+        List<String> arguments = List.of(
+                nameServers,
+                topic,
+                Integer.toString(Integer.MAX_VALUE),
+                Integer.toString(perSecond),
+                credentials.toString());
         return new Producer(listener -> Driver.start(lab, version, "LabProducer", arguments, listener));
     }
 

@@ -2,6 +2,7 @@ package io.github.raftns.bench.lab.rocketmq;
 
 import io.github.raftns.bench.lab.process.ChildProcess;
 import io.github.raftns.bench.lab.process.Lab;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +28,17 @@ public final class PushConsumer {
     public static PushConsumer start(Lab lab, RocketmqVersion version, String nameServers, String topic, String group)
             throws InterruptedException {
         return new PushConsumer(lab, version, List.of(nameServers, topic, group));
+    }
+
+    /**
+     * Starts one that signs its requests.
+     *
+     * @param credentials a file that {@link StockCredentials#write} has written
+     */
+    public static PushConsumer startSigning(
+            Lab lab, RocketmqVersion version, String nameServers, String topic, String group, Path credentials)
+            throws InterruptedException {
+        return new PushConsumer(lab, version, List.of(nameServers, topic, group, credentials.toString()));
     }
 
     private void note(String line) {

@@ -173,8 +173,12 @@ public final class StockBroker {
 
     /** Writes another list of NameServers into its configuration file, which holds from its next start on. */
     public void listNameServers(String nameServers) {
-        BrokerSpec changed = spec.with("namesrvAddr", nameServers);
-        PropertiesFile.write(home.resolve(CONFIG), properties(changed, address, home));
+        configure("namesrvAddr", nameServers);
+    }
+
+    /** Writes its configuration file as specified but for this key, which holds from its next start on. */
+    public void configure(String key, String value) {
+        PropertiesFile.write(home.resolve(CONFIG), properties(spec.with(key, value), address, home));
     }
 
     /** Waits until a broker of 5.x has logged such a text since it was first started. */
