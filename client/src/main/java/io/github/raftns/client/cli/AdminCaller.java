@@ -143,8 +143,8 @@ final class AdminCaller implements AutoCloseable {
         try {
             nodes.call(address, NodeConnection::status);
         } catch (CallFailed failed) {
-            if (failed.kind()
-                    != CallFailed.Kind.BAD_ANSWER) { // a policy may refuse the status and yet allow the backup
+            // A policy may refuse the status and yet allow the backup.
+            if (failed.kind() == CallFailed.Kind.UNREACHABLE || failed.kind() == CallFailed.Kind.NO_ANSWER) {
                 throw failed;
             }
         }

@@ -1,15 +1,25 @@
 package io.github.raftns.client.cli;
 
+import io.github.raftns.client.node.CallFailed;
 import io.github.raftns.rpc.model.HostPort;
 
 /**
  * Holds one node's response, or the reason why there is none.
  *
- * @param value null when there is a problem
- * @param problem null when there is a value
+ * @param value null when there is a failure
+ * @param failure null when there is a value
  */
-record Answer<T>(HostPort address, T value, String problem) {
+record Answer<T>(HostPort address, T value, CallFailed failure) {
     boolean given() {
-        return problem == null;
+        return failure == null;
+    }
+
+    /** Returns why there is no value, or null if there is one. */
+    String problem() {
+        return given() ? null : failure.getMessage();
+    }
+
+    boolean failedAs(CallFailed.Kind kind) {
+        return !given() && failure.kind() == kind;
     }
 }

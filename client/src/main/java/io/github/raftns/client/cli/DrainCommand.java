@@ -51,13 +51,8 @@ abstract class DrainCommand implements Callable<Integer> {
                 .build();
         try (Nodes nodes = ns.connect()) {
             List<HostPort> order = Survey.take(nodes, ns.addresses()).leaderFirst();
-            try {
-                return FirstAnswer.of(ns, nodes, order, node -> node.drain(request))
-                        .value();
-            } catch (CliFailure unconfirmed) {
-                throw new CliFailure(
-                        unconfirmed.getMessage() + "; the command may still take effect and can be repeated");
-            }
+            return FirstAnswer.toChange(ns, nodes, order, node -> node.drain(request))
+                    .value();
         }
     }
 

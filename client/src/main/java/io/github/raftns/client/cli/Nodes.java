@@ -113,7 +113,7 @@ final class Nodes implements AutoCloseable {
             }
             Throwable cause = Futures.cause(fault);
             if (cause instanceof CallFailed reason) {
-                return new Answer<>(address, null, reason.getMessage());
+                return new Answer<>(address, null, reason);
             }
             throw new CompletionException(cause);
         });

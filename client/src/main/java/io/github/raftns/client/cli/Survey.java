@@ -152,7 +152,7 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
             findings.add(absent.size() + " of " + (present.size() + absent.size()) + " nodes cannot be reached");
         }
         mixedClusters().ifPresent(findings::add);
-        if (leader().isEmpty()) {
+        if (!present.isEmpty() && leader().isEmpty()) {
             findings.add("no node leads");
         }
         for (Present node : present) {

@@ -17,7 +17,9 @@ public final class CallFailed extends Exception {
         UNREACHABLE,
         /** The connection ended or the time ran out. The node may have executed the request. */
         NO_ANSWER,
-        /** The answer is an error or cannot be read. */
+        /** The node's access policy has refused the request, so it was not executed. */
+        NOT_PERMITTED,
+        /** The answer is another error or cannot be read. */
         BAD_ANSWER
     }
 

@@ -267,7 +267,10 @@ public final class NodeConnection implements AutoCloseable {
             return new CallFailed("it does not know this request: not a raftns node, or an older one");
         }
         String remark = response.remark() == null ? "" : ": " + firstLine(response.remark());
-        return new CallFailed("it answers code " + response.code() + remark);
+        CallFailed.Kind kind = response.code() == ResponseCode.NO_PERMISSION
+                ? CallFailed.Kind.NOT_PERMITTED
+                : CallFailed.Kind.BAD_ANSWER;
+        return new CallFailed(kind, "it answers code " + response.code() + remark, null);
     }
 
     private static String firstLine(String text) {

@@ -130,6 +130,17 @@ class SecuredClusterIT {
     }
 
     @Test
+    void aRefusedDrainIsNotReportedAsUnansweredOrUncertain() throws IOException {
+        CommandLine.Result refused = ns(Role.READER, "drain", "broker-a");
+
+        assertThat(refused.code()).isOne();
+        assertThat(refused.output())
+                .containsOnlyOnce("the role operator is needed")
+                .contains("the access policy does not allow this", "--credentials")
+                .doesNotContain("no node answers", "may still take effect");
+    }
+
+    @Test
     void aClientWithAWrongSecretIsToldSo() {
         try (NameServerClient client = client(options().withCredentials(new Credentials("reader", "a wrong one")))) {
             assertThatThrownBy(() -> client.lookup("orders"))
@@ -143,7 +154,8 @@ class SecuredClusterIT {
         String foreign = new SecurityFiles(files.file("foreign")).file("ca.pem").toString();
 
         assertThat(nsWith("status", "--tls-ca", foreign).output())
-                .contains("TLS failed: its certificate is not from a trusted authority");
+                .contains("TLS failed: its certificate is not from a trusted authority")
+                .doesNotContain("no node leads");
         assertThat(ns(Role.READER, "status", "--tls-server-name", "other.example")
                         .output())
                 .contains("TLS failed", "other.example");
