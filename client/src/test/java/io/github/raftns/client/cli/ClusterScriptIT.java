@@ -209,7 +209,9 @@ class ClusterScriptIT {
 
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.err())
-                .isEqualToIgnoringNewLines("cluster: node 3 is not ready after 15 s: has not caught up");
+                .startsWith("cluster: node 3 is not ready after 15 s: has not caught up; ")
+                .contains("--wait")
+                .hasLineCount(1);
         assertThat(cluster.run("stop").out()).contains("no node of " + directory + " runs");
     }
 
