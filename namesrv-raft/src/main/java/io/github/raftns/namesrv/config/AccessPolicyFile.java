@@ -85,7 +85,7 @@ public final class AccessPolicyFile {
                     .add(certificate.group(2), line);
         } else {
             // The line is not shown, since it may be a secret that lacks its equals sign.
-            throw new ConfigFault("this line sets nothing that a policy has; expected " + String.join(", ", GENERAL)
+            throw new ConfigFault("this line is unknown; expected " + String.join(", ", GENERAL)
                             + ", key.NAME." + String.join("|", OF_KEY) + " or cert.NAME."
                             + String.join("|", OF_CERTIFICATE))
                     .at(line.origin());

@@ -77,8 +77,8 @@ class AccessPolicyFileTest {
             textBlock =
                     """
             mode=audit                                                  | policy:3: mode is given twice, also at policy:1
-            key.a.secrethunter2hunter2                                  | policy:3: this line sets nothing
-            hunter2hunter2                                              | policy:3: this line sets nothing
+            key.a.secrethunter2hunter2                                  | policy:3: this line is unknown
+            hunter2hunter2                                              | policy:3: this line is unknown
             key.a.role=hunter2hunter2                                   | policy:3: key.a.role has a wrong value; expected one of [none,
             key.a.secret=hunter2hunter2                                 | policy:3: key.a.secret needs a line key.a.role=
             key.a.role=reader                                           | policy:3: key.a.role needs a line key.a.secret=
