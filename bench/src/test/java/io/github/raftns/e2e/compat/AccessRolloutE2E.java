@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * restarted for it. The producer and the consumer run throughout, and so keep their secret.
  */
 @Tag(Group.COMPAT)
-@Timeout(1500)
+@Timeout(900)
 final class AccessRolloutE2E {
     private static final Logger LOG = LoggerFactory.getLogger(AccessRolloutE2E.class);
 
@@ -93,7 +93,7 @@ final class AccessRolloutE2E {
 
     @BeforeEach
     void open() throws GeneralSecurityException {
-        lab = Lab.open("access-rollout", Duration.ofMinutes(25));
+        lab = Lab.open("access-rollout", Duration.ofMinutes(15));
         files = new RolloutFiles(lab.directory("security"));
         formerAuthority = RolloutFiles.newAuthority("former");
         admin = new MqAdmin(lab, RocketmqVersion.V5_5_0);
