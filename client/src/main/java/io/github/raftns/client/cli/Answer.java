@@ -18,8 +18,4 @@ record Answer<T>(HostPort address, T value, CallFailed failure) {
     String problem() {
         return given() ? null : failure.getMessage();
     }
-
-    boolean failedAs(CallFailed.Kind kind) {
-        return !given() && failure.kind() == kind;
-    }
 }

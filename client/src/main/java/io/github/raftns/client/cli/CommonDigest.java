@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -28,12 +27,7 @@ record CommonDigest(Survey survey, long index, Map<Survey.Present, String> diges
                 nodes.pause(BETWEEN_ATTEMPTS);
             }
             Survey survey = Survey.take(nodes, ns.addresses());
-            if (survey.present().isEmpty()) {
-                throw new CliFailure("no node answers: "
-                        + survey.absent().stream()
-                                .map(node -> node.address() + ": " + node.problem())
-                                .collect(Collectors.joining("; ")));
-            }
+            survey.requireAnswer();
             Replies first = ask(nodes, survey, applied(survey).min().orElseThrow());
             if (first.complete()) {
                 return first.digests();

@@ -69,6 +69,7 @@ final class RouteCommand implements Callable<Integer> {
             survey = Survey.take(nodes, ns.addresses());
             answers = nodes.askAll(survey.addresses(), node -> node.route(topic));
         }
+        List<NodeFailure> failures = new ArrayList<>(survey.failures());
         List<String> silent = new ArrayList<>();
         survey.absent().forEach(node -> silent.add(node.name() + ": " + node.problem()));
         survey.nonMemberNotes().forEach(ns::note);
@@ -78,11 +79,12 @@ final class RouteCommand implements Callable<Integer> {
                 groups.computeIfAbsent(answer.value(), body -> new ArrayList<>())
                         .add(answer.address());
             } else {
+                failures.add(NodeFailure.of(answer));
                 silent.add(answer.address() + ": " + answer.problem());
             }
         }
         if (groups.isEmpty()) {
-            throw new CliFailure("no node answers: " + String.join("; ", silent));
+            throw NodeFailure.ofRead(failures);
         }
         if (ns.json()) {
             Json.print(ns.out(), json -> write(json, groups, silent));

@@ -88,7 +88,8 @@ final class StatusCommand implements Callable<Integer> {
             table.row(row);
         }
         for (Survey.Absent node : survey.absent()) {
-            List<Object> row = new ArrayList<>(List.of(node.id(), node.address(), "", "UNREACHABLE"));
+            List<Object> row = new ArrayList<>(
+                    List.of(node.id(), node.address(), "", node.failure().refused() ? "REFUSED" : "UNREACHABLE"));
             row.addAll(Collections.nCopies(headers.size() - row.size() - 1, ""));
             row.add(node.problem());
             table.row(row);

@@ -1,5 +1,6 @@
 package io.github.raftns.client.cli;
 
+import io.github.raftns.client.node.CallFailed;
 import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.NodeMember;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -66,15 +66,23 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
      *
      * @param id empty when no other node could tell it
      */
-    record Absent(String id, String address, String problem) {
+    record Absent(String id, NodeFailure failure) {
+        String address() {
+            return failure.address();
+        }
+
+        String problem() {
+            return failure.problem();
+        }
+
         String name() {
-            return id.isEmpty() ? "the node at " + address : "node " + id + " (" + address + ")";
+            return id.isEmpty() ? "the node at " + address() : "node " + id + " (" + address() + ")";
         }
     }
 
     static Survey take(Nodes nodes, List<HostPort> addresses) {
         Map<String, Present> present = new LinkedHashMap<>();
-        Map<String, String> problems = new LinkedHashMap<>();
+        Map<String, NodeFailure> problems = new LinkedHashMap<>();
         ask(nodes, addresses, present, problems);
 
         List<HostPort> further = new ArrayList<>();
@@ -83,7 +91,8 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
                 try {
                     further.add(HostPort.parse(address));
                 } catch (IllegalArgumentException notAnAddress) {
-                    problems.put(address, notAnAddress.getMessage());
+                    problems.put(
+                            address, new NodeFailure(address, CallFailed.Kind.UNREACHABLE, notAnAddress.getMessage()));
                 }
             }
         }
@@ -96,7 +105,7 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
         List<Absent> absent = new ArrayList<>();
         List<Absent> nonMembers = new ArrayList<>();
         problems.forEach((address, problem) -> {
-            Absent silent = new Absent(missing.getOrDefault(address, ""), address, problem);
+            Absent silent = new Absent(missing.getOrDefault(address, ""), problem);
             (missing.containsKey(address) || present.isEmpty() ? absent : nonMembers).add(silent);
         });
         absent.sort(Comparator.comparing(Absent::id, BY_ID).thenComparing(Absent::address));
@@ -127,18 +136,24 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
         return present.stream().map(Present::address).toList();
     }
 
+    List<NodeFailure> failures() {
+        return absent.stream().map(Absent::failure).toList();
+    }
+
+    /** @throws CliFailure when no node has answered, with every reason */
+    void requireAnswer() throws CliFailure {
+        if (present.isEmpty()) {
+            throw NodeFailure.ofRead(failures());
+        }
+    }
+
     /**
      * Returns the addresses of the nodes that answered, with the leader's first.
      *
      * @throws CliFailure when none did, with every reason
      */
     List<HostPort> leaderFirst() throws CliFailure {
-        if (present.isEmpty()) {
-            throw new CliFailure("no node answers: "
-                    + absent.stream()
-                            .map(node -> node.address() + ": " + node.problem())
-                            .collect(Collectors.joining("; ")));
-        }
+        requireAnswer();
         return Stream.concat(leader().stream(), present.stream())
                 .map(Present::address)
                 .distinct()
@@ -148,8 +163,13 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
     /** What is wrong with the cluster or with a node of it, one line each; empty when nothing is. */
     List<String> findings() {
         List<String> findings = new ArrayList<>();
-        if (!absent.isEmpty()) {
-            findings.add(absent.size() + " of " + (present.size() + absent.size()) + " nodes cannot be reached");
+        int all = present.size() + absent.size();
+        long refusing = failures().stream().filter(NodeFailure::refused).count();
+        if (absent.size() > refusing) {
+            findings.add((absent.size() - refusing) + " of " + all + " nodes cannot be reached");
+        }
+        if (refusing > 0) {
+            findings.add(refusing + " of " + all + " nodes refuse this caller; " + NodeFailure.HOW_TO_IDENTIFY);
         }
         mixedClusters().ifPresent(findings::add);
         if (!present.isEmpty() && leader().isEmpty()) {
@@ -221,14 +241,14 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
     }
 
     private static void ask(
-            Nodes nodes, List<HostPort> addresses, Map<String, Present> present, Map<String, String> problems) {
+            Nodes nodes, List<HostPort> addresses, Map<String, Present> present, Map<String, NodeFailure> problems) {
         for (Answer<NodeStatus> answer : nodes.askAll(addresses, NodeConnection::status)) {
             if (answer.given()) {
                 NodeStatus status = answer.value();
                 present.putIfAbsent(
                         key(status.getClusterId(), status.getNodeId()), new Present(answer.address(), status));
             } else {
-                problems.put(answer.address().toString(), answer.problem());
+                problems.put(answer.address().toString(), NodeFailure.of(answer));
             }
         }
     }

@@ -53,6 +53,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses our own tools, the proxy and the HTTP port on a cluster that enforces TLS and allows anonymous callers nothing. */
 @Timeout(300)
@@ -138,6 +140,28 @@ class SecuredClusterIT {
                 .containsOnlyOnce("the role operator is needed")
                 .contains("the access policy does not allow this", "--credentials")
                 .doesNotContain("no node answers", "may still take effect");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"route T", "route T --all", "brokers", "events", "verify", "drain broker-a", "explain T"})
+    void aWrongSecretIsReportedAsARefusal(String command) throws IOException {
+        CommandLine.Result refused = nsWithWrongSecret(command.split(" "));
+
+        assertThat(refused.code()).isOne();
+        assertThat(refused.output())
+                .containsOnlyOnce("does not prove the secret of key operator")
+                .contains("the access policy does not allow this", "--credentials")
+                .doesNotContain("no node answers", "may still take effect");
+    }
+
+    @Test
+    void theStatusTellsARefusingNodeFromAnUnreachableOne() throws IOException {
+        CommandLine.Result refused = nsWithWrongSecret("status");
+
+        assertThat(refused.code()).isOne();
+        assertThat(refused.output())
+                .contains("REFUSED", "3 of 3 nodes refuse this caller")
+                .doesNotContain("UNREACHABLE", "cannot be reached");
     }
 
     @Test
@@ -401,10 +425,20 @@ class SecuredClusterIT {
     }
 
     private static CommandLine.Result ns(Role role, String... command) throws IOException {
+        return nsSigned(files.credentials(role), command);
+    }
+
+    private static CommandLine.Result nsWithWrongSecret(String... command) throws IOException {
+        return nsSigned(
+                Files.writeString(files.file("wrong.yml"), "accessKey: operator\nsecretKey: a-wrong-secret\n")
+                        .toString(),
+                command);
+    }
+
+    private static CommandLine.Result nsSigned(String credentials, String... command) {
         return nsWith(Stream.concat(
                         Stream.of(command),
-                        Stream.of(
-                                "--tls-ca", files.file("ca.pem").toString(), "--credentials", files.credentials(role)))
+                        Stream.of("--tls-ca", files.file("ca.pem").toString(), "--credentials", credentials))
                 .toArray(String[]::new));
     }
 

@@ -1,0 +1,46 @@
+package io.github.raftns.client.cli;
+
+import io.github.raftns.client.node.CallFailed;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Holds the reason why the node at an address has not served a request. */
+record NodeFailure(String address, CallFailed.Kind kind, String problem) {
+    static final String HOW_TO_IDENTIFY = "ns takes a key with --credentials, and uses TLS with --tls-ca";
+
+    static NodeFailure of(Answer<?> failed) {
+        return new NodeFailure(failed.address().toString(), failed.failure().kind(), failed.problem());
+    }
+
+    /** Returns the failure of a read that no node has served. */
+    static CliFailure ofRead(List<NodeFailure> failures) {
+        return ofAll(failures, "");
+    }
+
+    /** Does the same for a change that can be repeated, and says whether it may still take effect. */
+    static CliFailure ofChange(List<NodeFailure> failures) {
+        return ofAll(failures, "; the command may still take effect and can be repeated");
+    }
+
+    private static CliFailure ofAll(List<NodeFailure> failures, String ifExecuted) {
+        List<NodeFailure> sent = failures.stream()
+                .filter(failure -> failure.kind() != CallFailed.Kind.UNREACHABLE)
+                .toList();
+        if (!sent.isEmpty() && sent.stream().allMatch(NodeFailure::refused)) {
+            return new CliFailure("the access policy does not allow this: " + sent.get(0) + "; " + HOW_TO_IDENTIFY);
+        }
+        return new CliFailure("no node answers: "
+                + failures.stream().map(NodeFailure::toString).collect(Collectors.joining("; "))
+                + (sent.isEmpty() ? "" : ifExecuted));
+    }
+
+    /** Returns whether the node's access policy has refused the request. */
+    boolean refused() {
+        return kind == CallFailed.Kind.NOT_PERMITTED;
+    }
+
+    @Override
+    public String toString() {
+        return address + ": " + problem;
+    }
+}
