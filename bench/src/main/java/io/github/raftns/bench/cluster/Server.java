@@ -66,7 +66,7 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
     public final Duration compilerTime() throws InterruptedException {
         Duration total = Duration.ZERO;
         for (RestartableProcess process : processes()) {
-            total = total.plus(CompilerTime.of(process.current().pid()));
+            total = total.plus(JvmCounters.compilerTime(process.current().pid()));
         }
         return total;
     }
@@ -90,7 +90,7 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
 
     /** Returns the bytes that the first process has on its heap after a full collection. */
     public final long liveHeapBytes() throws InterruptedException {
-        return LiveHeap.of(processes().get(0).current().pid());
+        return JvmCounters.liveHeapBytes(processes().get(0).current().pid());
     }
 
     /** Kills the processes and deletes their files, except for their output. */

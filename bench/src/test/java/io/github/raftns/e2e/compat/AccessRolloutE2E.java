@@ -363,13 +363,7 @@ final class AccessRolloutE2E {
         return new String[] {"updateKvConfig", "-n", cluster.nameServers(), "-s", "lab", "-k", "k", "-v", "v"};
     }
 
-    /** Repeats a command that has timed out, as the first request of a new process may on a busy machine. */
     private void mqadminPrints(Credentials key, String wanted, String... command) {
-        String output = await(command[0] + " to get an answer")
-                .atMost(TIMEOUT)
-                .until(
-                        () -> admin.signWith(key).run(command).output(),
-                        text -> !text.contains("RemotingTimeoutException"));
-        assertThat(output).contains(wanted);
+        assertThat(admin.signWith(key).outputOnceAnswered(TIMEOUT, command)).contains(wanted);
     }
 }

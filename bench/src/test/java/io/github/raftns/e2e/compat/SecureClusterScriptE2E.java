@@ -115,14 +115,9 @@ final class SecureClusterScriptE2E {
                 .out();
     }
 
-    /** Repeats a command that has timed out, as the first request of a new process may on a busy machine. */
     private static String putKv(MqAdmin admin, String nameServers) {
-        return await("an answer")
-                .atMost(TIMEOUT)
-                .until(
-                        () -> admin.run("updateKvConfig", "-n", nameServers, "-s", "lab", "-k", "k", "-v", "v")
-                                .output(),
-                        output -> !output.contains("RemotingTimeoutException"));
+        return admin.outputOnceAnswered(
+                TIMEOUT, "updateKvConfig", "-n", nameServers, "-s", "lab", "-k", "k", "-v", "v");
     }
 
     private Properties read(String name) throws IOException {

@@ -1,5 +1,7 @@
 package io.github.raftns.bench.lab.rocketmq;
 
+import static org.awaitility.Awaitility.await;
+
 import io.github.raftns.bench.lab.process.ChildExit;
 import io.github.raftns.bench.lab.process.ChildProcess;
 import io.github.raftns.bench.lab.process.JavaProgram;
@@ -62,6 +64,13 @@ public final class MqAdmin {
     /** Runs one command to its end. */
     public ChildExit run(String... words) throws InterruptedException {
         return finish(begin(words));
+    }
+
+    /** Repeats a command while it times out, as the first request of a new process may on a busy machine. */
+    public String outputOnceAnswered(Duration timeout, String... words) {
+        return await(words[0] + " to get an answer")
+                .atMost(timeout)
+                .until(() -> run(words).output(), output -> !output.contains("RemotingTimeoutException"));
     }
 
     /** Starts a command, so that several can run side by side. */
