@@ -40,8 +40,7 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
                     files.trusted().orElseThrow(), contents.trusted().get())));
             server.trustManager(trust.get());
         }
-        LoadedTls tried = proven(settings, server, client, files.chain() + " and " + files.key());
-        return new LoadedTls(tried.context(), tried.client(), tried.certificate(), trust);
+        return proven(settings, server, client, trust, files.chain() + " and " + files.key());
     }
 
     /** Does the same for the members of a group, which verify each other. The certificate must itself be a member's. */
@@ -51,11 +50,15 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
                 certificates(files.trusted().orElseThrow(), contents.trusted().orElseThrow()), hosts);
         SslContextBuilder client = client(files, contents);
         LoadedTls tried = proven(
-                settings, server(files, contents).trustManager(trust), client, files.chain() + " and " + files.key());
+                settings,
+                server(files, contents).trustManager(trust),
+                client,
+                Optional.of(trust),
+                files.chain() + " and " + files.key());
         try {
             trust.check(certificates(files.chain(), contents.chain()));
             return new LoadedTls(
-                    tried.context(), client.trustManager(trust).build(), tried.certificate(), Optional.of(trust));
+                    tried.context(), client.trustManager(trust).build(), tried.certificate(), tried.trust());
         } catch (CertificateException | SSLException refused) {
             throw new TlsFault(
                     files.chain() + ": with " + files.trusted().orElseThrow() + ", other nodes would refuse it: "
@@ -99,19 +102,24 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
                 SslContextBuilder.forServer(made.key(), made.certificate())
                         .trustManager(InsecureTrustManagerFactory.INSTANCE),
                 SslContextBuilder.forClient(),
+                Optional.empty(),
                 "the certificate for tests");
     }
 
     private static LoadedTls proven(
-            TlsSettings settings, SslContextBuilder server, SslContextBuilder asking, String what) throws TlsFault {
+            TlsSettings settings,
+            SslContextBuilder server,
+            SslContextBuilder asking,
+            Optional<X509TrustManager> trust,
+            String what)
+            throws TlsFault {
         try {
             SslContext trial = limited(settings, server).build();
             SslContext client = limited(settings, asking)
                     .trustManager(InsecureTrustManagerFactory.INSTANCE)
                     .build();
             X509Certificate certificate = TrialHandshake.between(client, trial);
-            return new LoadedTls(
-                    server.clientAuth(settings.clients().netty()).build(), client, certificate, Optional.empty());
+            return new LoadedTls(server.clientAuth(settings.clients().netty()).build(), client, certificate, trust);
         } catch (SSLException | IllegalArgumentException failed) {
             throw new TlsFault(
                     what + ": no handshake succeeds with them (does the key belong to the certificate? protocols "
