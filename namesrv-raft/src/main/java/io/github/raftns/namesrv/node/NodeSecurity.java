@@ -165,7 +165,7 @@ final class NodeSecurity {
         Instant now = Instant.ofEpochMilli(time.millis());
         tls.notAfter()
                 .filter(end -> end.isBefore(now.plus(EXPIRY_WARNING)))
-                .ifPresent(end -> warnings.add("the " + certificate + (end.isBefore(now) ? " ended at " : " ends at ")
-                        + end + "; replace its files"));
+                .ifPresent(end -> warnings.add("the " + certificate
+                        + (end.isBefore(now) ? " expired at " : " expires at ") + end + "; replace its files"));
     }
 }

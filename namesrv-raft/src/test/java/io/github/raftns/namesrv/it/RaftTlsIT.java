@@ -139,7 +139,7 @@ class RaftTlsIT {
             assertThat(answers(cluster, former))
                     .as("a resumed session of the former authority")
                     .isFalse();
-            assertThat(ns(cluster, "status")).contains("the certificate of the Raft port ends at");
+            assertThat(ns(cluster, "status")).contains("the certificate of the Raft port expires at");
 
             int joined = cluster.addNode();
             ns(cluster, "member", "add", cluster.member(joined).toString());

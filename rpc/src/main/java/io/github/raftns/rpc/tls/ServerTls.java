@@ -179,7 +179,7 @@ public final class ServerTls {
         return current != null && settings.files().isPresent();
     }
 
-    /** When the certificate in use ends; empty without TLS. */
+    /** Returns when the certificate in use expires, or nothing without TLS. */
     public Optional<Instant> notAfter() {
         return Optional.ofNullable(current)
                 .map(loaded -> loaded.certificate().getNotAfter().toInstant());
