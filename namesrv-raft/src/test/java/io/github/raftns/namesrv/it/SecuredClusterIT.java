@@ -160,7 +160,7 @@ class SecuredClusterIT {
 
         assertThat(refused.code()).isOne();
         assertThat(refused.output())
-                .contains("REFUSED", "3 of 3 nodes refuse this caller")
+                .contains("REFUSED", "2 of 2 nodes refuse this caller")
                 .doesNotContain("UNREACHABLE", "cannot be reached");
     }
 
