@@ -62,13 +62,10 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** Returns for how long the JIT compilers of all processes have worked so far. */
-    public final Duration compilerTime() throws InterruptedException {
-        Duration total = Duration.ZERO;
-        for (RestartableProcess process : processes()) {
-            total = total.plus(JvmCounters.compilerTime(process.current().pid()));
-        }
-        return total;
+    /** Reads the CPU time of the JIT compilers of all processes. */
+    public final CompilerThreads compilerThreads() {
+        return new CompilerThreads(
+                processes().stream().map(process -> process.current().pid()).toList());
     }
 
     /**
@@ -90,7 +87,7 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
 
     /** Returns the bytes that the first process has on its heap after a full collection. */
     public final long liveHeapBytes() throws InterruptedException {
-        return JvmCounters.liveHeapBytes(processes().get(0).current().pid());
+        return LiveHeap.of(processes().get(0).current().pid());
     }
 
     /** Kills the processes and deletes their files, except for their output. */

@@ -50,6 +50,10 @@ final class LoadConnection extends ChannelInboundHandlerAdapter {
         return next;
     }
 
+    boolean isOpen() {
+        return context.channel().isActive();
+    }
+
     void begin(LoadRun other, RequestSource own) {
         run = other;
         source = own;

@@ -1,5 +1,6 @@
 package io.github.raftns.bench.scenario;
 
+import io.github.raftns.bench.cluster.CompilerThreads;
 import io.github.raftns.bench.cluster.SecuredNodes;
 import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.bench.load.Sender;
@@ -21,11 +22,6 @@ import java.util.function.Function;
  */
 public final class SecurityCost implements Scenario {
     private static final int ROUNDS_FACTOR = 3;
-
-    /** The warm-up is repeated until the compilers are this idle, but at most twice for each round of the pace. */
-    private static final int COMPILING_PERCENT_MAX = 10;
-
-    private static final int WARM_UPS_FACTOR = 2;
 
     /** Says what the requests to the secured cluster have. */
     public enum Protection {
@@ -78,8 +74,12 @@ public final class SecurityCost implements Scenario {
                     resources.add(setup.launcher().secured().raftns(name(), RequestScenario.HEAP), Server::close);
             RequestScenario.Trial open = requests.apply(Sender.PLAIN).prepare(openServer, resources);
             RequestScenario.Trial secured = requests.apply(sender()).prepare(securedServer, resources);
-            warmUp(open, openServer, setup);
-            warmUp(secured, securedServer, setup);
+            // They take turns, since a node closes a connection that is idle for two minutes.
+            setup.progress().println("  warming up ...");
+            for (int turn = 0; turn < setup.pace().rounds(); turn++) {
+                open.measure(setup.pace().warmUp());
+                secured.measure(setup.pace().warmUp());
+            }
 
             Setup longer = new Setup(
                     setup.launcher(),
@@ -88,8 +88,8 @@ public final class SecurityCost implements Scenario {
                     setup.progress());
             Duration each = setup.pace().each().dividedBy(2);
             for (int round = 1; round <= longer.pace().rounds(); round++) {
-                double off = cpu(open, each);
-                double on = cpu(secured, each);
+                double off = cpu(open, openServer, each);
+                double on = cpu(secured, securedServer, each);
                 rounds.add(longer.show(
                         Setup.OURS,
                         round,
@@ -102,24 +102,17 @@ public final class SecurityCost implements Scenario {
         return new Rounds(List.of(), rounds);
     }
 
-    /** A secured node has more code to compile, and a fixed warm-up would count that as a cost of its requests. */
-    private static void warmUp(RequestScenario.Trial trial, Server server, Setup setup) throws InterruptedException {
-        Duration step = setup.pace().warmUp();
-        Duration before = server.compilerTime();
-        for (int steps = 1; steps <= WARM_UPS_FACTOR * setup.pace().rounds(); steps++) {
-            trial.measure(step);
-            Duration after = server.compilerTime();
-            long percent = after.minus(before).multipliedBy(100).dividedBy(step);
-            setup.progress().println("  warming up: the compilers worked for " + percent + " % of the time");
-            if (percent < COMPILING_PERCENT_MAX) {
-                return;
-            }
-            before = after;
-        }
-    }
-
-    private static double cpu(RequestScenario.Trial trial, Duration time) throws InterruptedException {
-        return trial.measure(time).values().get(Figure.CPU).amount();
+    /**
+     * Returns the CPU time of a request without the JIT compilers' share. They go on compiling Raft's heartbeats for many
+     * minutes after a start, and have more to compile on a secured node, whatever its requests are.
+     */
+    private static double cpu(RequestScenario.Trial trial, Server server, Duration time) throws InterruptedException {
+        CompilerThreads compilers = server.compilerThreads();
+        Duration before = server.cpu();
+        double each = trial.measure(time).values().get(Figure.CPU).amount();
+        long all = server.cpu().minus(before).toNanos();
+        long compiling = server.compilerThreads().since(compilers).toNanos();
+        return compiling < all ? each * (all - compiling) / all : each; // a very short run is within one clock tick
     }
 
     private Sender sender() {
