@@ -19,7 +19,7 @@ record CommonDigest(Survey survey, long index, Map<Survey.Present, String> diges
     private static final int ATTEMPTS = 10;
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
 
-    /** @throws CliFailure when no node can be asked, or no index is known to all that can */
+    /** @throws CliFailure when no node can be asked, one refuses the caller, or no index is known to all that can */
     static CommonDigest find(Nodes nodes, NsMain ns) throws CliFailure {
         String problem = "";
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -60,8 +60,17 @@ record CommonDigest(Survey survey, long index, Map<Survey.Present, String> diges
         return new CommonDigest(survey, applied(survey).findFirst().orElseThrow(), digests);
     }
 
-    private static Replies ask(Nodes nodes, Survey survey, long index) {
-        return new Replies(survey, index, nodes.askAll(survey.addresses(), node -> node.digestAt(index)));
+    private static Replies ask(Nodes nodes, Survey survey, long index) throws CliFailure {
+        List<Answer<DigestReply>> answers = nodes.askAll(survey.addresses(), node -> node.digestAt(index));
+        List<NodeFailure> refusals = answers.stream()
+                .filter(answer -> !answer.given())
+                .map(NodeFailure::of)
+                .filter(NodeFailure::refused)
+                .toList();
+        if (!refusals.isEmpty()) {
+            throw NodeFailure.ofRead(refusals);
+        }
+        return new Replies(survey, index, answers);
     }
 
     /** @param answers in the order of the survey's nodes */

@@ -106,7 +106,12 @@ final class EventFollower {
                         .thenComparingLong(node -> node.status().getAppliedIndex()))
                 .map(Survey.Present::address);
         if (best.isEmpty()) {
-            noteOnce("no node of the cluster answers; still trying");
+            String reason = survey.failures().stream()
+                    .filter(NodeFailure::refused)
+                    .findFirst()
+                    .map(NodeFailure::asRefusal)
+                    .orElse("no node of the cluster answers");
+            noteOnce(reason + "; still trying");
         }
         return best;
     }

@@ -27,7 +27,7 @@ record NodeFailure(String address, CallFailed.Kind kind, String problem) {
                 .filter(failure -> failure.kind() != CallFailed.Kind.UNREACHABLE)
                 .toList();
         if (!sent.isEmpty() && sent.stream().allMatch(NodeFailure::refused)) {
-            return new CliFailure("the access policy does not allow this: " + sent.get(0) + "; " + HOW_TO_IDENTIFY);
+            return new CliFailure(sent.get(0).asRefusal());
         }
         return new CliFailure("no node answers: "
                 + failures.stream().map(NodeFailure::toString).collect(Collectors.joining("; "))
@@ -37,6 +37,10 @@ record NodeFailure(String address, CallFailed.Kind kind, String problem) {
     /** Returns whether the node's access policy has refused the request. */
     boolean refused() {
         return kind == CallFailed.Kind.NOT_PERMITTED;
+    }
+
+    String asRefusal() {
+        return "the access policy does not allow this: " + this + "; " + HOW_TO_IDENTIFY;
     }
 
     @Override

@@ -60,7 +60,9 @@ final class ProxyCommand implements Callable<Integer> {
                             },
                             "raftns-proxy-stop"));
             // so that the first application does not have to wait for what comes up with a process
-            announce(cluster, NsMain.probe(client).isEmpty());
+            Optional<String> problem = NsMain.probe(client);
+            problem.ifPresent(ns::note);
+            announce(cluster, problem.isEmpty());
             new CountDownLatch(1).await(); // the process ends by a signal
         }
         return 0;

@@ -15,8 +15,8 @@ import picocli.CommandLine.ParentCommand;
         name = "status",
         description = {
             "Shows each node's role, term, applied index, state digest and version.",
-            "Exits with 1 when a node cannot be reached, there is no leader, the nodes belong to different histories,"
-                    + " or a node reports a problem. A warning does not change the exit code."
+            "Exits with 1 when a node cannot be reached or refuses the caller, there is no leader, the nodes belong to"
+                    + " different histories, or a node reports a problem. A warning does not change the exit code."
         },
         footer = {"  ns status", "  ns status -n ns-1:9876 --json"})
 final class StatusCommand implements Callable<Integer> {
@@ -147,6 +147,7 @@ final class StatusCommand implements Callable<Integer> {
             }
             json.writeStringField("address", node.address());
             json.writeBooleanField("reachable", false);
+            json.writeBooleanField("refused", node.failure().refused());
             json.writeStringField("problem", node.problem());
             json.writeEndObject();
         }

@@ -162,7 +162,7 @@ class NsStatusIT {
                         + "\",\"reachable\":true,\"clusterId\":\"cluster-a\"")
                 .contains("\"role\":\"LEADER\",\"term\":3,\"leader\":\"1\",\"appliedIndex\":10")
                 .contains("{\"node\":\"3\",\"address\":\"" + cluster.node(3).address()
-                        + "\",\"reachable\":false,\"problem\":\"connection refused\"}]");
+                        + "\",\"reachable\":false,\"refused\":false,\"problem\":\"connection refused\"}]");
     }
 
     @Test

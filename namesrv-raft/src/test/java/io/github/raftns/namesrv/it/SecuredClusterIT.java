@@ -155,6 +155,14 @@ class SecuredClusterIT {
     }
 
     @Test
+    void aReaderIsNotToldThatTheStateIsVerified() throws IOException {
+        CommandLine.Result refused = ns(Role.READER, "verify");
+
+        assertThat(refused.code()).isOne();
+        assertThat(refused.output()).contains("the role operator is needed").doesNotContain("equal");
+    }
+
+    @Test
     void theStatusTellsARefusingNodeFromAnUnreachableOne() throws IOException {
         CommandLine.Result refused = nsWithWrongSecret("status");
 
@@ -162,6 +170,7 @@ class SecuredClusterIT {
         assertThat(refused.output())
                 .contains("REFUSED", "2 of 2 nodes refuse this caller")
                 .doesNotContain("UNREACHABLE", "cannot be reached");
+        assertThat(nsWithWrongSecret("status", "--json").output()).contains("\"refused\":true");
     }
 
     @Test
