@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,6 +71,9 @@ final class SecureClusterScriptE2E {
                 .doesNotContain(secret);
         assertThat(Files.getPosixFilePermissions(Path.of(file("."))))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        assertThat(argumentsAndEnvironmentOfNodeOne())
+                .contains("java")
+                .doesNotContain(secretsOf(read("access.properties")));
 
         StockBroker.start(
                 lab,
@@ -118,6 +122,18 @@ final class SecureClusterScriptE2E {
     private static String putKv(MqAdmin admin, String nameServers) {
         return admin.outputOnceAnswered(
                 TIMEOUT, "updateKvConfig", "-n", nameServers, "-s", "lab", "-k", "k", "-v", "v");
+    }
+
+    private String argumentsAndEnvironmentOfNodeOne() throws IOException {
+        String pid = Files.readString(scratch.resolve("cluster/node-1/pid")).split(" ", 2)[0];
+        return Files.readString(Path.of("/proc", pid, "cmdline")) + Files.readString(Path.of("/proc", pid, "environ"));
+    }
+
+    private static List<String> secretsOf(Properties policy) {
+        return policy.stringPropertyNames().stream()
+                .filter(name -> name.endsWith(".secret"))
+                .map(policy::getProperty)
+                .toList();
     }
 
     private Properties read(String name) throws IOException {

@@ -3,6 +3,7 @@ package io.github.raftns.bench.lab.rocketmq;
 import io.github.raftns.bench.lab.process.ChildProcess;
 import io.github.raftns.bench.lab.process.JavaProgram;
 import io.github.raftns.bench.lab.process.Lab;
+import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,12 +31,26 @@ public final class StockProxy {
 
     /** Starts it on loopback; does not wait. It makes a topic for its own use on the cluster's brokers, so one must be there. */
     public static StockProxy start(Lab lab, String nameServers, String brokerCluster) throws InterruptedException {
+        return launch(lab, nameServers, brokerCluster, "");
+    }
+
+    /** Does the same for a proxy that signs its requests. */
+    public static StockProxy start(Lab lab, String nameServers, String brokerCluster, Credentials key)
+            throws InterruptedException {
+        String signing = "\"enableAclRpcHookForClusterMode\": true, \"innerClientAuthenticationCredentials\": \"%s\","
+                .formatted(StockCredentials.json(key).replace("\"", "\\\""));
+        return launch(lab, nameServers, brokerCluster, signing);
+    }
+
+    private static StockProxy launch(Lab lab, String nameServers, String brokerCluster, String moreSettings)
+            throws InterruptedException {
         HostPort remoting = new HostPort("127.0.0.1", lab.freePort());
         HostPort grpc = new HostPort("127.0.0.1", lab.freePort());
         Path home = lab.directory("proxy-" + grpc.port());
         String config =
                 """
                 {
+                  %s
                   "proxyMode": "CLUSTER",
                   "rocketMQClusterName": "%s",
                   "namesrvAddr": "%s",
@@ -44,7 +59,7 @@ public final class StockProxy {
                   "grpcServerPort": %d
                 }
                 """
-                        .formatted(brokerCluster, nameServers, remoting.port(), grpc.port());
+                        .formatted(moreSettings, brokerCluster, nameServers, remoting.port(), grpc.port());
         Path file = home.resolve("rmq-proxy.json");
         try {
             Files.writeString(file, config);
