@@ -103,8 +103,8 @@ public final class SecurityCost implements Scenario {
     }
 
     /**
-     * Returns the CPU time of a request without the JIT compilers' share. They go on compiling Raft's heartbeats for many
-     * minutes after a start, and have more to compile on a secured node, whatever its requests are.
+     * Returns the CPU time of a request without the JIT compilers' share. They work for many minutes after a start, also
+     * on nodes that get no requests, and have more to compile on a secured node.
      */
     private static double cpu(RequestScenario.Trial trial, Server server, Duration time) throws InterruptedException {
         CompilerThreads compilers = server.compilerThreads();
