@@ -91,7 +91,7 @@ final class RouteCommand implements Callable<Integer> {
         } else {
             print(groups);
         }
-        silent.forEach(problem -> ns.note("no route from " + problem));
+        silent.forEach(problem -> ns.note("not compared: " + problem));
         if (groups.size() > 1) {
             ns.note("the nodes answer differently");
         } else if (groups.containsKey(Optional.empty())) {

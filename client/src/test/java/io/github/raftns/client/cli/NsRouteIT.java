@@ -137,7 +137,7 @@ class NsRouteIT {
 
         assertThat(ns.code()).isEqualTo(1);
         assertThat(ns.out()).startsWith("{\"identical\":false,").contains("\"route\":" + ROUTE);
-        assertThat(ns.err()).contains("no route from node 3", "connection refused");
+        assertThat(ns.err()).contains("not compared: node 3", "connection refused");
     }
 
     @Test
