@@ -20,9 +20,6 @@ final class ClosedLoop extends LoadRun {
 
     @Override
     void begin() {
-        if (!connections().stream().allMatch(LoadConnection::isOpen)) {
-            throw new IllegalStateException("the server has closed a connection before this run");
-        }
         connections().forEach(connection -> send(connection, pipelined, now()));
     }
 

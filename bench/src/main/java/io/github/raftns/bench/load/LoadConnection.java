@@ -28,6 +28,9 @@ final class LoadConnection extends ChannelInboundHandlerAdapter {
     /** Bytes of the current answer that are still to come. */
     private int toSkip;
 
+    /** Null until the connection is lost. */
+    private String lossReason;
+
     private boolean answering;
     private int opaque;
     private int code;
@@ -50,8 +53,11 @@ final class LoadConnection extends ChannelInboundHandlerAdapter {
         return next;
     }
 
-    boolean isOpen() {
-        return context.channel().isActive();
+    /** Tells the current run if this connection is lost, which may have happened before that run. */
+    void reportLoss() {
+        if (lossReason != null && run != null) {
+            run.lost(this, lossReason);
+        }
     }
 
     void begin(LoadRun other, RequestSource own) {
@@ -163,8 +169,9 @@ final class LoadConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void lost(String reason) {
-        if (run != null) {
-            run.lost(this, reason);
+        if (lossReason == null) {
+            lossReason = reason;
+            reportLoss();
         }
     }
 }

@@ -52,6 +52,7 @@ abstract sealed class LoadRun permits ClosedLoop, FloodRun, OpenLoop, UntilAccep
             connections.get(i).begin(this, sources.get(i));
         }
         begin();
+        connections.forEach(LoadConnection::reportLoss);
     }
 
     /** Sends the first requests. */

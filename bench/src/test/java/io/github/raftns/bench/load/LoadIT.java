@@ -262,6 +262,22 @@ final class LoadIT {
         }
     }
 
+    @Test
+    void aConnectionThatWasLostBeforeARunEndsThatRunToo() throws Exception {
+        List<RequestSource> source = Frames.of(HeaderForm.JSON, lookups("a")).sources(1);
+        try (Load load = connect(1, Call::closeInstead)) {
+            assertThatThrownBy(() -> load.closed(source, 1, MOMENT))
+                    .hasRootCauseMessage("the server closed a connection");
+
+            assertThatThrownBy(() -> load.closed(source, 1, MOMENT))
+                    .hasRootCauseMessage("the server closed a connection");
+            assertThatThrownBy(() -> load.open(source, 1_000, MOMENT))
+                    .hasRootCauseMessage("the server closed a connection");
+            assertThatThrownBy(() -> load.untilAccepted(source, MOMENT))
+                    .hasRootCauseMessage("the server closed a connection");
+        }
+    }
+
     private Load connect(int connections, RequestHandler handler) throws IOException, InterruptedException {
         server = RpcServer.bind(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), handler, ServerLimits.defaults(), loops);
