@@ -142,9 +142,7 @@ final class AccessRolloutE2E {
         signing = StockBroker.startWithTopics(
                 lab,
                 BrokerLogs.loggingMaster(lab, RocketmqVersion.V5_5_0, "broker-a", cluster.nameServers())
-                        .with(
-                                "authenticationMetadataProvider",
-                                "org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider"),
+                        .withLocalUsers(),
                 List.of(TOPIC));
         certified = StockBroker.startWithTopics(
                 lab,

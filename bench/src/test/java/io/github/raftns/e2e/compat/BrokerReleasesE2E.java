@@ -164,9 +164,7 @@ final class BrokerReleasesE2E {
     /** Turns on the ACL of 5.3 and later, which has replaced {@code aclEnable}. */
     private static BrokerSpec withAuthentication(BrokerSpec spec) {
         return spec.with("authenticationEnabled", "true")
-                .with(
-                        "authenticationMetadataProvider",
-                        "org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider")
+                .withLocalUsers()
                 .with("initAuthenticationUser", "{\"username\":\"lab-admin\",\"password\":\"lab-secret\"}")
                 .with(
                         "innerClientAuthenticationCredentials",

@@ -80,9 +80,7 @@ final class ProxyE2E {
                     lab,
                     BrokerSpec.master(RocketmqVersion.V5_5_0, "broker-a", cluster.nameServers())
                             .with("innerClientAuthenticationCredentials", StockCredentials.json(BROKER))
-                            .with(
-                                    "authenticationMetadataProvider",
-                                    "org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider"),
+                            .withLocalUsers(),
                     List.of(BY_REMOTING));
             broker.awaitReady();
             Routes.awaitWritable(cluster, BY_REMOTING, broker);

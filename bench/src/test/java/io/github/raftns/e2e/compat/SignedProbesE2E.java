@@ -146,9 +146,7 @@ final class SignedProbesE2E {
 
     private static BrokerSpec withAclTwo(BrokerSpec spec) {
         return spec.with("authenticationEnabled", "true")
-                .with(
-                        "authenticationMetadataProvider",
-                        "org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider")
+                .withLocalUsers()
                 .with("authorizationEnabled", "true")
                 .with(
                         "authorizationMetadataProvider",

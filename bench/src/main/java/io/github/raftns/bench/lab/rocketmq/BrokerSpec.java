@@ -58,6 +58,13 @@ public record BrokerSpec(
         return new BrokerSpec(version, cluster, name, id, nameServers, properties, environment, more);
     }
 
+    /** A 5.x broker then keeps its users itself. Without such a store it cannot start with credentials. */
+    public BrokerSpec withLocalUsers() {
+        return with(
+                "authenticationMetadataProvider",
+                "org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider");
+    }
+
     /** It then frames what it sends with RocketMQ's binary headers, and not with JSON. */
     public BrokerSpec withBinaryHeaders() {
         return withEnvironment("ROCKETMQ_SERIALIZE_TYPE", "ROCKETMQ");
