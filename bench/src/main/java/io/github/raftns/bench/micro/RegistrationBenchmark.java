@@ -15,6 +15,7 @@ import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.TopicTable;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Mode;
@@ -42,6 +43,8 @@ public class RegistrationBenchmark {
     private Frame frame;
     private RegisterBrokerRequest request;
     private ByteBuffer body; // on the heap, as a worker gets it
+    private ByteBuffer bodyWithSpace;
+    private int checksumWithSpace;
     private RouteView view;
     private Registration changed;
 
@@ -53,6 +56,13 @@ public class RegistrationBenchmark {
         view = state.view();
         changed = known.changed().said();
         body = ByteBuffer.wrap(known.changed().registration().body().toByteArray());
+        bodyWithSpace = ByteBuffer.allocate(body.remaining() + 1)
+                .put((byte) ' ')
+                .put(body.duplicate())
+                .flip();
+        CRC32 checksum = new CRC32();
+        checksum.update(bodyWithSpace.duplicate());
+        checksumWithSpace = (int) checksum.getValue() & Integer.MAX_VALUE;
         frame = new ReceivedFrame(HeaderForm.JSON, known.changed().registration()).parse();
         request = (RegisterBrokerRequest) RequestDecoder.request(frame);
     }
@@ -70,6 +80,12 @@ public class RegistrationBenchmark {
     @Benchmark
     public TopicTable parse() throws BodyException {
         return decoder.decode(body.duplicate(), false, VERSION, request.bodyCrc32());
+    }
+
+    /** A space before the body makes the decoder leave it to its general parser. */
+    @Benchmark
+    public TopicTable parseWithJackson() throws BodyException {
+        return decoder.decode(bodyWithSpace.duplicate(), false, VERSION, checksumWithSpace);
     }
 
     @Benchmark
