@@ -48,7 +48,8 @@ public final class BenchMain {
         Run run = Run.of(scenarios, new Setup(launcher, options.pace(), options.withStock(), progress));
         settings.put("took", Run.minutes(run.took()));
 
-        Report report = new Report(catalog.rows(run.results()), run.failures(), settings);
+        Report report =
+                new Report(catalog.rows(run.results()), catalog.cpuShares(run.results()), run.failures(), settings);
         out.print(report.text());
         Path root = TestJvm.projectDirectory();
         if (options.resultFile().isPresent()) {

@@ -5,6 +5,7 @@ import static io.github.raftns.bench.report.Bound.atMost;
 import static io.github.raftns.bench.report.Bound.timesStock;
 
 import io.github.raftns.bench.report.Bound;
+import io.github.raftns.bench.report.CpuShareRow;
 import io.github.raftns.bench.report.Row;
 import io.github.raftns.bench.scenario.Calm;
 import io.github.raftns.bench.scenario.Failover;
@@ -67,6 +68,15 @@ final class Catalog {
     /** @param results by the name of the benchmark */
     List<Row> rows(Map<String, Rounds> results) {
         return lines.stream().flatMap(line -> line.from(results).stream()).toList();
+    }
+
+    /** Returns a line for each benchmark that has measured the CPU time of threads. */
+    List<CpuShareRow> cpuShares(Map<String, Rounds> results) {
+        return scenarios.stream()
+                .filter(scenario -> results.containsKey(scenario.name()))
+                .map(scenario -> new CpuShareRow(scenario.title(), results.get(scenario.name())))
+                .filter(CpuShareRow::isMeasured)
+                .toList();
     }
 
     private void addFloods() {

@@ -6,6 +6,7 @@ import io.github.raftns.bench.cluster.Installation;
 import io.github.raftns.bench.cluster.Launcher;
 import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.bench.report.Report;
+import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.bench.scenario.Setup;
 import io.github.raftns.e2e.Group;
@@ -44,7 +45,13 @@ final class VersusE2E {
                 new Setup(launcher, Pace.MOMENT, true, System.out));
 
         assertThat(run.failures()).isEmpty();
-        assertThat(new Report(catalog.rows(run.results()), List.of(), new TreeMap<>()).text())
+        if (name.startsWith("flood")) { // the others may end within one tick of the kernel's CPU clock
+            assertThat(run.results().get(name).ours().get(0).values())
+                    .containsKeys(
+                            Figure.COMPILER_SHARE, Figure.EVENT_LOOP_SHARE, Figure.WORKER_SHARE, Figure.APPLY_SHARE);
+        }
+        assertThat(new Report(catalog.rows(run.results()), catalog.cpuShares(run.results()), List.of(), new TreeMap<>())
+                        .text())
                 .doesNotContain("not measured");
         assertThat(catalog.rows(run.results())).isNotEmpty().allMatch(row -> row.ours()
                 .isPresent());

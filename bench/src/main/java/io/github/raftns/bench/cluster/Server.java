@@ -62,9 +62,9 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** Reads the CPU time of the JIT compilers of all processes. */
-    public final CompilerThreads compilerThreads() {
-        return new CompilerThreads(
+    /** Reads the CPU time of the threads of all processes. Any thread. */
+    public final ThreadTimes threadTimes() {
+        return new ThreadTimes(
                 processes().stream().map(process -> process.current().pid()).toList());
     }
 

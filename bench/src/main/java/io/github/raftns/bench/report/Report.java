@@ -15,10 +15,12 @@ import java.util.stream.Stream;
 /**
  * Presents a run as Markdown that also reads well on a terminal.
  *
+ * @param cpuShares the lines of a second table, which is left out if there are none
  * @param failures the benchmarks that could not be completed, each with its reason
  * @param settings what somebody must know to repeat the run, by name
  */
-public record Report(List<Row> rows, List<String> failures, SortedMap<String, String> settings) {
+public record Report(
+        List<Row> rows, List<CpuShareRow> cpuShares, List<String> failures, SortedMap<String, String> settings) {
 
     public boolean missesAMust() {
         return rows.stream().anyMatch(Row::missesMust);
@@ -33,9 +35,18 @@ public record Report(List<Row> rows, List<String> failures, SortedMap<String, St
                         .map(failure -> "- **Failed:** " + failure + "\n")
                         .collect(Collectors.joining())
                 + "\n"
+                + cpuShareTable()
                 + settings.entrySet().stream()
                         .map(setting -> "| " + setting.getKey() + " | " + setting.getValue() + " |\n")
                         .collect(Collectors.joining("", "| run | |\n|---|---|\n", ""));
+    }
+
+    private String cpuShareTable() {
+        return cpuShares.isEmpty()
+                ? ""
+                : table(
+                                CpuShareRow.COLUMNS,
+                                cpuShares.stream().map(CpuShareRow::cells).toList()) + "\n";
     }
 
     private String tally(String kind, Function<Row, Bound> bound) {

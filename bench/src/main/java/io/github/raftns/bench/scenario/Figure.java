@@ -1,6 +1,6 @@
 package io.github.raftns.bench.scenario;
 
-/** Names what a benchmark measures. Less is better, except for the rate of lookups. */
+/** Names what a benchmark measures. Less is better, except for the rate of lookups and the shares of threads. */
 public enum Figure {
     FLOOD_TIME("until all are on all servers", "s"),
     FLOOD_CPU("CPU until then", "s"),
@@ -23,7 +23,12 @@ public enum Figure {
     MEDIAN_WAIT("next write, median", "s"),
     LONGEST_WAIT("next write, longest", "s"),
     SLOWEST_LOOKUP("slowest lookup", "ms"),
-    LOOKUP_RATE("lookups", "per second");
+    LOOKUP_RATE("lookups", "per second"),
+    COMPILER_SHARE("JIT compilers", "% of the CPU"),
+    EVENT_LOOP_SHARE("event loops", "%"),
+    WORKER_SHARE("workers", "%"),
+    APPLY_SHARE("apply threads", "%"),
+    OTHER_SHARE("other threads", "%");
 
     private final String title;
     private final String unit;

@@ -90,16 +90,16 @@ public record Flood(String name, Topics topics, String heap, boolean restart) im
             clients.open(asking, LOOKUPS_PER_SECOND, setup.pace().each()).requireSuccess("lookups before the flood");
 
             CompletableFuture<Void> over = new CompletableFuture<>();
-            Duration before = server.cpu();
-            CompletableFuture<Duration> cpu =
-                    over.thenApply(done -> server.cpu().minus(before));
+            CpuMeter.Measurement measurement = CpuMeter.of(server).start();
+            CompletableFuture<CpuMeter.Usage> cpu = over.thenApply(done -> measurement.finish());
             CompletableFuture<LoadResult> asked =
                     Blocking.on(thread, () -> clients.openUntil(over, asking, LOOKUPS_PER_SECOND));
             FloodResult flood = brokers.flood(registering, FloodTiming.STOCK, over);
 
-            Figures figures = Figures.NONE
+            Figures figures = cpu.join()
+                    .shares()
                     .with(Figure.FLOOD_TIME, new Value(seconds(flood.elapsed()), !flood.finished()))
-                    .with(Figure.FLOOD_CPU, new Value(seconds(cpu.join()), !flood.finished()))
+                    .with(Figure.FLOOD_CPU, new Value(seconds(cpu.join().time()), !flood.finished()))
                     .with(Figure.TIMEOUTS, (double) flood.timeouts());
             figures = withLookups(figures, flood.refusals(), asked, setup);
             if (counted.isPresent()) {

@@ -9,7 +9,9 @@ import io.github.raftns.rpc.model.HostPort;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -30,6 +32,7 @@ public final class LiveBrokers implements AutoCloseable {
     private final int servers;
     private final ScheduledExecutorService beats =
             Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("live-brokers", true));
+    private Future<?> beating;
 
     private LiveBrokers(Load connections, List<BrokerTable> brokers, int servers) {
         this.servers = servers;
@@ -58,9 +61,19 @@ public final class LiveBrokers implements AutoCloseable {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a server that is gone is noticed by whoever measures it
+    /** @throws IllegalStateException if a request has failed, after which the brokers send no more */
+    void requireAlive() throws InterruptedException {
+        if (beating.isDone()) {
+            try {
+                beating.get();
+            } catch (ExecutionException failure) {
+                throw new IllegalStateException("the brokers could not keep their leases", failure.getCause());
+            }
+        }
+    }
+
     private void beat() {
-        beats.scheduleWithFixedDelay(
+        beating = beats.scheduleWithFixedDelay(
                 () -> {
                     try {
                         say(BrokerTable::versionQuery);

@@ -11,7 +11,6 @@ import io.github.raftns.bench.load.RequestSource;
 import io.github.raftns.bench.load.Sender;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.OutgoingRequest;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -52,13 +51,13 @@ public final class Lookups extends RequestScenario {
     }
 
     @Override
-    Trial prepare(Server server, Resources resources) throws InterruptedException {
+    Trial prepare(Server server, CpuMeter meter, Resources resources) throws InterruptedException {
         BrokerPorts ports = resources.add(new BrokerPorts(), BrokerPorts::close);
         List<BrokerTable> tables = IntStream.range(0, topics.brokers())
                 .mapToObj(broker -> topics.table(broker, ports))
                 .toList();
         List<BrokerTable> steady = tables.subList(changing ? 1 : 0, tables.size());
-        resources.add(LiveBrokers.register(server.addresses(), steady), LiveBrokers::close);
+        LiveBrokers brokers = resources.add(LiveBrokers.register(server.addresses(), steady), LiveBrokers::close);
         CompletableFuture<LoadResult> changes =
                 changing ? keepChanging(tables.get(0), server, resources) : new CompletableFuture<>();
         Load load =
@@ -69,12 +68,13 @@ public final class Lookups extends RequestScenario {
                 .toList();
         List<RequestSource> sources = Frames.of(HeaderForm.JSON, lookups).sources(CONNECTIONS);
         return time -> {
-            Duration before = server.cpu();
+            CpuMeter.Measurement cpu = meter.start();
             LoadResult result = load.closed(sources, PIPELINED, time).requireSuccess("lookups");
+            brokers.requireAlive();
             if (changes.isDone()) {
                 throw new IllegalStateException("the changes have ended too early: " + changes.join());
             }
-            return cpuSince(before, server, result.answers()).with(Figure.LOOKUP_RATE, result.perSecond());
+            return cpu.finish().perRequest(result.answers()).with(Figure.LOOKUP_RATE, result.perSecond());
         };
     }
 

@@ -44,7 +44,7 @@ public final class Registrations extends RequestScenario {
     }
 
     @Override
-    Trial prepare(Server server, Resources resources) throws InterruptedException {
+    Trial prepare(Server server, CpuMeter meter, Resources resources) throws InterruptedException {
         BrokerTable table = topics.table(0, resources.add(new BrokerPorts(), BrokerPorts::close));
         Load load = resources.add(Load.connect(server.addresses(), 1, sender.tls()), Load::close);
         int servers = server.addresses().size();
@@ -57,7 +57,7 @@ public final class Registrations extends RequestScenario {
                 : Stream.generate(() -> first).iterator();
         return time -> {
             Optional<Server.Counters> counted = server.counters();
-            Duration before = server.cpu();
+            CpuMeter.Measurement cpu = meter.start();
             long begun = System.nanoTime();
             long sent = 0;
             do {
@@ -65,7 +65,7 @@ public final class Registrations extends RequestScenario {
                         .requireSuccess("registrations");
                 sent++;
             } while (System.nanoTime() - begun < time.toNanos());
-            Figures figures = cpuSince(before, server, sent);
+            Figures figures = cpu.finish().perRequest(sent);
             if (counted.isEmpty()) {
                 return figures;
             }

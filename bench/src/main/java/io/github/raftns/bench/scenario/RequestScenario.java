@@ -20,8 +20,8 @@ abstract class RequestScenario implements Scenario {
 
     private record Side(String name, Trial trial, List<Figures> rounds) {}
 
-    /** Registers the brokers and connects. */
-    abstract Trial prepare(Server server, Resources resources) throws InterruptedException;
+    /** Registers the brokers and connects. The trial takes its CPU time from the meter. */
+    abstract Trial prepare(Server server, CpuMeter meter, Resources resources) throws InterruptedException;
 
     boolean appliesToStock() {
         return true;
@@ -35,10 +35,10 @@ abstract class RequestScenario implements Scenario {
             List<Side> sides = new ArrayList<>();
             if (setup.withStock() && appliesToStock()) {
                 Server server = resources.add(setup.launcher().stock(name(), HEAP), Server::close);
-                sides.add(new Side(Setup.STOCK, prepare(server, resources), stock));
+                sides.add(new Side(Setup.STOCK, prepare(server, CpuMeter.of(server), resources), stock));
             }
             Server server = resources.add(setup.launcher().raftns(name(), HEAP), Server::close);
-            sides.add(new Side(Setup.OURS, prepare(server, resources), ours));
+            sides.add(new Side(Setup.OURS, prepare(server, CpuMeter.of(server), resources), ours));
             for (Side side : sides) {
                 setup.progress().println("  warming up " + side.name() + " ...");
                 side.trial().measure(setup.pace().warmUp());
@@ -55,10 +55,5 @@ abstract class RequestScenario implements Scenario {
             }
         }
         return new Rounds(stock, ours);
-    }
-
-    /** Returns the CPU time that all servers of a side have used since an earlier reading, for each of so many requests. */
-    static Figures cpuSince(Duration before, Server server, long requests) {
-        return Figures.NONE.with(Figure.CPU, server.cpu().minus(before).toNanos() / 1e3 / requests);
     }
 }

@@ -1,6 +1,5 @@
 package io.github.raftns.bench.scenario;
 
-import io.github.raftns.bench.cluster.CompilerThreads;
 import io.github.raftns.bench.cluster.SecuredNodes;
 import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.bench.load.Sender;
@@ -72,8 +71,8 @@ public final class SecurityCost implements Scenario {
                     resources.add(setup.launcher().raftns(name() + "-off", RequestScenario.HEAP), Server::close);
             Server securedServer =
                     resources.add(setup.launcher().secured().raftns(name(), RequestScenario.HEAP), Server::close);
-            RequestScenario.Trial open = requests.apply(Sender.PLAIN).prepare(openServer, resources);
-            RequestScenario.Trial secured = requests.apply(sender()).prepare(securedServer, resources);
+            RequestScenario.Trial open = prepare(openServer, Sender.PLAIN, resources);
+            RequestScenario.Trial secured = prepare(securedServer, sender(), resources);
             // They take turns, since a node closes a connection that is idle for two minutes.
             setup.progress().println("  warming up ...");
             for (int turn = 0; turn < setup.pace().rounds(); turn++) {
@@ -88,8 +87,8 @@ public final class SecurityCost implements Scenario {
                     setup.progress());
             Duration each = setup.pace().each().dividedBy(2);
             for (int round = 1; round <= longer.pace().rounds(); round++) {
-                double off = cpu(open, openServer, each);
-                double on = cpu(secured, securedServer, each);
+                double off = cpu(open, each);
+                double on = cpu(secured, each);
                 rounds.add(longer.show(
                         Setup.OURS,
                         round,
@@ -103,16 +102,16 @@ public final class SecurityCost implements Scenario {
     }
 
     /**
-     * Returns the CPU time of a request without the JIT compilers' share. They work for many minutes after a start, also
-     * on nodes that get no requests, and have more to compile on a secured node.
+     * The trial leaves out the JIT compilers. They work for many minutes after a start, also on nodes that get no
+     * requests, and have more to compile on a secured node.
      */
-    private static double cpu(RequestScenario.Trial trial, Server server, Duration time) throws InterruptedException {
-        CompilerThreads compilers = server.compilerThreads();
-        Duration before = server.cpu();
-        double each = trial.measure(time).values().get(Figure.CPU).amount();
-        long all = server.cpu().minus(before).toNanos();
-        long compiling = server.compilerThreads().since(compilers).toNanos();
-        return compiling < all ? each * (all - compiling) / all : each; // a very short run is within one clock tick
+    private RequestScenario.Trial prepare(Server server, Sender sender, Resources resources)
+            throws InterruptedException {
+        return requests.apply(sender).prepare(server, CpuMeter.withoutCompilers(server), resources);
+    }
+
+    private static double cpu(RequestScenario.Trial trial, Duration time) throws InterruptedException {
+        return trial.measure(time).values().get(Figure.CPU).amount();
     }
 
     private Sender sender() {

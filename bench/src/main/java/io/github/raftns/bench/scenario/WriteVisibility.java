@@ -35,7 +35,7 @@ public final class WriteVisibility extends RequestScenario {
     }
 
     @Override
-    Trial prepare(Server server, Resources resources) throws InterruptedException {
+    Trial prepare(Server server, CpuMeter meter, Resources resources) throws InterruptedException {
         BrokerPorts ports = resources.add(new BrokerPorts(), BrokerPorts::close);
         Load leader = resources.add(Load.connect(server.addresses().get(0), 1), Load::close);
         Load everyNode = resources.add(Load.connect(server.addresses(), 1), Load::close);
