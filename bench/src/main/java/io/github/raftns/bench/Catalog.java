@@ -90,7 +90,7 @@ final class Catalog {
         floodRows(unshared);
         row(unshared, Figure.LIVE_HEAP, NONE, NONE);
         for (Flood small : List.of(flood(30, 10_000, true, false), flood(300, 1_000, true, false))) {
-            add(small, "growth");
+            faultRows(add(small, "growth"));
             growthRow(small, large, Figure.FLOOD_TIME, "time");
             growthRow(small, large, Figure.LIVE_HEAP, "live heap");
         }
@@ -110,6 +110,10 @@ final class Catalog {
             }
         }
         row(flood, Figure.LOOKUP_P99, timesStock(1 / 10.0), NONE);
+        faultRows(flood);
+    }
+
+    private void faultRows(Flood flood) {
         for (Figure fault : List.of(Figure.REFUSALS, Figure.TIMEOUTS, Figure.ELECTIONS, Figure.FENCES)) {
             row(flood, fault, ZERO, NONE);
         }

@@ -68,11 +68,22 @@ final class CatalogTest {
 
     @Test
     void growthIsTheLargeFloodOverTheSmallOne() {
-        assertThat(catalog.rows(Map.of("flood-30x10000-shared", flood(2)))).isEmpty();
+        assertThat(catalog.rows(Map.of("flood-30x10000-shared", flood(2))))
+                .noneMatch(row -> row.title().endsWith("times the time"));
         assertThat(catalog.rows(Map.of("flood-30x10000-shared", flood(2), "flood-300x10000-shared", flood(26))))
                 .filteredOn(row -> row.title().endsWith("times the time"))
                 .extracting(Row::ours)
                 .containsExactly(Optional.of(Value.of(13)));
+    }
+
+    @Test
+    void aRefusalInASmallerFloodIsShownToo() {
+        Rounds refused = new Rounds(List.of(), List.of(Figures.NONE.with(Figure.REFUSALS, 1)));
+
+        assertThat(catalog.rows(Map.of("flood-300x1000-shared", refused)))
+                .filteredOn(row -> row.title().endsWith("refusals"))
+                .extracting(Row::ours)
+                .containsExactly(Optional.of(Value.of(1)));
     }
 
     @Test
