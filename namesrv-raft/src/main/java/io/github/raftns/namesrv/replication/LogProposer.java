@@ -13,6 +13,7 @@ import io.github.raftns.namesrv.replication.apply.Proposal;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.time.Timers;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -27,8 +28,15 @@ final class LogProposer implements Proposer {
     /** As long as a broker waits for the reply. In a flood, a registration waits behind hundreds of others. */
     private static final Duration REGISTRATION_TIMEOUT = Registration.REPLY_TIMEOUT;
 
+    /**
+     * A chunk of topics takes long to apply however few bytes it has, and the leader's reads wait for all committed
+     * entries. So the window holds only the chunks of eight whole tables.
+     */
+    private static final int CHUNKS_IN_WINDOW = 8 * TopicChunk.BUCKETS;
+
     private final LiveNode node;
     private final int entryBytesMax;
+    private final int chunkBytesMin;
     private final ProposalWindow window;
     private final Duration deadline;
     private final Timers timers;
@@ -38,6 +46,7 @@ final class LogProposer implements Proposer {
     LogProposer(LiveNode node, ReplicationConfig config, Timers timers, Executor completion, Supplier<String> leader) {
         this.node = node;
         this.entryBytesMax = config.limits().entryBytesMax();
+        this.chunkBytesMin = config.limits().unappliedBytesMax() / CHUNKS_IN_WINDOW;
         this.window = new ProposalWindow(
                 config.limits().proposalsInFlightMax(), config.limits().unappliedBytesMax());
         this.deadline = config.timing().proposalTimeout();
@@ -73,9 +82,10 @@ final class LogProposer implements Proposer {
         if (!node.isLeader()) {
             return CompletableFuture.completedFuture(new Outcome.NotLeader(leader.get()));
         }
-        Proposal proposal = new Proposal(completion, () -> window.leave(entry.length), leader);
+        int counted = Math.max(entry.length, chunksOf(command) * chunkBytesMin);
+        Proposal proposal = new Proposal(completion, () -> window.leave(counted), leader);
         Task task = new Task(ByteBuffer.wrap(entry), proposal, expectedTerm);
-        boolean entered = window.enter(entry.length, () -> {
+        boolean entered = window.enter(counted, () -> {
             // A proposal that timed out while it waited must not take effect after its caller's later writes.
             if (proposal.outcome().isDone() || !node.call(open -> open.apply(task))) {
                 proposal.reject();
@@ -87,6 +97,12 @@ final class LogProposer implements Proposer {
             return CompletableFuture.completedFuture(new Outcome.Overloaded("proposals in flight"));
         }
         return expireAfter(command instanceof RegisterBroker ? REGISTRATION_TIMEOUT : deadline, proposal);
+    }
+
+    private static int chunksOf(Command command) {
+        return command instanceof RegisterBroker register
+                ? register.registration().table().topics().chunks().size()
+                : 0;
     }
 
     private CompletionStage<Outcome> expireAfter(Duration timeout, Proposal proposal) {

@@ -30,6 +30,7 @@ final class ProposalWindow {
     }
 
     /**
+     * @param commandBytes may be more than its length, if it takes long to apply
      * @param propose proposes it: run now, or by whoever leaves; {@link #leave} must follow with the same bytes
      * @return false if the window is full; nothing is run then
      */

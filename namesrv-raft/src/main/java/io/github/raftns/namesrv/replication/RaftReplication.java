@@ -366,8 +366,8 @@ public final class RaftReplication implements AutoCloseable {
             return;
         }
         long asked = contact.now();
-        // This passes once all committed entries are applied. Behind thousands of large registrations that takes a
-        // while, although the leadership is not in question.
+        // This passes once all committed entries are applied. Behind a full proposal window that takes a while,
+        // although the leadership is not in question.
         barrier.await(ReadPolicy.LINEARIZABLE, config.timing().electionTimeout().multipliedBy(CATCH_UP_TIMEOUTS))
                 .whenComplete((none, notNow) -> {
                     if (notNow == null) {

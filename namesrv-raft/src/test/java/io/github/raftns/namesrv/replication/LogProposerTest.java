@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.replication;
 
+import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.Node;
@@ -9,8 +10,10 @@ import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.command.ChangePermission;
+import io.github.raftns.namesrv.command.Command;
 import io.github.raftns.namesrv.command.Origin;
 import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** With a log that the test plays. */
@@ -34,9 +38,9 @@ class LogProposerTest {
 
     private final List<Task> log = new ArrayList<>();
     private final ManualTimers timers = new ManualTimers();
-    private final LogProposer proposer = proposer();
+    private final LogProposer proposer = proposer(ONE_AT_A_TIME);
 
-    private LogProposer proposer() {
+    private LogProposer proposer(ReplicationLimits limits) {
         Node node = (Node) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Node.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("apply")) {
@@ -54,7 +58,7 @@ class LogProposerTest {
                 Membership.NEWEST_FEATURE_LEVEL,
                 Path.of("data"),
                 ReplicationTiming.DEFAULT,
-                ONE_AT_A_TIME);
+                limits);
         return new LogProposer(live, config, timers, Runnable::run, () -> "");
     }
 
@@ -73,6 +77,36 @@ class LogProposerTest {
         assertThat(inLog.getNow(null)).isInstanceOf(Outcome.Unknown.class);
         assertThat(other.getNow(null)).isInstanceOf(Outcome.Unknown.class);
         assertThat(registration).isNotDone();
+    }
+
+    /** The leader's reads wait for all that is committed, and it counts as isolated if they take too long. */
+    @Test
+    void onlyEightWholeTablesAreInTheLogUnappliedThoughFarMoreBytesWouldFit() {
+        String[] topics = IntStream.range(0, 1_000).mapToObj(i -> "topic-" + i).toArray(String[]::new);
+        Command table = new RegisterBroker(broker("b").with(topics).registration(), null, true, 0);
+        LogProposer withDefaults = proposer(ReplicationLimits.DEFAULT);
+        for (int broker = 0; broker < 300; broker++) {
+            withDefaults.propose(table, Origin.NONE);
+        }
+        assertThat(log).hasSize(8);
+
+        for (int ended = 0; ended < 300; ended++) {
+            log.get(ended).getDone().run(new Status(1, "lost"));
+            assertThat(log).hasSize(Math.min(300, ended + 9));
+        }
+        assertThat(withDefaults.inFlight()).isZero();
+    }
+
+    /** They can then share one sync of a slow disk. */
+    @Test
+    void changesOfOneTopicAreInTheLogByTheHundred() {
+        LogProposer withDefaults = proposer(ReplicationLimits.DEFAULT);
+        for (int broker = 0; broker < 300; broker++) {
+            withDefaults.propose(
+                    new RegisterBroker(broker("b" + broker).with("new").registration(), null, true, 0), Origin.NONE);
+        }
+
+        assertThat(log).hasSize(300);
     }
 
     /** Its caller got an unknown outcome, and may have read the state since. */

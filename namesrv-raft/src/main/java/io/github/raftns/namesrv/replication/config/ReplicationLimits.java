@@ -6,7 +6,7 @@ package io.github.raftns.namesrv.replication.config;
  * @param entryBytesMax of one proposed command, such as the first registration of a broker; a larger one is refused
  * @param frameBytesMax of one message between nodes; above all a forwarded registration or a batch of entries
  * @param proposalsInFlightMax proposed and not yet applied or given back
- * @param unappliedBytesMax of proposals that JRaft holds at once, see {@code ProposalWindow}
+ * @param unappliedBytesMax of proposals that JRaft holds at once, as {@code LogProposer} counts them
  * @param forwardsInFlightMax sent to the leader and not yet answered
  * @param waitersMax reads waiting for an index
  * @param batchEntriesMax entries applied as one write to the store
