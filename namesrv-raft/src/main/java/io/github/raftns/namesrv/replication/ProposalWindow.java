@@ -1,15 +1,15 @@
 package io.github.raftns.namesrv.replication;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Queue;
 
 /**
  * Limits the proposals that are not yet applied. Only so many bytes are given to JRaft at once, because Raft heartbeats
  * share a connection with the entries, and every ReadIndex waits until all committed entries are applied. Further
- * proposals wait here, and are released in arrival order as far as a single thread releases them. Thread-safe; never
- * blocks.
+ * proposals wait here. Thread-safe; never blocks.
+ *
+ * <p>They are released strictly in arrival order. A removal, fence or deletion that overtook a registration would have
+ * it refused for its base, and the retry would then undo that command.
  */
 final class ProposalWindow {
     private final int proposalsMax;
@@ -17,6 +17,7 @@ final class ProposalWindow {
     private final Queue<Waiting> waiting = new ArrayDeque<>(); // guarded by this
     private int proposals; // waiting or released; guarded by this
     private long bytes; // of the released ones; guarded by this
+    private boolean releasing; // guarded by this
 
     private record Waiting(int bytes, Runnable propose) {}
 
@@ -31,7 +32,7 @@ final class ProposalWindow {
 
     /**
      * @param commandBytes may be more than its length, if it takes long to apply
-     * @param propose proposes it: run now, or by whoever leaves; {@link #leave} must follow with the same bytes
+     * @param propose proposes it: run by whoever enters or leaves; {@link #leave} must follow with the same bytes
      * @return false if the window is full; nothing is run then
      */
     boolean enter(int commandBytes, Runnable propose) {
@@ -60,16 +61,29 @@ final class ProposalWindow {
         return proposals;
     }
 
+    /** While one call runs a proposal, others return at once. That keeps the order, and the stack shallow. */
     private void release() {
-        List<Runnable> released = new ArrayList<>(1);
-        synchronized (this) {
-            while (!waiting.isEmpty()
-                    && (bytes == 0 || bytes + waiting.element().bytes() <= bytesMax)) {
-                Waiting next = waiting.remove();
-                bytes += next.bytes();
-                released.add(next.propose());
+        for (Waiting next = beginRelease(); next != null; next = beginRelease()) {
+            try {
+                next.propose().run();
+            } finally {
+                endRelease();
             }
         }
-        released.forEach(Runnable::run);
+    }
+
+    /** Returns null if nothing may be released now. */
+    private synchronized Waiting beginRelease() {
+        Waiting next = waiting.peek();
+        if (releasing || next == null || (bytes > 0 && bytes + next.bytes() > bytesMax)) {
+            return null;
+        }
+        releasing = true;
+        bytes += next.bytes();
+        return waiting.remove();
+    }
+
+    private synchronized void endRelease() {
+        releasing = false;
     }
 }

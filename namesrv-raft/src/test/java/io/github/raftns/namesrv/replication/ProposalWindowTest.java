@@ -52,4 +52,32 @@ class ProposalWindowTest {
         window.leave(1_000);
         assertThat(proposed).containsExactly("small", "huge", "next");
     }
+
+    @Test
+    void aProposalThatEntersWhileOthersAreReleasedDoesNotOvertakeThem() {
+        enter("a", 100);
+        window.enter(1, () -> {
+            enter("d", 1);
+            proposed.add("b");
+        });
+        enter("c", 1);
+
+        window.leave(100);
+
+        assertThat(proposed).containsExactly("a", "b", "c", "d");
+    }
+
+    /** A closed node rejects each proposal on the thread that releases it. */
+    @Test
+    void proposalsThatLeaveWhileTheyAreReleasedDoNotOverflowTheStack() {
+        ProposalWindow large = new ProposalWindow(100_000, 1);
+        large.enter(1, () -> {});
+        for (int waiting = 1; waiting < 100_000; waiting++) {
+            large.enter(1, () -> large.leave(1));
+        }
+
+        large.leave(1);
+
+        assertThat(large.size()).isZero();
+    }
 }
