@@ -44,6 +44,7 @@
     <dropwizard-metrics.version>4.2.37</dropwizard-metrics.version>
     <jna.version>5.18.1</jna.version>
     <guava.version>33.5.0-jre</guava.version>
+    <pcollections.version>5.0.0</pcollections.version>
     <commons-io.version>2.20.0</commons-io.version>
     <commons-lang3.version>3.18.0</commons-lang3.version>
     <!-- 10.10.x keeps the way back to 8.8.1 (JRaft's own pick) open; 10.4.2 lacks its native library, 11.x closes the way back -->
@@ -207,6 +208,11 @@
         <groupId>net.java.dev.jna</groupId>
         <artifactId>jna</artifactId>
         <version>${jna.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.pcollections</groupId>
+        <artifactId>pcollections</artifactId>
+        <version>${pcollections.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>

@@ -32,6 +32,10 @@
       <artifactId>hessian</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.pcollections</groupId>
+      <artifactId>pcollections</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.alipay.sofa.common</groupId>
       <artifactId>sofa-common-tools</artifactId>
       <scope>runtime</scope>

@@ -503,6 +503,7 @@ class ArchitectureTest {
                 "namesrv.console",
                 "client.cli",
                 "bench.report");
+        library("org.pcollections..", "namesrv.view");
         library("org.HdrHistogram..", "bench.load", "bench.scenario");
         library("org.openjdk.jmh..", "bench.micro");
         library("com.sun.jna..", "bench.lab.network");

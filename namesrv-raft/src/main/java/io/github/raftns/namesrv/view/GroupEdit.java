@@ -7,6 +7,7 @@ import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
 import java.util.Collections;
 import java.util.HashMap;
@@ -14,6 +15,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * Applies a batch's changes to one broker name, in whatever order the rows come, and builds its next {@link GroupView}.
@@ -26,7 +29,7 @@ final class GroupEdit {
     private final Map<Integer, TopicChunk> replacedChunks = new HashMap<>();
     private final TopicSet topicsBefore;
     private GroupRecord row;
-    private int tombstoneCount;
+    private PSortedMap<TopicName, Tombstone> tombstones = TreePMap.empty();
     private LogIndex oldestTombstone; // null when there is none
     private boolean oldestTombstoneRemoved;
 
@@ -38,7 +41,7 @@ final class GroupEdit {
         if (before != null) {
             row = before.row();
             members.putAll(before.members());
-            tombstoneCount = before.tombstoneCount();
+            tombstones = before.tombstones();
             oldestTombstone = before.oldestTombstone();
         }
     }
@@ -72,30 +75,25 @@ final class GroupEdit {
         replacedChunks.put(bucket, chunk);
     }
 
+    /** Adds the first tombstone of its topic; {@link #removeTombstone} must have removed any other. */
     void addTombstone(Tombstone added) {
-        tombstoneCount++;
+        tombstones = tombstones.plus(added.topic(), added);
         noteAge(added);
     }
 
-    void removeTombstone(Tombstone removed) {
-        tombstoneCount--;
-        oldestTombstoneRemoved |= removed.since().equals(oldestTombstone);
+    /** Returns the tombstone that the topic had, or null. */
+    Tombstone removeTombstone(TopicName topic) {
+        Tombstone removed = tombstones.get(topic);
+        if (removed != null) {
+            tombstones = tombstones.minus(topic);
+            oldestTombstoneRemoved |= removed.since().equals(oldestTombstone);
+        }
+        return removed;
     }
 
     private void noteAge(Tombstone tombstone) {
         if (oldestTombstone == null || tombstone.since().compareTo(oldestTombstone) < 0) {
             oldestTombstone = tombstone.since();
-        }
-    }
-
-    private void findOldestTombstone(ShardedMap<RowKey, Tombstone> all) {
-        oldestTombstone = null;
-        if (tombstoneCount > 0) {
-            all.forEach((key, tombstone) -> {
-                if (tombstone.broker().equals(name)) {
-                    noteAge(tombstone);
-                }
-            });
         }
     }
 
@@ -106,11 +104,10 @@ final class GroupEdit {
     /**
      * The group after the batch, null when it is gone.
      *
-     * @param tombstones those of all names after the batch
      * @throws IllegalStateException when rows of the name are left without the row of the group: the changes are not
      *     those of a whole number of entries
      */
-    GroupView freeze(ShardedMap<RowKey, Tombstone> tombstones) {
+    GroupView freeze() {
         TopicSet topics = replacedChunks.isEmpty()
                 ? topicsBefore
                 : TopicSet.ofChunks(Stream.concat(
@@ -119,17 +116,18 @@ final class GroupEdit {
                                 replacedChunks.values().stream())
                         .toList());
         if (row == null) {
-            if (!members.isEmpty() || !topics.isEmpty() || tombstoneCount != 0) {
+            if (!members.isEmpty() || !topics.isEmpty() || !tombstones.isEmpty()) {
                 throw new IllegalStateException("broker name " + name + " has no group row but " + members.size()
-                        + " members, " + topics.size() + " topics, " + tombstoneCount + " tombstones");
+                        + " members, " + topics.size() + " topics, " + tombstones.size() + " tombstones");
             }
             return null;
         }
         if (oldestTombstoneRemoved) {
-            findOldestTombstone(tombstones);
+            oldestTombstone = null;
+            tombstones.values().forEach(this::noteAge);
         }
         SortedMap<BrokerId, MemberRecord> frozen = Collections.unmodifiableSortedMap(members);
-        return new GroupView(row, frozen, topics, tombstoneCount, oldestTombstone, summary());
+        return new GroupView(row, frozen, topics, tombstones, oldestTombstone, summary());
     }
 
     private BrokerGroupSummary summary() {

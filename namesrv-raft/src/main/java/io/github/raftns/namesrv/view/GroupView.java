@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.view;
 
 import io.github.raftns.namesrv.command.GroupRecord;
 import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.command.Tombstone;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -9,15 +10,17 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
 import java.util.SortedMap;
+import org.pcollections.PSortedMap;
 
 /** Holds one broker name with its master and slaves, as of one view. Immutable; any thread. */
 public final class GroupView {
     private final GroupRecord row;
     private final SortedMap<BrokerId, MemberRecord> members;
     private final TopicSet topics;
-    private final int tombstoneCount;
+    private final PSortedMap<TopicName, Tombstone> tombstones;
     private final LogIndex oldestTombstone; // null when there is none
     private final BrokerGroupSummary summary;
 
@@ -25,13 +28,13 @@ public final class GroupView {
             GroupRecord row,
             SortedMap<BrokerId, MemberRecord> members,
             TopicSet topics,
-            int tombstoneCount,
+            PSortedMap<TopicName, Tombstone> tombstones,
             LogIndex oldestTombstone,
             BrokerGroupSummary summary) {
         this.row = row;
         this.members = members;
         this.topics = topics;
-        this.tombstoneCount = tombstoneCount;
+        this.tombstones = tombstones;
         this.oldestTombstone = oldestTombstone;
         this.summary = summary;
     }
@@ -71,7 +74,7 @@ public final class GroupView {
     }
 
     public int tombstoneCount() {
-        return tombstoneCount;
+        return tombstones.size();
     }
 
     /** Whether a topic that was deleted at or before this index still has its tombstone. */
@@ -136,6 +139,10 @@ public final class GroupView {
     /** Null when there is no live member. */
     BrokerGroupSummary summary() {
         return summary;
+    }
+
+    PSortedMap<TopicName, Tombstone> tombstones() {
+        return tombstones;
     }
 
     LogIndex oldestTombstone() {

@@ -25,11 +25,12 @@ import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * Answers lookups and listings from an immutable copy of the replicated state as of one applied log entry. Two views of
@@ -42,11 +43,10 @@ import java.util.function.Consumer;
 public final class RouteView {
     static final RouteView EMPTY = new RouteView(
             AppliedPoint.START,
-            ShardedMap.empty(name -> SecretHash.of(name.value())),
+            TreePMap.empty(),
             TopicIndex.EMPTY,
-            ShardedMap.empty(RowKey::secretHash),
-            ShardedMap.empty(ShardedMap::spread),
-            ShardedMap.empty(ShardedMap::spread),
+            TreePMap.empty(),
+            TreePMap.empty(),
             0,
             0,
             new RouteBasis(),
@@ -55,11 +55,10 @@ public final class RouteView {
             Configuration.EMPTY);
 
     private final AppliedPoint at;
-    private final ShardedMap<BrokerName, GroupView> groups;
+    private final PSortedMap<BrokerName, GroupView> groups;
     private final TopicIndex topics;
-    private final ShardedMap<RowKey, Tombstone> tombstones;
-    private final ShardedMap<SessionId, SessionRecord> sessions;
-    private final ShardedMap<Integer, UnregisterRecord> unregisters;
+    private final PSortedMap<SessionId, SessionRecord> sessions;
+    private final PSortedMap<Integer, UnregisterRecord> unregisters;
     private final int brokerCount;
     private final long weightBytes;
     private final RouteBasis routeBasis;
@@ -69,11 +68,10 @@ public final class RouteView {
 
     RouteView(
             AppliedPoint at,
-            ShardedMap<BrokerName, GroupView> groups,
+            PSortedMap<BrokerName, GroupView> groups,
             TopicIndex topics,
-            ShardedMap<RowKey, Tombstone> tombstones,
-            ShardedMap<SessionId, SessionRecord> sessions,
-            ShardedMap<Integer, UnregisterRecord> unregisters,
+            PSortedMap<SessionId, SessionRecord> sessions,
+            PSortedMap<Integer, UnregisterRecord> unregisters,
             int brokerCount,
             long weightBytes,
             RouteBasis routeBasis,
@@ -83,7 +81,6 @@ public final class RouteView {
         this.at = at;
         this.groups = groups;
         this.topics = topics;
-        this.tombstones = tombstones;
         this.sessions = sessions;
         this.unregisters = unregisters;
         this.brokerCount = brokerCount;
@@ -216,10 +213,7 @@ public final class RouteView {
 
     /** All groups, sorted by name; a new list each time. */
     public List<GroupView> groups() {
-        List<GroupView> sorted = new ArrayList<>(groups.size());
-        groups.forEach((name, group) -> sorted.add(group));
-        sorted.sort(Comparator.comparing(GroupView::name));
-        return sorted;
+        return new ArrayList<>(groups.values());
     }
 
     /** What the broker name reports of the topic, before any mask; null when it does not have it. */
@@ -247,7 +241,8 @@ public final class RouteView {
 
     /** Null when the topic was not deleted from the broker name, or has come back. */
     public Tombstone tombstone(BrokerName broker, TopicName topic) {
-        return tombstones.get(new RowKey(broker, topic));
+        GroupView group = groups.get(broker);
+        return group == null ? null : group.tombstones().get(topic);
     }
 
     /** Fenced or not; null when no such broker is registered. */
@@ -285,9 +280,7 @@ public final class RouteView {
      * Broker names whose write permission is wiped, also those without a broker at the moment. Walks over all names.
      */
     public int maskCount() {
-        int[] masked = {0};
-        groups.forEach((name, group) -> masked[0] += group.isMasked() ? 1 : 0);
-        return masked[0];
+        return (int) groups.values().stream().filter(GroupView::isMasked).count();
     }
 
     /** Null when it was closed or evicted, or is not open here yet. */
@@ -302,7 +295,7 @@ public final class RouteView {
 
     /** Every open session, in no particular order. */
     public void forEachSession(Consumer<SessionRecord> action) {
-        sessions.forEach((id, session) -> action.accept(session));
+        sessions.values().forEach(action);
     }
 
     /** Returns the index of the last recorded unregistration in this broker's slot, or {@link LogIndex#NONE}. */
@@ -327,8 +320,8 @@ public final class RouteView {
             group.topics()
                     .chunks()
                     .forEach(chunk -> sink.accept(new RouteChange.TopicsReplaced(name, chunk.bucket(), chunk)));
+            group.tombstones().values().forEach(tombstone -> sink.accept(new RouteChange.TombstonePut(tombstone)));
         });
-        tombstones.forEach((key, tombstone) -> sink.accept(new RouteChange.TombstonePut(tombstone)));
         sessions.forEach((id, session) -> sink.accept(new RouteChange.SessionPut(session)));
         unregisters.forEach((slot, record) -> sink.accept(new RouteChange.UnregisterPut(record)));
         configuration.forEachRow(sink);
@@ -354,7 +347,7 @@ public final class RouteView {
         return routeBasis;
     }
 
-    ShardedMap<BrokerName, GroupView> groupMap() {
+    PSortedMap<BrokerName, GroupView> groupMap() {
         return groups;
     }
 
@@ -362,15 +355,11 @@ public final class RouteView {
         return topics;
     }
 
-    ShardedMap<RowKey, Tombstone> tombstones() {
-        return tombstones;
-    }
-
-    ShardedMap<Integer, UnregisterRecord> unregisters() {
+    PSortedMap<Integer, UnregisterRecord> unregisters() {
         return unregisters;
     }
 
-    ShardedMap<SessionId, SessionRecord> sessions() {
+    PSortedMap<SessionId, SessionRecord> sessions() {
         return sessions;
     }
 

@@ -8,9 +8,11 @@ import io.github.raftns.namesrv.command.UnregisterRecord;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.TopicName;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import org.pcollections.PSortedMap;
 
 /**
  * Applies a batch of changes to a {@link RouteView} and builds the next one. Each group and namespace that the batch
@@ -23,10 +25,9 @@ final class ViewEdit implements RouteChange.Visitor {
     private final RouteView before;
     private final Map<BrokerName, GroupEdit> groups = new HashMap<>();
     private final TopicIndex.Edit topics;
-    private final ShardedMap.Edit<RowKey, Tombstone> tombstones;
-    private final ShardedMap.Edit<SessionId, SessionRecord> sessions;
-    private final ShardedMap.Edit<Integer, UnregisterRecord> unregisters;
     private final ConfigurationEdit configuration;
+    private PSortedMap<SessionId, SessionRecord> sessions;
+    private PSortedMap<Integer, UnregisterRecord> unregisters;
     private long tombstoneWeightChange;
     private boolean topicNamesChanged;
 
@@ -34,9 +35,8 @@ final class ViewEdit implements RouteChange.Visitor {
         this.before = before;
         this.configuration = new ConfigurationEdit(before.configuration());
         this.topics = before.topicIndex().edit();
-        this.tombstones = before.tombstones().edit();
-        this.sessions = before.sessions().edit();
-        this.unregisters = before.unregisters().edit();
+        this.sessions = before.sessions();
+        this.unregisters = before.unregisters();
     }
 
     @Override
@@ -73,22 +73,20 @@ final class ViewEdit implements RouteChange.Visitor {
     @Override
     public void on(RouteChange.TombstonePut change) {
         Tombstone tombstone = change.tombstone();
-        GroupEdit group = group(tombstone.broker());
-        Tombstone replaced = tombstones.put(new RowKey(group.name(), tombstone.topic()), tombstone);
+        removeTombstone(tombstone.broker(), tombstone.topic());
+        group(tombstone.broker()).addTombstone(tombstone);
         tombstoneWeightChange += RowWeight.of(tombstone);
-        group.addTombstone(tombstone);
-        if (replaced != null) {
-            group.removeTombstone(replaced);
-            tombstoneWeightChange -= RowWeight.of(replaced);
-        }
     }
 
     @Override
     public void on(RouteChange.TombstoneRemoved change) {
-        Tombstone removed = tombstones.remove(new RowKey(change.broker(), change.topic()));
+        removeTombstone(change.broker(), change.topic());
+    }
+
+    private void removeTombstone(BrokerName broker, TopicName topic) {
+        Tombstone removed = group(broker).removeTombstone(topic);
         if (removed != null) {
             tombstoneWeightChange -= RowWeight.of(removed);
-            group(change.broker()).removeTombstone(removed);
         }
     }
 
@@ -119,39 +117,34 @@ final class ViewEdit implements RouteChange.Visitor {
 
     @Override
     public void on(RouteChange.UnregisterPut change) {
-        unregisters.put(change.record().slot(), change.record());
+        unregisters = unregisters.plus(change.record().slot(), change.record());
     }
 
     @Override
     public void on(RouteChange.SessionPut change) {
-        sessions.put(change.session().id(), change.session());
+        sessions = sessions.plus(change.session().id(), change.session());
     }
 
     @Override
     public void on(RouteChange.SessionRemoved change) {
-        sessions.remove(change.session());
+        sessions = sessions.minus(change.session());
     }
 
     /** @throws IllegalStateException when a broker name has rows but no group */
     RouteView freeze(AppliedPoint at) {
-        ShardedMap.Edit<BrokerName, GroupView> nextGroups = before.groupMap().edit();
+        PSortedMap<BrokerName, GroupView> nextGroups = before.groupMap();
         int brokerCount = before.brokerCount();
         Configuration nextConfiguration = configuration.freeze();
         long weight = before.weightBytes()
                 + tombstoneWeightChange
                 + nextConfiguration.weightBytes()
                 - before.configuration().weightBytes();
-        ShardedMap<RowKey, Tombstone> nextTombstones = tombstones.freeze();
         boolean summariesChanged = false;
         boolean presenceChanged = topicNamesChanged;
         for (GroupEdit edit : groups.values()) {
             GroupView old = edit.before();
-            GroupView fresh = edit.freeze(nextTombstones);
-            if (fresh != null) {
-                nextGroups.put(edit.name(), fresh);
-            } else if (old != null) {
-                nextGroups.remove(edit.name());
-            }
+            GroupView fresh = edit.freeze();
+            nextGroups = fresh == null ? nextGroups.minus(edit.name()) : nextGroups.plus(edit.name(), fresh);
             BrokerGroupSummary oldSummary = old == null ? null : old.summary();
             BrokerGroupSummary freshSummary = fresh == null ? null : fresh.summary();
             summariesChanged |= !Objects.equals(oldSummary, freshSummary);
@@ -162,11 +155,10 @@ final class ViewEdit implements RouteChange.Visitor {
         }
         return new RouteView(
                 at,
-                nextGroups.freeze(),
+                nextGroups,
                 topics.freeze(),
-                nextTombstones,
-                sessions.freeze(),
-                unregisters.freeze(),
+                sessions,
+                unregisters,
                 brokerCount,
                 weight,
                 !summariesChanged && nextConfiguration.sameRouteOptions(before.configuration())
