@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
 /** Runs the benchmarks that {@code bin/bench} was asked for, prints their table, and writes the performance page. */
@@ -68,7 +69,15 @@ public final class BenchMain {
 
     /** @throws IllegalArgumentException if the pattern is no regular expression, or is found in no name or title */
     static List<Scenario> matching(List<Scenario> scenarios, String pattern) {
-        Predicate<String> wanted = Pattern.compile(pattern).asPredicate();
+        Predicate<String> wanted;
+        try {
+            wanted = Pattern.compile(pattern).asPredicate();
+        } catch (PatternSyntaxException malformed) {
+            throw new IllegalArgumentException(
+                    "the pattern '" + pattern + "' is no regular expression (" + malformed.getDescription()
+                            + "); give a part of a benchmark's name",
+                    malformed);
+        }
         List<Scenario> chosen = scenarios.stream()
                 .filter(scenario -> wanted.test(scenario.name()) || wanted.test(scenario.title()))
                 .toList();

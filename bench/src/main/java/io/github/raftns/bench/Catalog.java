@@ -183,7 +183,7 @@ final class Catalog {
     }
 
     private void growthRow(Flood small, Flood large, Figure figure, String what) {
-        String title = "from " + small.topics() + " to " + large.topics() + ": times the " + what;
+        String title = "from " + small.topics() + " to " + large.topics() + ": growth of the " + what + ", times";
         lines.add(results -> {
             Rounds from = results.get(small.name());
             Rounds to = results.get(large.name());

@@ -20,16 +20,17 @@ final class BenchScriptIT {
 
     @ParameterizedTest
     @CsvSource(
-            delimiter = '|',
+            delimiterString = " | ",
+            quoteCharacter = '"',
             value = {
                 "--rounds 0             | --rounds wants a number from 1 to 99",
-                "speed                  | there is no benchmark 'speed'",
+                "speed                  | 'speed' is no group of benchmarks; to select by name, run: bench all 'speed'",
                 "versus micro           | one benchmark at a time, not also 'micro'",
                 "versus --stock 5.0.0   | --stock wants 5.5.0 or 4.9.7",
                 "versus --nodes 2       | --nodes wants 1, 3 or 5",
                 "micro --check          | --check does not go with micro",
                 "failover --nodes 5     | --nodes goes with all, versus, scale and growth",
-                "micro Lookup Header    | there is no benchmark 'Header'",
+                "micro Lookup Header    | one pattern at a time; to select both, give 'Lookup|Header'",
                 "versus --fast          | unknown option --fast"
             })
     void whatIsWrongIsNamedBeforeTheChoices(String arguments, String complaint)

@@ -67,11 +67,18 @@ final class CatalogTest {
     }
 
     @Test
+    void aPatternThatIsNoRegularExpressionIsNamed() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> BenchMain.matching(catalog.selection("all"), "flood-("))
+                .withMessageStartingWith("the pattern 'flood-(' is no regular expression (Unclosed group); give ");
+    }
+
+    @Test
     void growthIsTheLargeFloodOverTheSmallOne() {
         assertThat(catalog.rows(Map.of("flood-30x10000-shared", flood(2))))
-                .noneMatch(row -> row.title().endsWith("times the time"));
+                .noneMatch(row -> row.title().endsWith("growth of the time, times"));
         assertThat(catalog.rows(Map.of("flood-30x10000-shared", flood(2), "flood-300x10000-shared", flood(26))))
-                .filteredOn(row -> row.title().endsWith("times the time"))
+                .filteredOn(row -> row.title().endsWith("growth of the time, times"))
                 .extracting(Row::ours)
                 .containsExactly(Optional.of(Value.of(13)));
     }
