@@ -19,7 +19,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 @Tag(Group.SCALE)
 @Timeout(120)
 final class MicroBenchmarksE2E {
-    private static final int BENCHMARKS = 14;
+    private static final int BENCHMARKS = 15;
 
     @Test
     void everyBenchmarkRunsForAMoment() throws RunnerException {
