@@ -21,6 +21,7 @@
     <module>store</module>
     <module>client</module>
     <module>client-shaded</module>
+    <module>agent</module>
     <module>namesrv-raft</module>
     <module>dist</module>
     <module>bench</module>
@@ -60,6 +61,8 @@
     <micrometer.version>1.16.8</micrometer.version>
     <!-- the version that Micrometer's Prometheus registry depends on -->
     <prometheus-client.version>1.4.3</prometheus-client.version>
+    <!-- the last line for Java 8; the agent is only compiled against it -->
+    <spring.version>5.3.31</spring.version>
 
     <junit.version>5.13.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>

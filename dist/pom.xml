@@ -21,6 +21,11 @@
       <groupId>io.github.raftns</groupId>
       <artifactId>raftns-client</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.github.raftns</groupId>
+      <artifactId>raftns-agent</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <build>

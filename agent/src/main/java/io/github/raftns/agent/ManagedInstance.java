@@ -1,0 +1,113 @@
+package io.github.raftns.agent;
+
+import io.github.raftns.agent.stock.BusyRetry;
+import io.github.raftns.agent.stock.ClientInstance;
+import io.github.raftns.agent.stock.Connection;
+import io.github.raftns.agent.stock.RemotingClient;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+
+/**
+ * Keeps one client instance on a good NameServer, its routes current and its consumers balanced. Each poll compares what
+ * the instance has with what it should have, so a step that failed is simply due again.
+ */
+final class ManagedInstance {
+    /** How often the instance is asked for new topics and producers. */
+    private static final Duration SCAN_INTERVAL = Duration.ofMillis(500);
+
+    /** Producers list this topic, but look it up afresh whenever they need it. */
+    private static final String DEFAULT_TOPIC = "TBW102";
+
+    private final Agent agent;
+    private final ClientInstance instance;
+    private final ExecutorService workers;
+    private final RemotingClient remoting;
+    private final BusyRetry busyRetry;
+    private final ServerSelector selector;
+    private final RouteWatch watch;
+    private final RouteRefresher refresher;
+    private final Rebalancer rebalancer;
+    private final Deadline nextScan;
+    private final Deadline nextRoutePoll;
+
+    private Set<String> topics = Collections.emptySet();
+
+    ManagedInstance(Agent agent, ClientInstance instance, ExecutorService workers) {
+        this.agent = agent;
+        this.instance = instance;
+        this.workers = workers;
+        Map<String, String> marks = new HashMap<>();
+        marks.put("raftns", "1");
+        marks.put("raftnsAgent", Agent.VERSION);
+        remoting = instance.newRemotingClient(marks);
+        busyRetry = instance.newBusyRetry(remoting);
+        selector = new ServerSelector(remoting, this::stateOf, task("connect to a NameServer"), agent.log);
+        refresher = new RouteRefresher(instance, task("look up a route"), agent.nanoClock);
+        watch = new RouteWatch(refresher::markStale, task("watch routes"), agent.log, agent.nanoClock);
+        rebalancer = new Rebalancer(instance, task("send a heartbeat"), agent.nanoClock);
+        nextScan = new Deadline(agent.nanoClock);
+        nextRoutePoll = new Deadline(agent.nanoClock);
+        nextRoutePoll.reset(agent.options.pollInterval());
+        remoting.receive(WatchProtocol.ROUTES_CHANGED, workers, watch::received);
+    }
+
+    void poll() {
+        if (nextScan.hasPassed()) {
+            nextScan.reset(SCAN_INTERVAL);
+            scan();
+        }
+        selector.poll();
+        remoting.chosenServer().flatMap(remoting::connection).ifPresent(this::updateRoutes);
+    }
+
+    private void scan() {
+        if (agent.options.retriesBusy()) {
+            busyRetry.enable();
+        }
+        Set<String> subscribed = instance.subscribedTopics();
+        subscribed.removeIf(agent.options::excludes);
+        Set<String> all = instance.publishedTopics();
+        all.removeIf(agent.options::excludes);
+        all.remove(DEFAULT_TOPIC);
+        all.addAll(subscribed);
+        topics = all;
+        rebalancer.poll(subscribed);
+    }
+
+    private void updateRoutes(Connection connection) {
+        ServerState state = stateOf(connection.address());
+        watch.poll(connection, state == ServerState.HAS_LEADER, topics);
+        boolean pushed = watch.isActiveOn(connection);
+        if (!pushed && nextRoutePoll.hasPassed()) {
+            nextRoutePoll.reset(agent.options.pollInterval());
+            topics.forEach(refresher::markStale);
+        }
+        // A lookup holds a lock that sends may need. A silent server would prolong that, and so would a node that has
+        // been without a leader for long enough to end its watches, since it holds lookups of unknown topics.
+        if (state.isGood() || (state == ServerState.NO_LEADER && pushed)) {
+            refresher.poll(topics);
+        }
+    }
+
+    private ServerState stateOf(String address) {
+        // A server may answer only with TLS or only without, so the two kinds of instance cannot share a check.
+        String key = remoting.usesTls() ? "tls:" + address : address;
+        return agent.servers.state(key, executor("check a NameServer"), last -> {
+            ServerState state = ServerCheck.run(remoting, address, last);
+            return instance.isRunning() ? state : ServerState.UNKNOWN;
+        });
+    }
+
+    private BackgroundTask task(String action) {
+        return new BackgroundTask(executor(action), agent.nanoClock);
+    }
+
+    private Executor executor(String action) {
+        return work -> workers.execute(() -> agent.log.guard(action, work));
+    }
+}

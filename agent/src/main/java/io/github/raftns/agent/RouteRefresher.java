@@ -1,0 +1,80 @@
+package io.github.raftns.agent;
+
+import io.github.raftns.agent.stock.ClientInstance;
+import io.github.raftns.agent.stock.Connection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/**
+ * Makes a client instance look up the topics whose routes may have changed. A topic stays stale until its lookup is known
+ * to have happened. Only {@link #markStale} may be called by any thread.
+ */
+final class RouteRefresher {
+    /**
+     * A producer sends an unknown topic by the route of the default topic, and each broker that gets a message creates it.
+     * Taking the real route at once would leave the topic on the first broker alone. This is the client's own poll interval.
+     */
+    private static final Duration AUTO_CREATION_TIME = Duration.ofSeconds(30);
+
+    private final ClientInstance instance;
+    private final BackgroundTask task;
+    private final LongSupplier nanoClock;
+    private final Set<String> stale = Collections.synchronizedSet(new LinkedHashSet<>());
+    private final Map<String, Long> hasDefaultRouteSince = new HashMap<>();
+
+    RouteRefresher(ClientInstance instance, BackgroundTask task, LongSupplier nanoClock) {
+        this.instance = instance;
+        this.task = task;
+        this.nanoClock = nanoClock;
+    }
+
+    void markStale(String topic) {
+        stale.add(topic);
+    }
+
+    /** @param topics those that the instance still uses */
+    void poll(Set<String> topics) {
+        if (stale.isEmpty() || !task.isIdle()) {
+            return;
+        }
+        stale.retainAll(topics);
+        hasDefaultRouteSince.keySet().removeIf(topic -> !instance.hasDefaultRoute(topic));
+        List<String> due = new ArrayList<>(stale);
+        due.removeIf(this::isBeingCreated);
+        if (!due.isEmpty()) {
+            task.start(() -> due.stream().allMatch(topic -> instance.isRunning() && refresh(topic)));
+        }
+    }
+
+    private boolean isBeingCreated(String topic) {
+        long now = nanoClock.getAsLong();
+        return instance.hasDefaultRoute(topic)
+                && now - hasDefaultRouteSince.computeIfAbsent(topic, first -> now) < AUTO_CREATION_TIME.toNanos();
+    }
+
+    /**
+     * The client also reports "unchanged" when it timed out on its lock and, before 4.6.0, on the server. Only the elapsed
+     * time tells those apart. After a lost connection, the next watch or poll marks all topics anyway.
+     */
+    private boolean refresh(String topic) {
+        stale.remove(topic); // first, so that a change during the lookup marks it again
+        Deadline timeout = new Deadline(nanoClock);
+        timeout.reset(Connection.TIMEOUT);
+        boolean refreshed = false;
+        try {
+            refreshed = instance.updateRoute(topic) || !timeout.hasPassed();
+            return refreshed;
+        } finally {
+            if (!refreshed) {
+                stale.add(topic);
+            }
+        }
+    }
+}

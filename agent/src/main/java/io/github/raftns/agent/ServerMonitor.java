@@ -1,0 +1,83 @@
+package io.github.raftns.agent;
+
+import io.github.raftns.agent.stock.Connection;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Shares the checks of NameServers among all client instances of the process. A server is checked once a second for as
+ * long as some instance asks about it, through whichever instance asks first. Thread-safe.
+ */
+final class ServerMonitor {
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    /** A server that nobody has asked about for this long is forgotten, since its state may have changed. */
+    private static final Duration FORGET_AFTER = Duration.ofSeconds(2);
+
+    private final LongSupplier nanoClock;
+    private final Map<String, Server> servers = new HashMap<>();
+
+    ServerMonitor(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+    }
+
+    /**
+     * Returns the state of a server at once, and starts a check if one is due.
+     *
+     * @param check gets what the server's latest reply showed, and returns its present state
+     */
+    synchronized ServerState state(String key, Executor workers, UnaryOperator<ServerState> check) {
+        servers.values().removeIf(server -> server.expiry.hasPassed());
+        Server server = servers.computeIfAbsent(key, unknown -> new Server(nanoClock));
+        server.expiry.reset(FORGET_AFTER);
+        if (server.isBeingChecked) {
+            // The check may wait longer than this, for a connection to a host that drops packets.
+            return server.timeout.hasPassed() ? ServerState.SILENT : server.state;
+        }
+        if (server.nextCheck.hasPassed()) {
+            server.nextCheck.reset(CHECK_INTERVAL);
+            server.timeout.reset(Connection.TIMEOUT);
+            ServerState lastAnswer = server.lastAnswer;
+            workers.execute(() -> run(server, () -> check.apply(lastAnswer)));
+            server.isBeingChecked = true;
+        }
+        return server.state;
+    }
+
+    private void run(Server server, Supplier<ServerState> check) {
+        ServerState state = ServerState.UNKNOWN;
+        try {
+            state = check.get();
+        } finally {
+            finish(server, state);
+        }
+    }
+
+    private synchronized void finish(Server server, ServerState state) {
+        server.isBeingChecked = false;
+        server.state = state;
+        if (state != ServerState.SILENT) {
+            server.lastAnswer = state;
+        }
+    }
+
+    private static final class Server {
+        final Deadline nextCheck;
+        final Deadline timeout;
+        final Deadline expiry;
+        ServerState state = ServerState.UNKNOWN;
+        ServerState lastAnswer = ServerState.UNKNOWN;
+        boolean isBeingChecked;
+
+        Server(LongSupplier nanoClock) {
+            nextCheck = new Deadline(nanoClock);
+            timeout = new Deadline(nanoClock);
+            expiry = new Deadline(nanoClock);
+        }
+    }
+}

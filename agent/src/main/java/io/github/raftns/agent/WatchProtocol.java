@@ -1,0 +1,168 @@
+package io.github.raftns.agent;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Encodes and decodes the three messages of {@code native.proto} that a watch needs. The protobuf library would be many
+ * times the size of the agent, and could clash with the application's own.
+ */
+final class WatchProtocol {
+    static final int WATCH = 29030;
+    static final int END_WATCH = 29031;
+    static final int ROUTES_CHANGED = 29032;
+
+    /** A connection has one watch, which a request with the same number replaces. */
+    private static final int WATCH_NUMBER = 1;
+
+    // The nodes' limits for a WatchRequest.
+    private static final int TOPICS_MAX = 1_024;
+    private static final int BYTES_MAX = 128 * 1_024;
+
+    // Wire types, and the keys that consist of a field number and a wire type.
+    private static final int VARINT = 0;
+    private static final int FIXED_64 = 1;
+    private static final int DELIMITED = 2;
+    private static final int FIXED_32 = 5;
+    private static final int REQUEST_WATCH = (1 << 3) | VARINT;
+    private static final int REQUEST_TOPICS = (2 << 3) | DELIMITED;
+    private static final int REQUEST_AFTER_INDEX = (3 << 3) | VARINT;
+    private static final int CHANGED_INDEX = (2 << 3) | VARINT;
+    private static final int CHANGED_CHANGES = (5 << 3) | DELIMITED;
+    private static final int CHANGE_TOPIC = (1 << 3) | DELIMITED;
+    private static final int CHANGE_TAG = (2 << 3) | DELIMITED;
+
+    private WatchProtocol() {}
+
+    /** Holds what the agent needs of a {@code RoutesChanged}. */
+    static final class Changes {
+        final long index;
+        final List<String> routedTopics;
+
+        private Changes(long index, List<String> routedTopics) {
+            this.index = index;
+            this.routedTopics = routedTopics;
+        }
+    }
+
+    /** On the wire no topics mean all. So too many topics are sent as none, and none as one that is not in use. */
+    static byte[] encodeWatch(Set<String> topics, long afterIndex) {
+        byte[] named =
+                watchRequest(topics.isEmpty() ? Collections.singleton(ServerCheck.UNUSED_NAME) : topics, afterIndex);
+        return topics.size() <= TOPICS_MAX && named.length <= BYTES_MAX
+                ? named
+                : watchRequest(Collections.emptySet(), afterIndex);
+    }
+
+    static byte[] encodeEnd() {
+        return new byte[] {REQUEST_WATCH, WATCH_NUMBER};
+    }
+
+    /** @throws IllegalArgumentException if the body is malformed */
+    static Changes decodeChanges(byte[] body) {
+        ByteBuffer in = ByteBuffer.wrap(body);
+        long index = 0;
+        List<String> routedTopics = new ArrayList<>();
+        while (in.hasRemaining()) {
+            long key = readVarint(in);
+            if (key == CHANGED_INDEX) {
+                index = readVarint(in);
+            } else if (key == CHANGED_CHANGES) {
+                routedTopic(ByteBuffer.wrap(readDelimited(in))).ifPresent(routedTopics::add);
+            } else {
+                skip(in, key);
+            }
+        }
+        return new Changes(index, routedTopics);
+    }
+
+    private static byte[] watchRequest(Set<String> topics, long afterIndex) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(REQUEST_WATCH);
+        writeVarint(out, WATCH_NUMBER);
+        for (String topic : topics) {
+            byte[] name = topic.getBytes(StandardCharsets.UTF_8);
+            out.write(REQUEST_TOPICS);
+            writeVarint(out, name.length);
+            out.write(name, 0, name.length);
+        }
+        out.write(REQUEST_AFTER_INDEX);
+        writeVarint(out, afterIndex);
+        return out.toByteArray();
+    }
+
+    private static Optional<String> routedTopic(ByteBuffer change) {
+        String topic = "";
+        boolean hasRoute = false;
+        while (change.hasRemaining()) {
+            long key = readVarint(change);
+            if (key == CHANGE_TOPIC) {
+                topic = new String(readDelimited(change), StandardCharsets.UTF_8);
+            } else if (key == CHANGE_TAG) {
+                hasRoute = readDelimited(change).length > 0;
+            } else {
+                skip(change, key);
+            }
+        }
+        return hasRoute ? Optional.of(topic) : Optional.empty();
+    }
+
+    private static void skip(ByteBuffer in, long key) {
+        switch ((int) (key & 7)) {
+            case VARINT:
+                readVarint(in);
+                break;
+            case FIXED_64:
+                read(in, Long.BYTES);
+                break;
+            case DELIMITED:
+                readDelimited(in);
+                break;
+            case FIXED_32:
+                read(in, Integer.BYTES);
+                break;
+            default:
+                throw new IllegalArgumentException("a field has an unknown wire type");
+        }
+    }
+
+    private static void writeVarint(ByteArrayOutputStream out, long value) {
+        long rest = value;
+        while ((rest & ~0x7fL) != 0) {
+            out.write((int) (rest & 0x7f) | 0x80);
+            rest >>>= 7;
+        }
+        out.write((int) rest);
+    }
+
+    private static long readVarint(ByteBuffer in) {
+        long value = 0;
+        for (int shift = 0; shift < Long.SIZE && in.hasRemaining(); shift += 7) {
+            byte next = in.get();
+            value |= (next & 0x7fL) << shift;
+            if (next >= 0) {
+                return value;
+            }
+        }
+        throw new IllegalArgumentException("a number does not end");
+    }
+
+    private static byte[] readDelimited(ByteBuffer in) {
+        return read(in, readVarint(in));
+    }
+
+    private static byte[] read(ByteBuffer in, long length) {
+        if (length < 0 || length > in.remaining()) {
+            throw new IllegalArgumentException("a field is longer than its message");
+        }
+        byte[] bytes = new byte[(int) length];
+        in.get(bytes);
+        return bytes;
+    }
+}

@@ -1,0 +1,73 @@
+package io.github.raftns.agent.stock;
+
+import static io.github.raftns.agent.stock.Reflection.call;
+import static io.github.raftns.agent.stock.Reflection.get;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Makes producers try another broker when one refuses a synchronous send as {@code SYSTEM_BUSY}, as they do by themselves
+ * from 5.3.0 on. Such a broker has not stored the message. The producer's own loop repeats the send, within its own limits
+ * of attempts and time.
+ */
+public final class BusyRetry {
+    private static final int SYSTEM_ERROR = 1;
+    private static final int SYSTEM_BUSY = 2;
+
+    private static final int SEND_MESSAGE = 10;
+    private static final int SEND_MESSAGE_V2 = 310;
+    private static final int SEND_BATCH_MESSAGE = 320;
+
+    private final ClientMembers members;
+    private final ClientVersion version;
+    private final Collection<?> producers;
+    private final RemotingClient remoting;
+    private final AtomicBoolean hasHook = new AtomicBoolean();
+
+    /** @param producers a live view of the instance's producers */
+    BusyRetry(ClientMembers members, ClientVersion version, Collection<?> producers, RemotingClient remoting) {
+        this.members = members;
+        this.version = version;
+        this.producers = producers;
+        this.remoting = remoting;
+    }
+
+    /** Turns the retry on for the present producers. Call it again for later ones. */
+    public void enable() {
+        if (!version.isBefore(5, 3)) {
+            return;
+        }
+        if (members.retryResponseCodes.isPresent()) {
+            for (Object producer : producers) {
+                Set<Integer> codes = get(members.retryResponseCodes.get(), get(members.defaultMQProducer, producer));
+                codes.add(SYSTEM_BUSY);
+            }
+        } else if (!hasHook.getAndSet(true)) {
+            remoting.afterEachResponse(this::makeRetriable);
+        }
+    }
+
+    /** Before 4.9.2 the retried codes are fixed, so the response gets one of them. Runs on the sender's thread. */
+    private void makeRetriable(Object request, Object response) {
+        if (response != null && code(response) == SYSTEM_BUSY && isSend(code(request)) && isInRetryLoop()) {
+            call(members.setCode, response, SYSTEM_ERROR);
+        }
+    }
+
+    private int code(Object command) {
+        return call(members.getCode, command);
+    }
+
+    private static boolean isSend(int code) {
+        return code == SEND_MESSAGE || code == SEND_MESSAGE_V2 || code == SEND_BATCH_MESSAGE;
+    }
+
+    /** A send to a chosen queue is never retried, so its caller must see the broker's own code. */
+    private static boolean isInRetryLoop() {
+        return Arrays.stream(Thread.currentThread().getStackTrace())
+                .anyMatch(frame -> frame.getMethodName().equals("sendDefaultImpl"));
+    }
+}

@@ -1,0 +1,73 @@
+package io.github.raftns.agent.stock;
+
+import static io.github.raftns.agent.stock.Reflection.call;
+import static io.github.raftns.agent.stock.Reflection.get;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentMap;
+import java.util.stream.Collectors;
+
+/** Finds the client instances of one loaded copy of RocketMQ's client, in the table of its {@code MQClientManager}. */
+public final class ClientLibrary {
+    /** The class that every producer and consumer uses when it starts. */
+    public static final String MANAGER_CLASS = "org.apache.rocketmq.client.impl.MQClientManager";
+
+    private final ClientVersion version;
+    private final ClientMembers members;
+    private final Object manager;
+    private final Map<?, ?> instances;
+
+    /** @param loader the class loader that defined {@link #MANAGER_CLASS} */
+    public ClientLibrary(ClassLoader loader) throws UnsupportedClientException {
+        try {
+            version = ClientVersion.of(loader);
+            members = new ClientMembers(loader);
+        } catch (ReflectiveOperationException missing) {
+            throw new UnsupportedClientException("the RocketMQ client differs from Apache's releases (" + missing
+                    + "); check that all RocketMQ jars are of one release");
+        }
+        manager = call(members.getInstance, null);
+        instances = get(members.factoryTable, manager);
+    }
+
+    public String version() {
+        return version.toString();
+    }
+
+    /** Returns the instances that have been created and not shut down. */
+    public List<ClientInstance> instances() {
+        return instances.values().stream()
+                .map(instance -> new ClientInstance(members, version, instance))
+                .collect(Collectors.toList());
+    }
+
+    /**
+     * Has the listener called, on the application's thread, whenever a client asks for an instance or gives one up.
+     * RocketMQ then holds the agent and not the other way round, and no thread needs to wait for the next instance.
+     *
+     * @param listener must not throw
+     * @return false if there is a listener already, possibly of another copy of the agent
+     */
+    public boolean listen(Runnable listener) {
+        synchronized (manager) {
+            Object table = get(members.factoryTable, manager);
+            if (Proxy.isProxyClass(table.getClass())) {
+                return false;
+            }
+            InvocationHandler notifying = (proxy, method, arguments) -> {
+                Object result = Reflection.forward(method, table, arguments);
+                listener.run();
+                return result;
+            };
+            Reflection.set(
+                    members.factoryTable,
+                    manager,
+                    Proxy.newProxyInstance(
+                            manager.getClass().getClassLoader(), new Class<?>[] {ConcurrentMap.class}, notifying));
+            return true;
+        }
+    }
+}

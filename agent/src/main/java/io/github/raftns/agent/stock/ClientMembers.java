@@ -1,0 +1,187 @@
+package io.github.raftns.agent.stock;
+
+import static io.github.raftns.agent.stock.Reflection.field;
+import static io.github.raftns.agent.stock.Reflection.findField;
+import static io.github.raftns.agent.stock.Reflection.method;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+
+/**
+ * Holds every member of RocketMQ's client that the agent uses, under RocketMQ's own names. All are looked up before any
+ * is used, so a client that lacks one is left untouched.
+ */
+final class ClientMembers {
+    // MQClientManager and MQClientInstance
+    final Method getInstance;
+    final Field factoryTable;
+    final Field serviceState;
+    final Field producerTable;
+    final Field consumerTable;
+    final Field topicRouteTable;
+    final Field lockHeartbeat;
+    final Method updateTopicRouteInfoFromNameServer;
+    final Method sendHeartbeatToAllBrokerWithLock;
+    final Method rebalanceImmediately;
+    final Method getMQClientAPIImpl;
+    final Method getRemotingClient;
+
+    // Producers, consumers and routes
+    final Method getPublishTopicList;
+    final Field defaultMQProducer;
+    /** From 4.9.2 on. */
+    final Optional<Field> retryResponseCodes;
+
+    final Method subscriptions;
+    final Method getTopic;
+    final Method getSubVersion;
+    final Method getBrokerDatas;
+    final Method getBrokerAddrs;
+    final Method getQueueDatas;
+    final Method getPerm;
+
+    // NettyRemotingClient and its channels
+    final Class<?> rpcHookType;
+    final Class<?> requestProcessorType;
+    /** A list from 4.4.0 on. Before that it is {@code rpcHook}, which holds one hook or null. */
+    final Field rpcHooks;
+
+    final Field namesrvAddrList;
+    final Field namesrvAddrChoosed;
+    final Field channelTables;
+    final Field lockChannelTables;
+    final Field responseTable;
+    final Field nettyClientConfig;
+    final Method isUseTLS;
+    final Method getAndCreateChannel;
+    final Method registerProcessor;
+    final Method doBeforeRequest;
+    final Method getChannel;
+    final Method channelOfContext;
+    final Method isActive;
+    final Method writeAndFlush;
+    final Method close;
+
+    // RemotingCommand, its headers and ResponseFuture
+    final Method createRequestCommand;
+    final Method createResponseCommand;
+    final Method markOnewayRPC;
+    final Method addExtField;
+    final Method getExtFields;
+    final Method getOpaque;
+    final Method getCode;
+    final Method setCode;
+    final Method getRemark;
+    final Method getBody;
+    final Method setBody;
+    final Constructor<?> newRouteHeader;
+    final Method setTopic;
+    final Constructor<?> newKvHeader;
+    final Method setNamespace;
+    final Method setKey;
+    final Constructor<?> newResponseFuture;
+    final Method waitResponse;
+
+    private final ClassLoader loader;
+
+    ClientMembers(ClassLoader loader) throws ReflectiveOperationException {
+        this.loader = loader;
+
+        Class<?> manager = type("client.impl.MQClientManager");
+        Class<?> instance = type("client.impl.factory.MQClientInstance");
+        getInstance = method(manager, "getInstance");
+        factoryTable = field(manager, "factoryTable");
+        serviceState = field(instance, "serviceState");
+        producerTable = field(instance, "producerTable");
+        consumerTable = field(instance, "consumerTable");
+        topicRouteTable = field(instance, "topicRouteTable");
+        lockHeartbeat = field(instance, "lockHeartbeat");
+        updateTopicRouteInfoFromNameServer = method(instance, "updateTopicRouteInfoFromNameServer", String.class);
+        sendHeartbeatToAllBrokerWithLock = method(instance, "sendHeartbeatToAllBrokerWithLock");
+        rebalanceImmediately = method(instance, "rebalanceImmediately");
+        getMQClientAPIImpl = method(instance, "getMQClientAPIImpl");
+        getRemotingClient = method(getMQClientAPIImpl.getReturnType(), "getRemotingClient");
+
+        Class<?> subscription = protocolType("heartbeat.SubscriptionData");
+        Class<?> route = protocolType("route.TopicRouteData");
+        getPublishTopicList = method(type("client.impl.producer.MQProducerInner"), "getPublishTopicList");
+        defaultMQProducer = field(type("client.impl.producer.DefaultMQProducerImpl"), "defaultMQProducer");
+        retryResponseCodes = findField(defaultMQProducer.getType(), "retryResponseCodes");
+        subscriptions = method(type("client.impl.consumer.MQConsumerInner"), "subscriptions");
+        getTopic = method(subscription, "getTopic");
+        getSubVersion = method(subscription, "getSubVersion");
+        getBrokerDatas = method(route, "getBrokerDatas");
+        getBrokerAddrs = method(protocolType("route.BrokerData"), "getBrokerAddrs");
+        getQueueDatas = method(route, "getQueueDatas");
+        getPerm = method(protocolType("route.QueueData"), "getPerm");
+
+        Class<?> client = type("remoting.netty.NettyRemotingClient");
+        Class<?> command = type("remoting.protocol.RemotingCommand");
+        rpcHookType = type("remoting.RPCHook");
+        requestProcessorType = type("remoting.netty.NettyRequestProcessor");
+        Optional<Field> hookList = findField(client.getSuperclass(), "rpcHooks");
+        rpcHooks = hookList.isPresent() ? hookList.get() : field(client, "rpcHook");
+        namesrvAddrList = field(client, "namesrvAddrList");
+        namesrvAddrChoosed = field(client, "namesrvAddrChoosed");
+        channelTables = field(client, "channelTables");
+        lockChannelTables = field(client, "lockChannelTables");
+        responseTable = field(client.getSuperclass(), "responseTable");
+        nettyClientConfig = field(client, "nettyClientConfig");
+        isUseTLS = method(nettyClientConfig.getType(), "isUseTLS");
+        getAndCreateChannel = method(client, "getAndCreateChannel", String.class);
+        registerProcessor = method(client, "registerProcessor", int.class, requestProcessorType, ExecutorService.class);
+        doBeforeRequest = method(rpcHookType, "doBeforeRequest", String.class, command);
+
+        Class<?> channel = getAndCreateChannel.getReturnType();
+        getChannel = method(type("remoting.netty.NettyRemotingClient$ChannelWrapper"), "getChannel");
+        channelOfContext = Class.forName("io.netty.channel.ChannelHandlerContext", false, loader)
+                .getMethod("channel");
+        isActive = channel.getMethod("isActive");
+        writeAndFlush = channel.getMethod("writeAndFlush", Object.class);
+        close = channel.getMethod("close");
+
+        createRequestCommand = method(command, "createRequestCommand", int.class, type("remoting.CommandCustomHeader"));
+        createResponseCommand = method(command, "createResponseCommand", int.class, String.class);
+        markOnewayRPC = method(command, "markOnewayRPC");
+        addExtField = method(command, "addExtField", String.class, String.class);
+        getExtFields = method(command, "getExtFields");
+        getOpaque = method(command, "getOpaque");
+        getCode = method(command, "getCode");
+        setCode = method(command, "setCode", int.class);
+        getRemark = method(command, "getRemark");
+        getBody = method(command, "getBody");
+        setBody = method(command, "setBody", byte[].class);
+
+        Class<?> routeHeader = protocolType("header.namesrv.GetRouteInfoRequestHeader");
+        Class<?> kvHeader = protocolType("header.namesrv.GetKVConfigRequestHeader");
+        Class<?> future = type("remoting.netty.ResponseFuture");
+        newRouteHeader = routeHeader.getConstructor();
+        setTopic = method(routeHeader, "setTopic", String.class);
+        newKvHeader = kvHeader.getConstructor();
+        setNamespace = method(kvHeader, "setNamespace", String.class);
+        setKey = method(kvHeader, "setKey", String.class);
+        newResponseFuture = future.getConstructor(
+                channel,
+                int.class,
+                long.class,
+                type("remoting.InvokeCallback"),
+                type("remoting.common.SemaphoreReleaseOnlyOnce"));
+        waitResponse = method(future, "waitResponse", long.class);
+    }
+
+    private Class<?> type(String name) throws ClassNotFoundException {
+        return Class.forName("org.apache.rocketmq." + name, false, loader);
+    }
+
+    /** These classes moved from {@code common} to {@code remoting} in 5.1.0. */
+    private Class<?> protocolType(String name) throws ClassNotFoundException {
+        try {
+            return type("remoting.protocol." + name);
+        } catch (ClassNotFoundException notMovedYet) {
+            return type("common.protocol." + name);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.github.raftns.agent.stock;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Holds the release number that a RocketMQ client reports. A few releases report that of their predecessor. */
+final class ClientVersion {
+    private static final Pattern NAME = Pattern.compile("V(\\d{1,3})_(\\d{1,3})_(\\d{1,3}).*");
+
+    private final int major;
+    private final int minor;
+    private final int patch;
+
+    private ClientVersion(Matcher name) {
+        major = Integer.parseInt(name.group(1));
+        minor = Integer.parseInt(name.group(2));
+        patch = Integer.parseInt(name.group(3));
+    }
+
+    static ClientVersion of(ClassLoader loader) throws ReflectiveOperationException, UnsupportedClientException {
+        Class<?> versions = Class.forName("org.apache.rocketmq.common.MQVersion", true, loader);
+        Object current = versions.getField("CURRENT_VERSION").get(null);
+        return supported(
+                (String) versions.getMethod("getVersionDesc", int.class).invoke(null, current));
+    }
+
+    /** Parses the name of a constant of {@code MQVersion.Version}, such as {@code V4_7_1}. */
+    static ClientVersion supported(String name) throws UnsupportedClientException {
+        Matcher parts = NAME.matcher(name);
+        if (!parts.matches()) {
+            throw unsupported(name);
+        }
+        ClientVersion version = new ClientVersion(parts);
+        if (version.isBefore(4, 3) || !version.isBefore(5, 6)) {
+            throw unsupported(version.toString());
+        }
+        return version;
+    }
+
+    private static UnsupportedClientException unsupported(String version) {
+        return new UnsupportedClientException(
+                "RocketMQ client " + version + " is not supported; use a client from 4.3 to 5.5");
+    }
+
+    boolean isBefore(int otherMajor, int otherMinor) {
+        return major < otherMajor || (major == otherMajor && minor < otherMinor);
+    }
+
+    @Override
+    public String toString() {
+        return major + "." + minor + "." + patch;
+    }
+}

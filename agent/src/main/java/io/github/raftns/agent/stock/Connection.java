@@ -1,0 +1,106 @@
+package io.github.raftns.agent.stock;
+
+import static io.github.raftns.agent.stock.Reflection.call;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Sends the agent's requests on one of the application's connections to a NameServer, so they have its TLS and its key.
+ * A request waits up to {@link #TIMEOUT}, and returns nothing if there is no reply by then.
+ *
+ * <p>It writes to the channel itself. {@code invokeSync} would close the connection at the first timeout, and {@code
+ * invokeAsync} shares permits and callback threads with the application's sends, which a hung broker uses up.
+ */
+public final class Connection {
+    public static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    /**
+     * After so many unanswered requests in a row the connection is closed, since a new one may get past a lost NAT entry,
+     * or reach another server behind a load balancer. Closing sooner would fail lookups that are only slow.
+     */
+    private static final int UNANSWERED_MAX = 5;
+
+    private static final int GET_KV_CONFIG = 101;
+    private static final int GET_ROUTEINFO_BY_TOPIC = 105;
+
+    private final ClientMembers members;
+    private final RemotingClient client;
+    private final String address;
+    private final Object channel;
+    private final AtomicInteger unanswered = new AtomicInteger();
+
+    Connection(ClientMembers members, RemotingClient client, String address, Object channel) {
+        this.members = members;
+        this.client = client;
+        this.address = address;
+        this.channel = channel;
+    }
+
+    public String address() {
+        return address;
+    }
+
+    public boolean isOpen() {
+        return call(members.isActive, channel);
+    }
+
+    boolean uses(Object otherChannel) {
+        return channel == otherChannel;
+    }
+
+    public Optional<Reply> getKv(String namespace, String key) {
+        Object header = Reflection.create(members.newKvHeader);
+        call(members.setNamespace, header, namespace);
+        call(members.setKey, header, key);
+        return exchange(command(GET_KV_CONFIG, header, null));
+    }
+
+    public Optional<Reply> lookUp(String topic) {
+        Object header = Reflection.create(members.newRouteHeader);
+        call(members.setTopic, header, topic);
+        return exchange(command(GET_ROUTEINFO_BY_TOPIC, header, null));
+    }
+
+    public Optional<Reply> request(int code, byte[] body) {
+        return exchange(command(code, null, body));
+    }
+
+    public void sendOneway(int code, byte[] body) {
+        Object request = command(code, null, body);
+        call(members.markOnewayRPC, request);
+        call(members.writeAndFlush, channel, request);
+    }
+
+    private Object command(int code, Object header, byte[] body) {
+        Object request = call(members.createRequestCommand, null, code, header);
+        call(members.setBody, request, (Object) body);
+        client.prepare(address, request);
+        return request;
+    }
+
+    private Optional<Reply> exchange(Object request) {
+        Integer opaque = call(members.getOpaque, request);
+        Object future = Reflection.create(members.newResponseFuture, channel, opaque, TIMEOUT.toMillis(), null, null);
+        Object response;
+        client.pendingResponses().put(opaque, future);
+        try {
+            call(members.writeAndFlush, channel, request);
+            response = call(members.waitResponse, future, TIMEOUT.toMillis());
+        } finally {
+            client.pendingResponses().remove(opaque);
+        }
+        if (response == null) {
+            if (unanswered.incrementAndGet() >= UNANSWERED_MAX) {
+                call(members.close, channel);
+            }
+            return Optional.empty();
+        }
+        unanswered.set(0);
+        return Optional.of(new Reply(
+                call(members.getCode, response),
+                call(members.getRemark, response),
+                call(members.getExtFields, response)));
+    }
+}

@@ -1,0 +1,93 @@
+package io.github.raftns.agent.stock;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** Finds and uses members of any visibility. What a called method throws becomes an unchecked exception. */
+@SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // only the caller knows the type of a member
+final class Reflection {
+    private Reflection() {}
+
+    static Field field(Class<?> type, String name) throws NoSuchFieldException {
+        return findField(type, name).orElseThrow(() -> new NoSuchFieldException(type.getSimpleName() + "." + name));
+    }
+
+    static Optional<Field> findField(Class<?> type, String name) {
+        Optional<Field> found = Arrays.stream(type.getDeclaredFields())
+                .filter(field -> field.getName().equals(name))
+                .findAny();
+        found.ifPresent(field -> field.setAccessible(true));
+        return found;
+    }
+
+    static Method method(Class<?> type, String name, Class<?>... parameters) throws NoSuchMethodException {
+        Method method = type.getDeclaredMethod(name, parameters);
+        method.setAccessible(true);
+        return method;
+    }
+
+    static <T> T get(Field field, Object target) {
+        return (T) unchecked(() -> field.get(target));
+    }
+
+    static void set(Field field, Object target, Object value) {
+        unchecked(() -> {
+            field.set(target, value);
+            return null;
+        });
+    }
+
+    static <T> T call(Method method, Object target, Object... arguments) {
+        return (T) unchecked(() -> method.invoke(target, arguments));
+    }
+
+    static Object create(Constructor<?> constructor, Object... arguments) {
+        return unchecked(() -> constructor.newInstance(arguments));
+    }
+
+    /** Implements one of RocketMQ's interfaces. The result equals only itself. */
+    static Object implement(Class<?> type, InvocationHandler methods) {
+        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+            switch (method.getName()) {
+                case "equals":
+                    return proxy == arguments[0];
+                case "hashCode":
+                    return System.identityHashCode(proxy);
+                case "toString":
+                    return "raftns-agent " + type.getSimpleName();
+                default:
+                    return methods.invoke(proxy, method, arguments);
+            }
+        });
+    }
+
+    /** Passes an application's call on, and throws exactly what the target throws. */
+    static Object forward(Method method, Object target, Object[] arguments) throws Throwable {
+        try {
+            return method.invoke(target, arguments);
+        } catch (InvocationTargetException thrown) {
+            throw thrown.getCause();
+        }
+    }
+
+    private static Object unchecked(Access access) {
+        try {
+            return access.run();
+        } catch (InvocationTargetException thrown) {
+            Throwable cause = thrown.getCause();
+            throw cause instanceof RuntimeException ? (RuntimeException) cause : new IllegalStateException(cause);
+        } catch (ReflectiveOperationException inaccessible) {
+            throw new IllegalStateException(inaccessible);
+        }
+    }
+
+    private interface Access {
+        Object run() throws ReflectiveOperationException;
+    }
+}

@@ -1,0 +1,33 @@
+package io.github.raftns.agent.stock;
+
+import java.util.Map;
+import java.util.Optional;
+
+/** Holds the header of a NameServer's response. */
+public final class Reply {
+    static final int SUCCESS = 0;
+
+    private final int code;
+    private final String remark;
+    private final Map<String, String> fields;
+
+    /** The remark and the ext-fields may be null. */
+    Reply(int code, String remark, Map<String, String> fields) {
+        this.code = code;
+        this.remark = remark;
+        this.fields = fields;
+    }
+
+    public boolean isSuccess() {
+        return code == SUCCESS;
+    }
+
+    public Optional<String> field(String name) {
+        return Optional.ofNullable(fields).map(present -> present.get(name));
+    }
+
+    @Override
+    public String toString() {
+        return "code " + code + (remark == null ? "" : ", " + remark);
+    }
+}
