@@ -91,10 +91,28 @@
       <type>pom</type>
       <scope>test</scope>
     </dependency>
+    <!-- The same for the agent, which the lab gives to applications. -->
+    <dependency>
+      <groupId>io.github.raftns</groupId>
+      <artifactId>raftns-agent</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <!-- The lab compiles these sources itself, against each RocketMQ client. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-checkstyle-plugin</artifactId>
+        <configuration>
+          <sourceDirectories combine.children="append">
+            <sourceDirectory>${project.basedir}/src/application/java</sourceDirectory>
+          </sourceDirectories>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.bench.Scripts;
 import io.github.raftns.bench.lab.process.Command;
 import io.github.raftns.bench.lab.process.Lab;
+import io.github.raftns.bench.lab.rocketmq.ApplicationBuild;
 import io.github.raftns.bench.lab.rocketmq.BrokerSpec;
 import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.bench.lab.rocketmq.StockBroker;
@@ -126,7 +127,9 @@ final class ReleaseArchiveE2E {
         Path top = release.directory();
 
         assertThat(names(top.getParent())).containsExactly("raftns-" + release.version());
-        assertThat(names(top)).containsExactlyInAnyOrder("LICENSE", "THIRD-PARTY.txt", "bin", "conf", "lib");
+        assertThat(names(top)).containsExactlyInAnyOrder("LICENSE", "THIRD-PARTY.txt", "agent", "bin", "conf", "lib");
+        assertThat(top.resolve("agent").resolve(ApplicationBuild.agentJar().getFileName()))
+                .hasSameBinaryContentAs(ApplicationBuild.agentJar());
         assertThat(names(top.resolve("conf"))).contains("node.properties", "raftns.service");
         assertThat(names(top.resolve("conf/monitoring")))
                 .containsExactlyInAnyOrder("alerts.yml", "grafana-dashboard.json");

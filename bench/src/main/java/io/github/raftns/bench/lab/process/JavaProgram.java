@@ -19,7 +19,7 @@ import java.util.List;
 public record JavaProgram(
         List<String> wrapper, String classPath, List<String> flags, String mainClass, List<String> arguments) {
     /** Children are many, small and short-lived, on few cores: quick to start counts, peak speed does not. */
-    private static final List<String> SMALL = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto");
+    public static final List<String> SMALL = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto");
 
     public JavaProgram {
         wrapper = List.copyOf(wrapper);

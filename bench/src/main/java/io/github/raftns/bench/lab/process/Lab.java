@@ -140,9 +140,14 @@ public final class Lab implements AutoCloseable {
 
     /** Starts a program that is not given as a Java class. It must see to it that it ends if this JVM is killed. */
     public ChildProcess startCommand(String name, List<String> words) {
+        return startCommand(name, words, line -> {});
+    }
+
+    /** @param listener gets every line the child prints, on the child's reader thread */
+    public ChildProcess startCommand(String name, List<String> words, Consumer<String> listener) {
         return start(
                 new ChildSpec(name, words, directory, Map.of(), nextLog(name), Optional.empty(), lifetimeMax),
-                line -> {});
+                listener);
     }
 
     private ChildProcess start(ChildSpec spec, Consumer<String> listener) {

@@ -1,0 +1,24 @@
+package io.github.raftns.application;
+
+import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
+import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
+
+/** Runs a lite pull consumer. It has a file of its own, which is compiled only for the clients that have one. */
+final class LitePull {
+    private LitePull() {}
+
+    static void start(String topic, String group) throws Exception {
+        DefaultLitePullConsumer consumer = new DefaultLitePullConsumer(group, Settings.signer());
+        Settings.apply(consumer);
+        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
+        consumer.subscribe(topic, "*");
+        consumer.start();
+        new Thread(() -> {
+                    while (true) {
+                        consumer.poll()
+                                .forEach(message -> Report.received(message.getBody(), topic, message.getBrokerName()));
+                    }
+                })
+                .start();
+    }
+}

@@ -1,0 +1,126 @@
+package io.github.raftns.application;
+
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
+import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
+import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
+import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
+import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
+import org.apache.rocketmq.client.impl.MQClientManager;
+import org.apache.rocketmq.client.impl.factory.MQClientInstance;
+import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.remoting.netty.NettyClientConfig;
+import org.apache.rocketmq.remoting.netty.NettyRemotingClient;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+
+/** Starts a client for each argument, which is {@code send:MODE:TOPIC:PER_SECOND} or {@code consume:MODE:TOPIC:GROUP}. */
+public final class Main {
+    private static final int GET_BROKER_CLUSTER_INFO = 106;
+
+    private Main() {}
+
+    public static void main(String[] roles) throws Exception {
+        Report.endWithParent();
+        String firstNameServer = System.getProperty("lab.firstNameServer");
+        if (firstNameServer != null) {
+            warmUp(firstNameServer);
+        }
+        List<Sender> senders = new ArrayList<>();
+        for (String role : roles) {
+            String[] parts = role.split(":");
+            if (parts[0].equals("send")) {
+                senders.add(
+                        new Sender("lab-producer-" + senders.size(), parts[1], parts[2], Integer.parseInt(parts[3])));
+            } else if (parts[1].equals("LITE_PULL")) {
+                Class.forName("io.github.raftns.application.LitePull")
+                        .getDeclaredMethod("start", String.class, String.class)
+                        .invoke(null, parts[2], parts[3]);
+            } else {
+                startPushConsumer(parts[1].equals("ORDERLY"), parts[2], parts[3]);
+            }
+        }
+        if (firstNameServer != null) {
+            for (MQClientInstance instance : instances()) {
+                instance.updateTopicRouteInfoFromNameServer("TBW102"); // connects, after which the client stays there
+                instance.getMQClientAPIImpl().updateNameServerAddressList(Settings.NAME_SERVERS);
+            }
+        }
+        Settings.startAgentIfAsked();
+        senders.forEach(Sender::begin);
+        Set<String> reported = reportNameServers(null);
+        Report.print("READY");
+        while (true) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+            reported = reportNameServers(reported);
+        }
+    }
+
+    /** Loads the network classes, so that a busy machine does not make the first lookup time out and the client move. */
+    private static void warmUp(String nameServer) throws Exception {
+        NettyRemotingClient client = new NettyRemotingClient(new NettyClientConfig());
+        client.start();
+        client.invokeSync(nameServer, RemotingCommand.createRequestCommand(GET_BROKER_CLUSTER_INFO, null), 60_000);
+        client.shutdown();
+    }
+
+    private static void startPushConsumer(boolean orderly, String topic, String group) throws Exception {
+        DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(Settings.signer());
+        Settings.apply(consumer);
+        consumer.setConsumerGroup(group);
+        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
+        consumer.subscribe(topic, "*");
+        if (orderly) {
+            consumer.registerMessageListener((MessageListenerOrderly) (messages, context) -> {
+                report(messages, topic, context.getMessageQueue());
+                return ConsumeOrderlyStatus.SUCCESS;
+            });
+        } else {
+            consumer.registerMessageListener((MessageListenerConcurrently) (messages, context) -> {
+                report(messages, topic, context.getMessageQueue());
+                return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
+            });
+        }
+        consumer.start();
+    }
+
+    private static void report(List<MessageExt> messages, String topic, MessageQueue queue) {
+        messages.forEach(message -> Report.received(message.getBody(), topic, queue.getBrokerName()));
+    }
+
+    private static Set<String> reportNameServers(Set<String> reported) throws ReflectiveOperationException {
+        Set<String> chosen = new TreeSet<>();
+        for (MQClientInstance instance : instances()) {
+            AtomicReference<String> address =
+                    field(instance.getMQClientAPIImpl().getRemotingClient(), "namesrvAddrChoosed");
+            Optional.ofNullable(address.get()).ifPresent(chosen::add);
+        }
+        if (!chosen.equals(reported)) {
+            Report.print("NAMESERVERS", String.join(" ", chosen));
+        }
+        return chosen;
+    }
+
+    private static Collection<MQClientInstance> instances() throws ReflectiveOperationException {
+        Map<String, MQClientInstance> table = field(MQClientManager.getInstance(), "factoryTable");
+        return table.values();
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <T> T field(Object owner, String name) throws ReflectiveOperationException {
+        Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return (T) field.get(owner);
+    }
+}

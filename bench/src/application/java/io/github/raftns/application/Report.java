@@ -1,0 +1,57 @@
+package io.github.raftns.application;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+
+/** Prints what the application did, and ends it when nobody reads that any more. */
+public final class Report {
+    private static final String PROCESS = UUID.randomUUID().toString().substring(0, 8);
+    private static final AtomicLong MESSAGES = new AtomicLong();
+
+    private Report() {}
+
+    /** Returns a message body that no other process uses. */
+    public static String newId() {
+        return PROCESS + "-" + MESSAGES.incrementAndGet();
+    }
+
+    public static void sent(String id, String topic, long startMillis, String broker) {
+        print("SENT", id, topic, startMillis, System.currentTimeMillis(), broker);
+    }
+
+    public static void failed(String id, String topic, long startMillis, Object reason) {
+        print(
+                "FAILED",
+                id,
+                topic,
+                startMillis,
+                System.currentTimeMillis(),
+                reason.toString().replaceAll("\\s+", " "));
+    }
+
+    public static void received(byte[] body, String topic, String broker) {
+        print("RECEIVED", new String(body, StandardCharsets.UTF_8), topic, broker, System.currentTimeMillis());
+    }
+
+    public static void print(Object... words) {
+        System.out.println(Arrays.stream(words).map(String::valueOf).collect(Collectors.joining(" ")));
+    }
+
+    /** Halts this JVM when its standard input closes, which happens however the test ends. */
+    public static void endWithParent() {
+        Thread reader = new Thread(() -> {
+            try {
+                System.in.read();
+            } catch (IOException broken) {
+                broken.printStackTrace();
+            }
+            Runtime.getRuntime().halt(1);
+        });
+        reader.setDaemon(true);
+        reader.start();
+    }
+}
