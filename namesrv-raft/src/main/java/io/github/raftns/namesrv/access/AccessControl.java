@@ -164,9 +164,13 @@ public final class AccessControl {
                 : new Proof(List.of(), key, false);
     }
 
-    /** No stock peer sends a native request, so a stock signature on one can only have been taken from another request. */
+    /**
+     * The only native requests with a stock signature are the agent's watches, which show no more than lookups do. On any
+     * other, such a signature can only have been taken from another request.
+     */
     private Proof.Key keyOf(SignedRequest signed, Request request) {
-        boolean counts = signed.isNative() || !(request instanceof NativeRequest);
+        boolean isWatch = signed.code() == RequestCode.WATCH || signed.code() == RequestCode.END_WATCH;
+        boolean counts = signed.isNative() || isWatch || !(request instanceof NativeRequest);
         return new Proof.Key(
                 signed.accessKey(), secret -> counts && signed.isSignedWith(secret), signed.isCurrent(clock.millis()));
     }

@@ -159,8 +159,18 @@ class AccessTableIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {RequestCode.WATCH, RequestCode.END_WATCH})
+    void aStockSignatureCountsForAWatchBecauseTheAgentHasNoOther(int code) throws Exception {
+        usePolicy("enforce", Role.NONE);
+        Case watch = new Case("a watch", code, HeaderForm.JSON, false);
+
+        assertEnforced(watch, RequestSigner.stock(SecurityFiles.key(Role.READER)), true);
+        assertEnforced(watch, RequestSigner.NONE, false);
+    }
+
     @Test
-    void aStockSignatureProvesNothingForANativeRequest() throws Exception {
+    void aStockSignatureProvesNothingForAnotherNativeRequest() throws Exception {
         usePolicy("enforce", Role.NONE);
         RequestSigner replayed = RequestSigner.stock(SecurityFiles.key(Role.ADMIN));
 
