@@ -30,13 +30,12 @@ final class BackgroundTask {
     /** @param work returns whether it succeeded */
     void start(BooleanSupplier work) {
         CompletableFuture<Void> run = new CompletableFuture<>();
-        backoff.reset(BACKOFF);
         workers.execute(() -> {
+            boolean succeeded = false;
             try {
-                if (work.getAsBoolean()) {
-                    backoff.reset(Duration.ZERO);
-                }
+                succeeded = work.getAsBoolean();
             } finally {
+                backoff.reset(succeeded ? Duration.ZERO : BACKOFF);
                 run.complete(null);
             }
         });

@@ -69,6 +69,7 @@ final class ManagedInstance {
         if (agent.options.retriesBusy()) {
             busyRetry.enable();
         }
+        instance.keepBroadcastOffsets();
         Set<String> subscribed = instance.subscribedTopics();
         subscribed.removeIf(agent.options::excludes);
         Set<String> all = instance.publishedTopics();
@@ -90,7 +91,7 @@ final class ManagedInstance {
         // A lookup holds a lock that sends may need. A silent server would prolong that, and so would a node that has
         // been without a leader for long enough to end its watches, since it holds lookups of unknown topics.
         if (state.isGood() || (state == ServerState.NO_LEADER && pushed)) {
-            refresher.poll(topics);
+            refresher.poll(connection, topics);
         }
     }
 

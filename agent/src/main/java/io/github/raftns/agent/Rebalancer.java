@@ -17,21 +17,22 @@ import java.util.function.LongSupplier;
  * first. The client reports no failure of either step, so both are repeated once.
  */
 final class Rebalancer {
+    private static final int ROUNDS = 2;
     private static final Duration REPEAT_AFTER = Duration.ofSeconds(2);
 
     private final ClientInstance instance;
     private final BackgroundTask task;
-    private final Deadline repetition;
+    private final Deadline nextRound;
 
     private Map<String, Object> routes = Collections.emptyMap();
     private Set<String> brokers = Collections.emptySet();
-    private boolean needsHeartbeat;
-    private boolean needsRepetition;
+    private int rebalancesDue;
+    private int heartbeatsDue;
 
     Rebalancer(ClientInstance instance, BackgroundTask task, LongSupplier nanoClock) {
         this.instance = instance;
         this.task = task;
-        this.repetition = new Deadline(nanoClock);
+        this.nextRound = new Deadline(nanoClock);
     }
 
     void poll(Set<String> subscribedTopics) {
@@ -41,30 +42,35 @@ final class Rebalancer {
             routesChanged(present.keySet());
         }
         routes = present;
-        if (needsRepetition && repetition.hasPassed()) {
-            needsRepetition = false;
-            needsHeartbeat = true;
-        }
-        if (needsHeartbeat && task.isIdle()) {
-            task.start(() -> {
-                instance.sendHeartbeat();
-                instance.rebalance();
-                return true;
-            });
-            needsHeartbeat = false;
+        // A rebalance during a heartbeat would skip its own, and brokers would refuse its pulls until the next one.
+        if (rebalancesDue > 0 && nextRound.hasPassed() && task.isIdle() && !instance.isSendingHeartbeat()) {
+            startRound();
         }
     }
 
     private void routesChanged(Set<String> topics) {
         Set<String> present = new HashSet<>();
         topics.forEach(topic -> present.addAll(instance.brokerAddresses(topic)));
-        if (brokers.containsAll(present)) {
-            instance.rebalance(); // a heartbeat first would wait for a broker that has just been fenced
-        } else {
-            needsHeartbeat = true;
+        if (!brokers.containsAll(present)) {
+            heartbeatsDue = ROUNDS; // only then, because a heartbeat also waits for a broker that has just been fenced
         }
         brokers = present;
-        needsRepetition = true;
-        repetition.reset(REPEAT_AFTER);
+        rebalancesDue = ROUNDS;
+        nextRound.reset(Duration.ZERO);
+    }
+
+    private void startRound() {
+        if (heartbeatsDue > 0) {
+            task.start(() -> {
+                instance.sendHeartbeat();
+                instance.rebalance();
+                return true;
+            });
+            heartbeatsDue--;
+        } else {
+            instance.rebalance();
+        }
+        rebalancesDue--;
+        nextRound.reset(REPEAT_AFTER);
     }
 }

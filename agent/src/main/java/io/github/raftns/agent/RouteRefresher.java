@@ -23,6 +23,9 @@ final class RouteRefresher {
      */
     private static final Duration AUTO_CREATION_TIME = Duration.ofSeconds(30);
 
+    /** A call that took this long may have run into one of the client's timeouts of 3 s. */
+    private static final Duration SLOW_LOOKUP = Duration.ofMillis(2_500);
+
     private final ClientInstance instance;
     private final BackgroundTask task;
     private final LongSupplier nanoClock;
@@ -39,8 +42,8 @@ final class RouteRefresher {
         stale.add(topic);
     }
 
-    /** @param topics those that the instance still uses */
-    void poll(Set<String> topics) {
+    /** Takes the connection that lookups use now, and the topics that the instance still has. */
+    void poll(Connection connection, Set<String> topics) {
         if (stale.isEmpty() || !task.isIdle()) {
             return;
         }
@@ -49,7 +52,7 @@ final class RouteRefresher {
         List<String> due = new ArrayList<>(stale);
         due.removeIf(this::isBeingCreated);
         if (!due.isEmpty()) {
-            task.start(() -> due.stream().allMatch(topic -> instance.isRunning() && refresh(topic)));
+            task.start(() -> due.stream().allMatch(topic -> instance.isRunning() && refresh(topic, connection)));
         }
     }
 
@@ -63,10 +66,10 @@ final class RouteRefresher {
      * The client also reports "unchanged" when it timed out on its lock and, before 4.6.0, on the server. Only the elapsed
      * time tells those apart. After a lost connection, the next watch or poll marks all topics anyway.
      */
-    private boolean refresh(String topic) {
+    private boolean refresh(String topic, Connection connection) {
         stale.remove(topic); // first, so that a change during the lookup marks it again
         Deadline timeout = new Deadline(nanoClock);
-        timeout.reset(Connection.TIMEOUT);
+        timeout.reset(SLOW_LOOKUP);
         boolean refreshed = false;
         try {
             refreshed = instance.updateRoute(topic) || !timeout.hasPassed();
@@ -74,6 +77,8 @@ final class RouteRefresher {
         } finally {
             if (!refreshed) {
                 stale.add(topic);
+                // The shared checks may all use another connection, and only unanswered requests get this one closed.
+                connection.lookUp(topic);
             }
         }
     }

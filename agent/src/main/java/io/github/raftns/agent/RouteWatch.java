@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
  */
 final class RouteWatch {
     private static final Duration SILENCE_MAX = Duration.ofSeconds(7);
-    private static final Duration RETRY_AFTER_REFUSAL = Duration.ofSeconds(30);
+    private static final Duration RETRY_AFTER_REFUSAL = Duration.ofSeconds(5);
 
     private final Consumer<String> changed;
     private final BackgroundTask task;

@@ -1,6 +1,5 @@
 package io.github.raftns.agent;
 
-import io.github.raftns.agent.stock.Connection;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,6 +14,9 @@ import java.util.function.UnaryOperator;
  */
 final class ServerMonitor {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    /** This can be short, because moving away from a server that is only slow does no harm. */
+    private static final Duration SILENT_AFTER = Duration.ofSeconds(1);
 
     /** A server that nobody has asked about for this long is forgotten, since its state may have changed. */
     private static final Duration FORGET_AFTER = Duration.ofSeconds(2);
@@ -36,12 +38,11 @@ final class ServerMonitor {
         Server server = servers.computeIfAbsent(key, unknown -> new Server(nanoClock));
         server.expiry.reset(FORGET_AFTER);
         if (server.isBeingChecked) {
-            // The check may wait longer than this, for a connection to a host that drops packets.
             return server.timeout.hasPassed() ? ServerState.SILENT : server.state;
         }
         if (server.nextCheck.hasPassed()) {
             server.nextCheck.reset(CHECK_INTERVAL);
-            server.timeout.reset(Connection.TIMEOUT);
+            server.timeout.reset(SILENT_AFTER);
             ServerState lastAnswer = server.lastAnswer;
             workers.execute(() -> run(server, () -> check.apply(lastAnswer)));
             server.isBeingChecked = true;

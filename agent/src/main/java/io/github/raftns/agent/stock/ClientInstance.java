@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Wraps an {@code MQClientInstance}, which holds the routes and connections of some producers and consumers. Two wrappers
@@ -91,6 +92,18 @@ public final class ClientInstance {
             }
         }
         return false;
+    }
+
+    /** Applies {@link BroadcastOffsets} to the present consumers. Call it again for later ones. */
+    public void keepBroadcastOffsets() {
+        if (version.isBefore(5, 2)) {
+            values(members.consumerTable).forEach(consumer -> BroadcastOffsets.keep(members, consumer));
+        }
+    }
+
+    public boolean isSendingHeartbeat() {
+        ReentrantLock lock = get(members.lockHeartbeat, instance);
+        return lock.isLocked();
     }
 
     /** Wakes the instance's own rebalance thread. */

@@ -36,6 +36,7 @@ final class ClientMembers {
     final Optional<Field> retryResponseCodes;
 
     final Method subscriptions;
+    final Field offsetTable;
     final Method getTopic;
     final Method getSubVersion;
     final Method getBrokerDatas;
@@ -111,6 +112,7 @@ final class ClientMembers {
         defaultMQProducer = field(type("client.impl.producer.DefaultMQProducerImpl"), "defaultMQProducer");
         retryResponseCodes = findField(defaultMQProducer.getType(), "retryResponseCodes");
         subscriptions = method(type("client.impl.consumer.MQConsumerInner"), "subscriptions");
+        offsetTable = field(type("client.consumer.store.LocalFileOffsetStore"), "offsetTable");
         getTopic = method(subscription, "getTopic");
         getSubVersion = method(subscription, "getSubVersion");
         getBrokerDatas = method(route, "getBrokerDatas");
@@ -170,6 +172,11 @@ final class ClientMembers {
                 type("remoting.InvokeCallback"),
                 type("remoting.common.SemaphoreReleaseOnlyOnce"));
         waitResponse = method(future, "waitResponse", long.class);
+    }
+
+    /** Each kind of consumer declares this field itself. */
+    Optional<Field> offsetStore(Object consumer) {
+        return findField(consumer.getClass(), "offsetStore");
     }
 
     private Class<?> type(String name) throws ClassNotFoundException {

@@ -14,13 +14,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  * invokeAsync} shares permits and callback threads with the application's sends, which a hung broker uses up.
  */
 public final class Connection {
-    public static final Duration TIMEOUT = Duration.ofSeconds(1);
+    /** As long as the client's own lookups wait. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /**
      * After so many unanswered requests in a row the connection is closed, since a new one may get past a lost NAT entry,
      * or reach another server behind a load balancer. Closing sooner would fail lookups that are only slow.
      */
-    private static final int UNANSWERED_MAX = 5;
+    private static final int UNANSWERED_MAX = 2;
 
     private static final int GET_KV_CONFIG = 101;
     private static final int GET_ROUTEINFO_BY_TOPIC = 105;
