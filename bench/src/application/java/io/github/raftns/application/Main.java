@@ -48,7 +48,7 @@ public final class Main {
                         .getDeclaredMethod("start", String.class, String.class)
                         .invoke(null, parts[2], parts[3]);
             } else {
-                startPushConsumer(parts[1].equals("ORDERLY"), parts[2], parts[3]);
+                startPushConsumer(parts[1], parts[2], parts[3]);
             }
         }
         if (firstNameServer != null) {
@@ -75,13 +75,18 @@ public final class Main {
         client.shutdown();
     }
 
-    private static void startPushConsumer(boolean orderly, String topic, String group) throws Exception {
+    private static void startPushConsumer(String mode, String topic, String group) throws Exception {
         DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(Settings.signer());
         Settings.apply(consumer);
         consumer.setConsumerGroup(group);
-        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
+        if (mode.equals("BROADCASTING")) {
+            // MessageModel cannot be named, because its package depends on the release.
+            consumer.setMessageModel(Enum.valueOf(consumer.getMessageModel().getDeclaringClass(), mode));
+        } else {
+            consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
+        }
         consumer.subscribe(topic, "*");
-        if (orderly) {
+        if (mode.equals("ORDERLY")) {
             consumer.registerMessageListener((MessageListenerOrderly) (messages, context) -> {
                 report(messages, topic, context.getMessageQueue());
                 return ConsumeOrderlyStatus.SUCCESS;

@@ -33,7 +33,10 @@ public final class AgentScenario {
 
     /** Waits until the latest sends to the topic, all begun after this call, were acknowledged by exactly these brokers. */
     public static void awaitSendsTo(StockApplication application, String topic, String... brokers) {
-        long since = System.currentTimeMillis();
+        awaitSendsTo(application, topic, System.currentTimeMillis(), brokers);
+    }
+
+    public static void awaitSendsTo(StockApplication application, String topic, long since, String... brokers) {
         awaitState(application, "sends of " + topic + " to " + List.of(brokers), () -> {
             List<String> outcomes = sendsSince(application, topic, since).stream()
                     .map(Send::broker)

@@ -42,6 +42,11 @@ public final class BrokerScenario {
 
     /** Creates a topic with a request to the broker, which saves starting {@code mqadmin}. */
     public static void createTopic(StockBroker broker, String topic) throws IOException {
+        updateTopic(broker, topic, true);
+    }
+
+    /** Creates or changes a topic. It is writable in any case. */
+    public static void updateTopic(StockBroker broker, String topic, boolean readable) throws IOException {
         Map<String, String> fields = Map.of(
                 "topic",
                 topic,
@@ -52,7 +57,7 @@ public final class BrokerScenario {
                 "writeQueueNums",
                 "4",
                 "perm",
-                "6",
+                readable ? "6" : "2",
                 "topicFilterType",
                 "SINGLE_TAG",
                 "topicSysFlag",

@@ -13,6 +13,7 @@ import io.github.raftns.bench.lab.rocketmq.StockBroker;
 import io.github.raftns.bench.lab.traffic.RawClient;
 import io.github.raftns.e2e.Figures;
 import io.github.raftns.e2e.Group;
+import io.github.raftns.e2e.Jdks;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.FreePorts;
@@ -22,11 +23,8 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -48,8 +46,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(400)
 final class ReleaseArchiveE2E {
     private static final Path THIS_JDK = Path.of(System.getProperty("java.home"));
-    private static final int NEW_JAVA = 25;
-    private static final Pattern JAVA_VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(10);
     private static final String RECORDING = "recording the class archive that speeds up node starts ...\n";
 
@@ -106,7 +102,7 @@ final class ReleaseArchiveE2E {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void theNewestJdkPrintsNoWarningAndServesTlsInTestMode(int nodes) throws Exception {
-        release = UnpackedRelease.unpack(scratch, newestJdk());
+        release = UnpackedRelease.unpack(scratch, Jdks.newest());
         int port = FreePorts.clusterBase(nodes);
         start(nodes, port);
 
@@ -202,30 +198,6 @@ final class ReleaseArchiveE2E {
 
     private Path cluster() {
         return release.home().resolve(".local/state/raftns/cluster");
-    }
-
-    private static Path newestJdk() throws IOException {
-        String named = System.getProperty("raftns.newestJdk");
-        Path installed = Path.of("/usr/lib/jvm");
-        List<Path> candidates = new ArrayList<>();
-        if (named != null) {
-            candidates.add(Path.of(named));
-        } else if (Files.isDirectory(installed)) {
-            names(installed).forEach(name -> candidates.add(installed.resolve(name)));
-        }
-        TreeMap<Integer, Path> byVersion = new TreeMap<>();
-        for (Path home : candidates) {
-            Path file = home.resolve("release");
-            Matcher version = JAVA_VERSION.matcher(Files.exists(file) ? Files.readString(file) : "");
-            if (version.find()) {
-                byVersion.put(Integer.valueOf(version.group(1)), home);
-            }
-        }
-        if (byVersion.ceilingKey(NEW_JAVA) == null) {
-            throw new IllegalStateException("This test needs Java " + NEW_JAVA + " or newer, and found " + byVersion
-                    + ". Install one under " + installed + ", or name it with -Draftns.newestJdk=DIR.");
-        }
-        return byVersion.lastEntry().getValue();
     }
 
     private static List<String> names(Path directory) throws IOException {

@@ -47,7 +47,7 @@ public final class TestJvm {
     }
 
     /** The Maven that runs this build, else the one on the PATH. */
-    static String maven() {
+    public static String maven() {
         String home = System.getProperty("maven.home");
         if (home != null) {
             Path script = Path.of(home, "bin", "mvn");
@@ -92,7 +92,7 @@ public final class TestJvm {
     }
 
     /** A local repository named on the command line of the build; Maven hands it on as a system property. */
-    static Optional<String> mavenRepository() {
+    public static Optional<String> mavenRepository() {
         return Optional.ofNullable(System.getProperty("maven.repo.local"));
     }
 }

@@ -33,7 +33,7 @@ public record ApplicationSpec(
         return running(program, "send:" + mode + ":" + topic + ":" + perSecond);
     }
 
-    /** Adds a consumer, which starts at the first offset. */
+    /** Adds a consumer. */
     public ApplicationSpec consuming(ConsumeMode mode, String topic, String group) {
         return running(program, "consume:" + mode + ":" + topic + ":" + group);
     }

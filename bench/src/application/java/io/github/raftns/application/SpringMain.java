@@ -1,0 +1,49 @@
+package io.github.raftns.application;
+
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.spring.annotation.RocketMQMessageListener;
+import org.apache.rocketmq.spring.core.RocketMQListener;
+import org.apache.rocketmq.spring.core.RocketMQTemplate;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.messaging.MessagingException;
+import org.springframework.stereotype.Component;
+
+/** Sends to one topic and consumes it with rocketmq-spring. {@code spring-pom.xml} builds it. */
+@SpringBootApplication
+public class SpringMain {
+    public static void main(String[] arguments) {
+        Report.endWithParent();
+        RocketMQTemplate template =
+                SpringApplication.run(SpringMain.class, arguments).getBean(RocketMQTemplate.class);
+        Report.print("READY");
+        Executors.newSingleThreadScheduledExecutor()
+                .scheduleAtFixedRate(
+                        () -> send(template, System.getProperty("lab.topic")), 0, 25, TimeUnit.MILLISECONDS);
+    }
+
+    private static void send(RocketMQTemplate template, String topic) {
+        String id = Report.newId();
+        long startMillis = System.currentTimeMillis();
+        try {
+            Report.sent(
+                    id,
+                    topic,
+                    startMillis,
+                    template.syncSend(topic, id).getMessageQueue().getBrokerName());
+        } catch (MessagingException failure) {
+            Report.failed(id, topic, startMillis, failure);
+        }
+    }
+
+    @Component
+    @RocketMQMessageListener(topic = "${lab.topic}", consumerGroup = "${lab.topic}")
+    public static class Listener implements RocketMQListener<MessageExt> {
+        @Override
+        public void onMessage(MessageExt message) {
+            Report.received(message.getBody(), message.getTopic(), message.getBrokerName());
+        }
+    }
+}
