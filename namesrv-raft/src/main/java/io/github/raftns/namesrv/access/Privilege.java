@@ -74,6 +74,7 @@ public enum Privilege {
                     RequestCode.CLOSE_SESSION,
                     RequestCode.EXPLAIN_TOPIC,
                     RequestCode.LIST_EVENTS,
+                    RequestCode.LIST_CLIENTS,
                     RequestCode.DRAIN_BROKER -> OPERATE;
             default -> ADMINISTER;
         };

@@ -29,6 +29,7 @@ public final class HandlerWiring {
     private final RequestContextFactory contexts;
     private final BrokerRequestQueues brokerQueues = new BrokerRequestQueues();
     private final SkippedTopics skippedTopics = new SkippedTopics();
+    private final ConnectedClients clients = new ConnectedClients();
     private final LeaseRenewals renewals;
     private final OmittedTopics omittedTopics;
     private final StaleRequestGuard staleRequests;
@@ -70,6 +71,7 @@ public final class HandlerWiring {
                 node.access(),
                 contexts,
                 connectionTracker(),
+                clients,
                 new FreshReads(node.readBarrier(), node.admission()),
                 handlers());
     }
@@ -158,7 +160,7 @@ public final class HandlerWiring {
                 workerReplies,
                 new WatchHandler(node.watches()),
                 new InspectionHandler(
-                        node.events(), node.refusedReports(), skippedTopics, node.leadership(), workerReplies),
+                        node.events(), node.refusedReports(), skippedTopics, node.leadership(), clients, workerReplies),
                 new DrainHandler(adminWrites));
     }
 

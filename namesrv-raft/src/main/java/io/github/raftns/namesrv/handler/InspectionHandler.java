@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import io.github.raftns.namesrv.admission.Permit;
 import io.github.raftns.namesrv.command.EventHistory;
+import io.github.raftns.namesrv.inspect.ClientSearch;
 import io.github.raftns.namesrv.inspect.EventSearch;
 import io.github.raftns.namesrv.inspect.RefusedReports;
 import io.github.raftns.namesrv.inspect.TopicExplainer;
@@ -14,20 +15,22 @@ import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.ClientQuery;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.ExplainRequest;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Handles {@code EXPLAIN_TOPIC} and {@code LIST_EVENTS} from this node's own state. Called on event loops; the replies
- * are built on a worker, because they read the store.
+ * Handles {@code EXPLAIN_TOPIC}, {@code LIST_EVENTS} and {@code LIST_CLIENTS} from this node's own state. Called on
+ * event loops; the replies are built on a worker, because they read the store or all connections.
  */
 final class InspectionHandler {
     private final Supplier<EventHistory> events;
     private final RefusedReports refusedReports;
     private final SkippedTopics skippedTopics;
     private final LeadershipWatch leadership;
+    private final ConnectedClients clients;
     private final WorkerReplies workerReplies;
 
     InspectionHandler(
@@ -35,11 +38,13 @@ final class InspectionHandler {
             RefusedReports refusedReports,
             SkippedTopics skippedTopics,
             LeadershipWatch leadership,
+            ConnectedClients clients,
             WorkerReplies workerReplies) {
         this.events = events;
         this.refusedReports = refusedReports;
         this.skippedTopics = skippedTopics;
         this.leadership = leadership;
+        this.clients = clients;
         this.workerReplies = workerReplies;
     }
 
@@ -58,6 +63,16 @@ final class InspectionHandler {
         EventSearch search =
                 NativeFields.read(EventQuery.parseFrom(request.body().buffer()), EventSearch::new);
         answer(context, permit, history -> search.page(context.view(), history));
+    }
+
+    void listClients(RequestContext context, Permit permit, NativeRequest request)
+            throws InvalidProtocolBufferException {
+        ClientSearch search =
+                new ClientSearch(ClientQuery.parseFrom(request.body().buffer()));
+        workerReplies.answer(
+                context,
+                permit,
+                () -> EncodedBody.owning(search.list(clients.profiles()).toByteArray()));
     }
 
     private void answer(RequestContext context, Permit permit, Function<EventHistory, MessageLite> work) {

@@ -143,6 +143,7 @@ final class NativeHandler {
             case RequestCode.KV_NAMESPACES -> onWorker(context, permit, () -> replies.kvNamespaces(context.view()));
             case RequestCode.EXPLAIN_TOPIC -> inspection.explain(context, permit, request);
             case RequestCode.LIST_EVENTS -> inspection.listEvents(context, permit, request);
+            case RequestCode.LIST_CLIENTS -> inspection.listClients(context, permit, request);
             case RequestCode.DRAIN_BROKER -> {
                 permit.close(); // the write takes one of its own
                 drains.handle(context, request);

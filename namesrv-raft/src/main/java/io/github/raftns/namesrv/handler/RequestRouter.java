@@ -94,6 +94,7 @@ public final class RequestRouter implements RequestHandler {
     private final BrokerScope.Registered registered = this::clusterOf;
     private final RequestContextFactory contexts;
     private final ConnectionTracker connections;
+    private final ConnectedClients clients;
     private final FreshReads reads;
     private final Handlers handlers;
 
@@ -102,18 +103,21 @@ public final class RequestRouter implements RequestHandler {
             AccessControl access,
             RequestContextFactory contexts,
             ConnectionTracker connections,
+            ConnectedClients clients,
             FreshReads reads,
             Handlers handlers) {
         this.clusterId = clusterId;
         this.access = access;
         this.contexts = contexts;
         this.connections = connections;
+        this.clients = clients;
         this.reads = reads;
         this.handlers = handlers;
     }
 
     @Override
     public void handle(Call call) {
+        clients.requestReceived(call.peer(), call.header());
         Decision decision = access.decide(call, registered);
         // A cluster command has rules of its own, which the AdminGateway applies.
         if (decision.refusal().isPresent() && call.header().code() != RequestCode.ADMINISTER_CLUSTER) {
@@ -156,11 +160,13 @@ public final class RequestRouter implements RequestHandler {
 
     @Override
     public void opened(Peer peer) {
+        clients.opened(peer);
         connections.opened(peer);
     }
 
     @Override
     public void closed(Peer peer, Ending ending) {
+        clients.closed(peer);
         connections.closed(peer, ending);
     }
 

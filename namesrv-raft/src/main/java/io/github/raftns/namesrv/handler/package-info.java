@@ -13,7 +13,8 @@
  *       NativeLookups}, {@code ListingHandler}, {@code NativeHandler}). Writes go through {@code AdminWrites} to the
  *       {@code WriteSubmitter} ({@code KvHandler}, {@code TopicHandler}, {@code PermissionHandler}, {@code
  *       ConfigHandler}).
- *   <li>{@code ConnectionTracker} reports activity and disconnects of brokers to liveness.
+ *   <li>{@code ConnectionTracker} reports activity and disconnects of brokers to liveness. {@code ConnectedClients}
+ *       records who is connected, for {@code ns clients}.
  * </ol>
  *
  * <p>{@code HandlerWiring} builds all of them from {@code HandlerDependencies}.

@@ -1,6 +1,7 @@
 package io.github.raftns.rpc.codec;
 
 import io.github.raftns.rpc.message.HeaderForm;
+import io.github.raftns.rpc.message.Language;
 import io.netty.buffer.ByteBuf;
 
 /** The binary form of a received header. Must be consumed to its last byte. */
@@ -17,7 +18,7 @@ final class BinaryHeader {
     FrameHeader decode(ByteBuf header) throws FrameException {
         require(header, BYTES_MIN, "fixed part");
         int code = header.readShort();
-        header.skipBytes(1); // the language decides nothing here
+        Language language = Language.numbered(header.readByte());
         int version = header.readShort();
         int opaque = header.readInt();
         int flags = header.readInt();
@@ -28,7 +29,7 @@ final class BinaryHeader {
             throw new FrameException("binary header: ext-field length is " + extBytes + ", but "
                     + header.readableBytes() + " bytes are left");
         }
-        return new FrameHeader(HeaderForm.BINARY, code, version, opaque, flags, remark, extFields(header));
+        return new FrameHeader(HeaderForm.BINARY, code, language, version, opaque, flags, remark, extFields(header));
     }
 
     private ExtFields extFields(ByteBuf header) throws FrameException {

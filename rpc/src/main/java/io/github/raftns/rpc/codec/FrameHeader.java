@@ -1,6 +1,7 @@
 package io.github.raftns.rpc.codec;
 
 import io.github.raftns.rpc.message.HeaderForm;
+import io.github.raftns.rpc.message.Language;
 
 /**
  * A decoded header, of a request or a response.
@@ -11,7 +12,14 @@ import io.github.raftns.rpc.message.HeaderForm;
  * @param remark null when not sent
  */
 public record FrameHeader(
-        HeaderForm form, int code, int version, int opaque, int flags, String remark, ExtFields extFields) {
+        HeaderForm form,
+        int code,
+        Language language,
+        int version,
+        int opaque,
+        int flags,
+        String remark,
+        ExtFields extFields) {
     static final int RESPONSE = 1;
     static final int ONEWAY = 2;
 

@@ -3,6 +3,7 @@ package io.github.raftns.rpc.codec;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.github.raftns.rpc.message.HeaderForm;
+import io.github.raftns.rpc.message.Language;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 
@@ -45,6 +46,7 @@ final class JsonHeader {
             throw new FrameException("header is not a JSON object");
         }
         int code = 0;
+        Language language = Language.OTHER;
         int version = 0;
         int opaque = 0;
         int flags = 0;
@@ -54,6 +56,7 @@ final class JsonHeader {
             parser.nextToken();
             switch (name) {
                 case "code" -> code = number(parser, name);
+                case "language" -> language = Language.named(text(parser));
                 case "version" -> version = number(parser, name);
                 case "opaque" -> opaque = number(parser, name);
                 case "flag" -> flags = number(parser, name);
@@ -62,7 +65,7 @@ final class JsonHeader {
                 default -> parser.skipChildren();
             }
         }
-        return new FrameHeader(HeaderForm.JSON, code, version, opaque, flags, remark, extFields);
+        return new FrameHeader(HeaderForm.JSON, code, language, version, opaque, flags, remark, extFields);
     }
 
     private ExtFields extFields(JsonParser parser) throws IOException, FrameException {

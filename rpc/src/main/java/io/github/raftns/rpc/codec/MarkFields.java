@@ -20,7 +20,7 @@ final class MarkFields {
         String cluster = fields.text(Marker.CLUSTER);
         Long topics = fields.has(Marker.TOPICS) ? number(fields, Marker.TOPICS, 0) : null;
         Long timestamp = fields.has(Marker.TIMESTAMP) ? fields.number(Marker.TIMESTAMP) : null;
-        Marks marks = new Marks(freshness, tag, epoch, cluster, topics, timestamp);
+        Marks marks = new Marks(freshness, tag, epoch, cluster, topics, timestamp, fields.text(Marker.AGENT));
         return marks.equals(Marks.PLAIN) ? Marks.PLAIN : marks;
     }
 

@@ -32,11 +32,16 @@ public final class MessageJson {
     /** @throws IllegalArgumentException when it has a field that is no number, boolean, text or message */
     public static void write(JsonGenerator json, Message message) throws IOException {
         json.writeStartObject();
+        writeFields(json, message);
+        json.writeEndObject();
+    }
+
+    /** Writes the fields of the message into an object that the caller has begun. */
+    public static void writeFields(JsonGenerator json, Message message) throws IOException {
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
             json.writeFieldName(field.getJsonName());
             writeValue(json, message.getField(field));
         }
-        json.writeEndObject();
     }
 
     private static void writeValue(JsonGenerator json, Object value) throws IOException {

@@ -1,6 +1,7 @@
 package io.github.raftns.rpc.codec;
 
 import io.github.raftns.rpc.message.HeaderForm;
+import io.github.raftns.rpc.message.Language;
 
 /**
  * Reads the headers that nearly all peers send: {@link PlainJson} of members that are known. Whatever else a header has,
@@ -30,6 +31,8 @@ final class PlainJsonHeader {
             "namespace",
             "key");
 
+    private static final KnownTexts USUAL_LANGUAGES = new KnownTexts("JAVA", "CPP", "GO");
+
     private PlainJsonHeader() {}
 
     /**
@@ -43,6 +46,7 @@ final class PlainJsonHeader {
 
     private static FrameHeader header(PlainJson json, int extFieldsMax) throws FrameException {
         long code = 0;
+        String language = null;
         long version = 0;
         long opaque = 0;
         long flags = 0;
@@ -64,7 +68,8 @@ final class PlainJsonHeader {
                         case "flag" -> (flags = json.integer()) != PlainJson.NONE;
                         case "remark" -> (remark = json.string(KNOWN)) != null;
                         case "extFields" -> (extFields = extFields(json, extFieldsMax)) != null;
-                        case "language", "serializeTypeCurrentRPC" -> json.skipString(); // they decide nothing here
+                        case "language" -> (language = json.string(USUAL_LANGUAGES)) != null;
+                        case "serializeTypeCurrentRPC" -> json.skipString(); // it decides nothing here
                         default -> false;
                     };
             if (!plain) {
@@ -73,7 +78,14 @@ final class PlainJsonHeader {
         } while (json.skip(','));
         return json.skip('}') && json.isAtEnd()
                 ? new FrameHeader(
-                        HeaderForm.JSON, (int) code, (int) version, (int) opaque, (int) flags, remark, extFields)
+                        HeaderForm.JSON,
+                        (int) code,
+                        Language.named(language),
+                        (int) version,
+                        (int) opaque,
+                        (int) flags,
+                        remark,
+                        extFields)
                 : null;
     }
 

@@ -59,6 +59,7 @@ public final class RequestDecoder {
     public static RequestHeader header(FrameHeader header) {
         return new RequestHeader(
                 header.code(),
+                header.language(),
                 header.version(),
                 header.opaque(),
                 header.isOneway(),
@@ -153,6 +154,7 @@ public final class RequestDecoder {
                     RequestCode.EXPLAIN_TOPIC,
                     RequestCode.LIST_EVENTS,
                     RequestCode.DRAIN_BROKER,
+                    RequestCode.LIST_CLIENTS,
                     RequestCode.WATCH,
                     RequestCode.END_WATCH,
                     RequestCode.ADMINISTER_CLUSTER,

@@ -92,6 +92,9 @@ public final class Marker {
      */
     public static final String RELAYED = "raftnsRelayed";
 
+    /** In a request: the version of the Java agent, which sends it on the connection of a stock client. */
+    public static final String AGENT = "raftnsAgent";
+
     private Marker() {}
 
     /** Whether it is the name of one of these fields, of this version or another. */

@@ -13,13 +13,20 @@ import java.util.Objects;
  * @param cluster id of the one that the request is for; null when it names none
  * @param topics how many topics the broker holds; null when it does not say
  * @param timestamp of the data version of the registration that the broker closes; null when it does not say
+ * @param agent the version of the Java agent that sends the request; null for any other sender
  */
-public record Marks(ReadFreshness freshness, String tag, Epoch epoch, String cluster, Long topics, Long timestamp) {
+public record Marks(
+        ReadFreshness freshness, String tag, Epoch epoch, String cluster, Long topics, Long timestamp, String agent) {
     /** The mark alone. */
     public static final Marks PLAIN = new Marks(ReadFreshness.LOCAL, null, null, null);
 
     public Marks {
         Objects.requireNonNull(freshness, "freshness");
+    }
+
+    /** Marks of a sender other than the Java agent. */
+    public Marks(ReadFreshness freshness, String tag, Epoch epoch, String cluster, Long topics, Long timestamp) {
+        this(freshness, tag, epoch, cluster, topics, timestamp, null);
     }
 
     /** Marks that say nothing about a broker's table. */

@@ -25,7 +25,10 @@ public record NativeRequest(int code, EncodedBody body) implements Request {
         return switch (code) {
             case RequestCode.LOOKUP_TOPICS -> LOOKUP_BYTES_MAX;
             case RequestCode.WATCH -> WATCH_BYTES_MAX;
-            case RequestCode.EXPLAIN_TOPIC, RequestCode.LIST_EVENTS, RequestCode.DRAIN_BROKER -> NAMES_BYTES_MAX;
+            case RequestCode.EXPLAIN_TOPIC,
+                    RequestCode.LIST_EVENTS,
+                    RequestCode.DRAIN_BROKER,
+                    RequestCode.LIST_CLIENTS -> NAMES_BYTES_MAX;
             default -> BYTES_MAX;
         };
     }

@@ -95,12 +95,14 @@ public final class RequestCode {
     /** Membership, backup, recovery and upgrade commands; the bodies are in {@code admin.proto}. */
     public static final int ADMINISTER_CLUSTER = 29040;
 
-    /** Native: why a topic has the route that it has. The bodies of these three are in {@code inspection.proto}. */
+    /** Native: why a topic has the route that it has. The bodies of these four are in {@code inspection.proto}. */
     public static final int EXPLAIN_TOPIC = 29050;
     /** Native: a page of the history of changes. */
     public static final int LIST_EVENTS = 29051;
     /** Native: take the write permission of a broker name until it is given back, or give it back. */
     public static final int DRAIN_BROKER = 29052;
+    /** Native: who is connected to this node. */
+    public static final int LIST_CLIENTS = 29053;
 
     private RequestCode() {}
 }

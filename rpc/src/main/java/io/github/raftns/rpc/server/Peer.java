@@ -19,6 +19,11 @@ public interface Peer {
     /** Returns the IP address of the socket's own peer. */
     String host();
 
+    /** Returns the IP address that a PROXY header has announced, or else {@link #host}. Never grant anything by it. */
+    default String announcedHost() {
+        return host();
+    }
+
     /** Returns whether the connection uses TLS. Event loop of this peer only, once a request has arrived. */
     boolean isTls();
 

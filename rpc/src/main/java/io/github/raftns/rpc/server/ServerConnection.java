@@ -71,6 +71,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     private final String host;
     private final String socketAddress;
     private volatile String remoteAddress; // written on the event loop
+    private volatile String announcedHost; // written on the event loop
     private volatile boolean proxied; // written on the event loop
     private final OutboundRequests outbound;
     private final Outbox outbox;
@@ -110,6 +111,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         this.host = HostShares.hostOf(channel);
         this.socketAddress = String.valueOf(channel.remoteAddress()).replaceFirst("^.*/", "");
         this.remoteAddress = socketAddress;
+        this.announcedHost = host;
     }
 
     // --- the peer ---
@@ -127,6 +129,11 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     @Override
     public String host() {
         return host;
+    }
+
+    @Override
+    public String announcedHost() {
+        return announcedHost;
     }
 
     @Override
@@ -224,6 +231,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     void announced(String address, int port) {
         String announced = address.indexOf(':') < 0 ? address : "[" + address + "]";
         remoteAddress = announced + ":" + port + " via " + socketAddress;
+        announcedHost = address;
     }
 
     // --- settling calls; any thread ---

@@ -1,0 +1,63 @@
+package io.github.raftns.rpc.inspect;
+
+import io.github.raftns.rpc.wire.ClientGroup;
+import io.github.raftns.rpc.wire.ClientList;
+import io.github.raftns.rpc.wire.ClientReport;
+import io.github.raftns.rpc.wire.MissingNode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Orders and limits the replies to {@code LIST_CLIENTS}, and merges those of several nodes. */
+public final class ClientLists {
+    /** A node accepts this many connections, so one reply can hold all its groups. */
+    public static final int GROUPS_MAX = 20_000;
+
+    /**
+     * Compares all that tells groups apart. It ignores their sizes, so a group among the first of the cluster is also
+     * among the first of each node that has it, and lists that were cut still add up correctly.
+     */
+    public static final Comparator<ClientGroup> ORDER = Comparator.comparing(ClientGroup::getStaysOnHungNode)
+            .reversed()
+            .thenComparing(ClientGroup::getKind)
+            .thenComparing(ClientGroup::getHost)
+            .thenComparing(ClientGroup::getLanguage)
+            .thenComparing(ClientGroup::getVersion)
+            .thenComparing(ClientGroup::getAgent);
+
+    private ClientLists() {}
+
+    /**
+     * Adds up the lists of the nodes.
+     *
+     * @param lists by node id, in the order in which the nodes are to be named
+     * @param limit the number of groups that each node was asked for
+     */
+    public static ClientReport merge(Map<String, ClientList> lists, List<MissingNode> missing, int limit) {
+        ClientList.Builder all = ClientList.newBuilder();
+        SortedMap<ClientGroup, ClientGroup.Builder> groups = new TreeMap<>(ORDER);
+        lists.forEach((node, list) -> {
+            all.setMore(all.getMore() || list.getMore())
+                    .setConnections(all.getConnections() + list.getConnections())
+                    .setUnused(all.getUnused() + list.getUnused())
+                    .setApplications(all.getApplications() + list.getApplications())
+                    .setWithAgent(all.getWithAgent() + list.getWithAgent())
+                    .setStayingOnHungNode(all.getStayingOnHungNode() + list.getStayingOnHungNode());
+            for (ClientGroup group : list.getGroupsList()) {
+                ClientGroup.Builder sum =
+                        groups.computeIfAbsent(group, first -> first.toBuilder().clearConnections());
+                sum.setConnections(sum.getConnections() + group.getConnections())
+                        .addNodes(node);
+            }
+        });
+        groups.values().stream().limit(limit).forEach(all::addGroups);
+        all.setMore(all.getMore() || groups.size() > limit);
+        return ClientReport.newBuilder()
+                .setClients(all)
+                .addAllNodes(lists.keySet())
+                .addAllMissing(missing)
+                .build();
+    }
+}
