@@ -50,6 +50,7 @@ import picocli.CommandLine.Spec;
         subcommands = {
             StatusCommand.class,
             BrokersCommand.class,
+            ClientsCommand.class,
             TopicsCommand.class,
             RouteCommand.class,
             ExplainCommand.class,

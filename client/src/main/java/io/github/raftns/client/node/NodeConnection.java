@@ -19,6 +19,8 @@ import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.BucketReply;
 import io.github.raftns.rpc.wire.BucketRequest;
+import io.github.raftns.rpc.wire.ClientList;
+import io.github.raftns.rpc.wire.ClientQuery;
 import io.github.raftns.rpc.wire.DigestReply;
 import io.github.raftns.rpc.wire.DigestRequest;
 import io.github.raftns.rpc.wire.DrainReply;
@@ -88,6 +90,11 @@ public final class NodeConnection implements AutoCloseable {
     /** Reads a page of the history of changes. */
     public CompletableFuture<EventPage> events(EventQuery query) {
         return ask(RequestCode.LIST_EVENTS, body(query), timeout, EventPage.parser());
+    }
+
+    /** Lists who is connected to this node. */
+    public CompletableFuture<ClientList> clients(ClientQuery query) {
+        return ask(RequestCode.LIST_CLIENTS, body(query), timeout, ClientList.parser());
     }
 
     /** Takes the write permission of a broker name, or gives it back. It may be repeated at any node. */

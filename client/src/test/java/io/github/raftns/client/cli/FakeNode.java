@@ -26,6 +26,7 @@ import io.github.raftns.rpc.wire.AdminResult;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.BucketReply;
 import io.github.raftns.rpc.wire.BucketRequest;
+import io.github.raftns.rpc.wire.ClientList;
 import io.github.raftns.rpc.wire.DigestReply;
 import io.github.raftns.rpc.wire.DigestRequest;
 import io.github.raftns.rpc.wire.DrainReply;
@@ -86,6 +87,9 @@ final class FakeNode implements RequestHandler, AutoCloseable {
     volatile int putsMax = Integer.MAX_VALUE;
     /** Runs before a route is answered. */
     volatile Consumer<String> onLookup = topic -> {};
+
+    /** Null stands for a release that does not know the request. */
+    volatile ClientList clients = ClientList.getDefaultInstance();
 
     volatile BrokerTable brokers = BrokerTable.getDefaultInstance();
     /** How often a recount is answered with "not yet". */
@@ -208,6 +212,9 @@ final class FakeNode implements RequestHandler, AutoCloseable {
                 case RequestCode.DIGEST_AT -> ok(
                         digestAt(DigestRequest.parseFrom(body(call)).getIndex()));
                 case RequestCode.BROKER_TABLE -> ok(brokers);
+                case RequestCode.LIST_CLIENTS -> clients == null
+                        ? Response.error(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "not supported")
+                        : ok(clients);
                 case RequestCode.EXPLAIN_TOPIC -> ok(explain.apply(ExplainRequest.parseFrom(body(call))));
                 case RequestCode.DRAIN_BROKER -> ok(drain.apply(DrainRequest.parseFrom(body(call))));
                 case RequestCode.LIST_EVENTS -> ok(events(EventQuery.parseFrom(body(call))));
