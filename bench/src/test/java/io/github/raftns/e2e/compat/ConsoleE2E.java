@@ -29,7 +29,9 @@ import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.DrainRequest;
+import io.github.raftns.testkit.JsonFrame;
 import java.io.IOException;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -221,6 +223,36 @@ final class ConsoleE2E {
             browser.awaitText("#explanation h2", shown[i]);
             browser.awaitText("#explanation table", shown[i]);
             checkHarmless("explanation-" + i);
+        }
+    }
+
+    @Test
+    void clientsAreListedAndOldOnesAreMarked() throws Exception {
+        startCluster(3);
+        register("DefaultCluster", "broker-a", "west", "orders");
+        RaftnsNode leader = cluster.awaitLeader(PATIENCE);
+        RaftnsNode follower = cluster.without(leader).nodes().get(0);
+        try (Socket old = new Socket(leader.address().host(), leader.address().port());
+                Socket withAgent =
+                        new Socket(follower.address().host(), follower.address().port())) {
+            old.getOutputStream()
+                    .write(JsonFrame.of("{\"code\":106,\"language\":\"JAVA\",\"version\":355}", new byte[0]));
+            withAgent
+                    .getOutputStream()
+                    .write(RawClient.frame(
+                            RequestCode.CLUSTER_INFO, Map.of("raftns", "1", "raftnsAgent", "<img src=x>\u202e")));
+            open(leader, "#clients");
+            browser.awaitText("#client-list", "4.7.1 stays on a hung node", "4.9.7 <img src=x>\\u202e", "broker JAVA");
+            browser.awaitText("#client-tiles", "With the agent 1", "Would stay on a hung node 1");
+            checkHarmless("clients");
+
+            follower.process().pause();
+            browser.type("/4.7");
+            browser.awaitText("#client-list", "The list is incomplete: node " + follower.id(), "1 group");
+            browser.resize(420, 860);
+            browser.awaitTrue(NO_SIDEWAYS_SCROLLING);
+            browser.screenshot("clients-narrow");
+            follower.process().resume();
         }
     }
 

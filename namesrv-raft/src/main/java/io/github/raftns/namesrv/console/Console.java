@@ -18,6 +18,7 @@ import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.WallClock;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.ClientQuery;
 import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.ExplainRequest;
@@ -79,6 +80,7 @@ public final class Console {
                 local("/api/node", request -> console.describeNode()),
                 Route.get("/api/cluster", WORKER, request -> console.cluster.get(request.executor())),
                 Route.get("/api/brokers", WORKER, console::brokers).needing(Privilege.of(RequestCode.BROKER_TABLE)),
+                Route.get("/api/clients", WORKER, console::clients).needing(Privilege.of(RequestCode.LIST_CLIENTS)),
                 local("/api/topics", console::topics),
                 Route.get("/api/explain", WORKER, console::explain).needing(Privilege.of(RequestCode.EXPLAIN_TOPIC)),
                 Route.get("/api/events", WORKER, console::events).needing(Privilege.of(RequestCode.LIST_EVENTS)));
@@ -119,6 +121,14 @@ public final class Console {
                             list.write(json, answer.parse(BrokerTable.parser()));
                         }),
                         request.executor());
+    }
+
+    private CompletionStage<Response> clients(Request request) {
+        ClientQuery query = ClientQuery.newBuilder()
+                .setSearch(name(request, "search"))
+                .setLimit(limit(request))
+                .build();
+        return ClusterClients.get(replica().members(), query, request.executor());
     }
 
     private Response topics(Request request) {

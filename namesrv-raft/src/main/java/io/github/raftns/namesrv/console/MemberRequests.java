@@ -12,6 +12,7 @@ import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,15 @@ public final class MemberRequests {
             return ask(self, known.isPresent(), request);
         }
         return ask(known.get(), true, request).exceptionallyCompose(failed -> ask(self, false, request));
+    }
+
+    /** Asks every member, and completes when each has answered or failed. */
+    CompletionStage<Map<Member, CompletableFuture<Answer>>> askAll(int code, byte[] body) {
+        OutgoingRequest request = OutgoingRequest.of(code, Collections.emptySortedMap(), EncodedBody.owning(body));
+        Map<Member, CompletableFuture<Answer>> asked = new LinkedHashMap<>();
+        members.get().forEach(member -> asked.put(member, ask(member, false, request)));
+        return CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new))
+                .handle((all, keptInItsFuture) -> asked);
     }
 
     /** Returns the statuses of the members that answer. */

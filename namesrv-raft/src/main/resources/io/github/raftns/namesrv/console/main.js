@@ -2,6 +2,7 @@
 // Starts the console: shows the view that the URL names, and refreshes it for as long as the page is visible.
 
 import { ATTENTION_STATES, attentionList, brokerList, brokerTile } from "./brokers.js";
+import { clientList, clientTiles } from "./clients.js";
 import { byId, html, update } from "./dom.js";
 import { eventList, latestEvents } from "./events.js";
 import { Feed, getJson, Refusal } from "./feed.js";
@@ -12,10 +13,11 @@ import { recordTraffic, trafficCharts } from "./traffic.js";
 import { badge, dateTime, detail, empty, notice, number, ROWS_AT_FIRST, setNodeTime, tile } from "./widgets.js";
 
 /** @import { Choices } from "./location.js" */
-/** @import { BrokersReply, ClusterReply, NodeReply } from "./replies.js" */
+/** @import { BrokersReply, ClientsReply, ClusterReply, NodeReply } from "./replies.js" */
 
 const REFRESH_MILLIS = 2000;
 const EXPLANATION_REFRESH_MILLIS = 15_000;
+const CLIENTS_REFRESH_MILLIS = 5000;
 const NODE_TIMEOUT_MILLIS = 5000;
 const TYPING_PAUSE_MILLIS = 150;
 
@@ -40,6 +42,10 @@ const feeds = {
   brokers: new Feed("broker-list", brokerList),
   topics: new Feed("topic-list", topicList),
   explanation: new Feed("explanation", explanation),
+  clients: new Feed("client-list", (/** @type {ClientsReply} */ reply) => {
+    update(byId("client-tiles"), clientTiles(reply));
+    return clientList(reply);
+  }),
   events: new Feed("event-list", eventList),
 };
 
@@ -69,6 +75,13 @@ const VIEWS = {
     } else {
       feeds.explanation.replace(empty("Choose a topic, or type any name and press Enter, to see its route and why."));
     }
+  },
+  clients({ search, limit }) {
+    // Every node sorts all its connections for this.
+    feeds.clients.load(
+      withQuery("api/clients", { search, limit }),
+      (_, ageMillis) => ageMillis < CLIENTS_REFRESH_MILLIS,
+    );
   },
   events({ broker, topic, limit }) {
     feeds.events.load(withQuery("api/events", { broker, topic, limit }));

@@ -135,3 +135,28 @@ export interface ClusterEvent {
 export interface EventsReply extends Source {
   page: { events: ClusterEvent[]; more: boolean };
 }
+
+export interface ClientGroup {
+  host: string;
+  kind: string;
+  language: string;
+  version: string;
+  agent: string;
+  staysOnHungNode: boolean;
+  connections: number;
+  nodes: string[];
+}
+
+export interface ClientsReply {
+  clients: {
+    groups: ClientGroup[];
+    more: boolean;
+    connections: number;
+    unused: number;
+    applications: number;
+    withAgent: number;
+    stayingOnHungNode: number;
+  };
+  nodes: string[];
+  missing: { nodeId: string; address: string; problem: string }[];
+}

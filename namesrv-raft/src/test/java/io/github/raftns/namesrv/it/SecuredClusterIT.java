@@ -304,6 +304,8 @@ class SecuredClusterIT {
                 Role.OPERATOR,
                 "/api/brokers",
                 Role.OPERATOR,
+                "/api/clients",
+                Role.OPERATOR,
                 "/api/events",
                 Role.OPERATOR,
                 "/api/explain?topic=t",
