@@ -56,12 +56,16 @@ final class WatchersE2E {
     @Test
     void tenThousandWatchersOfOneNodeHearOfEveryChange() throws Exception {
         try (Lab lab = Lab.open("watchers")) {
-            // alone, so that a machine too busy for elections does not end the watches meanwhile
-            RaftnsNode.Ports ports = new RaftnsNode.Ports(1, lab.freePort(), lab.freePort(), lab.freePort());
-            RaftnsNode node = RaftnsNode.start(lab, UUID.randomUUID(), ports, List.of(ports), Map.of(), SHIPPED);
-            await("readiness").atMost(START_TIMEOUT).until(node::isReady);
-            measure(node);
+            measure(startNode(lab));
         }
+    }
+
+    static RaftnsNode startNode(Lab lab) {
+        // alone, so that a machine too busy for elections does not end the watches meanwhile
+        RaftnsNode.Ports ports = new RaftnsNode.Ports(1, lab.freePort(), lab.freePort(), lab.freePort());
+        RaftnsNode node = RaftnsNode.start(lab, UUID.randomUUID(), ports, List.of(ports), Map.of(), SHIPPED);
+        await("readiness").atMost(START_TIMEOUT).until(node::isReady);
+        return node;
     }
 
     private static void measure(RaftnsNode node) throws IOException, InterruptedException {
@@ -102,7 +106,10 @@ final class WatchersE2E {
 
     /** The broker's topic has so many queues from now on. Its connection stays: without one it would soon be taken for dead. */
     private static void register(Socket connection, int queues) throws IOException {
-        Brokers broker = Brokers.broker("b").versioned(queues).with(List.of(Brokers.topic(TOPIC, queues)));
+        register(connection, Brokers.broker("b").versioned(queues).with(List.of(Brokers.topic(TOPIC, queues))));
+    }
+
+    static void register(Socket connection, Brokers broker) throws IOException {
         Map<String, String> fields = Map.of(
                 "clusterName", broker.cluster(),
                 "brokerName", broker.name(),

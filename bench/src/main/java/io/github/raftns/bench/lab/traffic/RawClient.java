@@ -85,11 +85,17 @@ public final class RawClient {
 
     /** The same with a body. */
     public static byte[] frame(int code, Map<String, String> fields, byte[] body) {
+        return frame(code, 1, fields, body);
+    }
+
+    /** The same with the number that its reply will have. */
+    static byte[] frame(int code, int opaque, Map<String, String> fields, byte[] body) {
         String extFields = fields.entrySet().stream()
                 .map(field -> "\"" + field.getKey() + "\":\"" + field.getValue() + "\"")
                 .collect(Collectors.joining(",", "{", "}"));
         String header = "{\"code\":" + code + ",\"extFields\":" + extFields
-                + ",\"flag\":0,\"language\":\"JAVA\",\"opaque\":1,\"serializeTypeCurrentRPC\":\"JSON\",\"version\":"
+                + ",\"flag\":0,\"language\":\"JAVA\",\"opaque\":" + opaque
+                + ",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":"
                 + VERSION + "}";
         return JsonFrame.of(header, body);
     }
