@@ -455,10 +455,25 @@ class ArchitectureTest {
                 "bench.lab.traffic",
                 "rpc.message",
                 "rpc.model",
+                "rpc.wire",
                 "store");
         allow("bench.scenario", "rpc.auth", "rpc.tls", "bench.cluster", "bench.load", "rpc.message", "rpc.model");
+        allow(
+                "bench.outage",
+                "bench.cluster",
+                "bench.lab.process",
+                "bench.lab.rocketmq",
+                "bench.scenario",
+                "rpc.model");
         allow("bench.report", "bench.scenario");
-        allow("bench", "bench.cluster", "bench.lab.process", "bench.lab.rocketmq", "bench.report", "bench.scenario");
+        allow(
+                "bench",
+                "bench.cluster",
+                "bench.lab.process",
+                "bench.lab.rocketmq",
+                "bench.outage",
+                "bench.report",
+                "bench.scenario");
     }
 
     /** For each library, the packages of ours that may use it. */

@@ -61,7 +61,12 @@ public record Launcher(Installation installation, RocketmqVersion stockVersion, 
     }
 
     public Server raftns(String name, String heap) throws InterruptedException {
-        return raftns(name, heap, size, Map.of());
+        return raftns(name, heap, Map.of());
+    }
+
+    /** @param settings those that differ from the defaults */
+    public Server raftns(String name, String heap, Map<String, String> settings) throws InterruptedException {
+        return raftns(name, heap, size, settings);
     }
 
     /**

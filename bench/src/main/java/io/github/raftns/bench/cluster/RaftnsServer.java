@@ -6,10 +6,13 @@ import io.github.raftns.bench.lab.process.Command;
 import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.lab.process.RestartableProcess;
 import io.github.raftns.bench.lab.traffic.FirstAnswer;
+import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.wire.DrainRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -62,6 +65,19 @@ final class RaftnsServer extends Server {
     @Override
     public boolean keepsRoutes() {
         return true;
+    }
+
+    /** Sends what {@code ns drain} sends. */
+    @Override
+    public void drain(String brokerName) {
+        DrainRequest drain =
+                DrainRequest.newBuilder().setBroker(brokerName).setDrain(true).build();
+        request(nodes.get(0).address(), RequestCode.DRAIN_BROKER, Map.of(), drain.toByteArray());
+    }
+
+    @Override
+    public boolean hasNewLeader() {
+        return cluster.awaitLeader(READY_TIMEOUT) != nodes.get(0);
     }
 
     /** Only the route that the node gave before it was killed counts. */

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Runs one side of a comparison: several stock servers, or the nodes of a raftns cluster. Main thread. */
@@ -52,6 +53,22 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
     /** Kills the last process, starts it again, and returns the time until it answers a lookup as well as it can. */
     public abstract Duration restart(String topic) throws InterruptedException;
 
+    /** Takes the write permission of a broker name on all processes. */
+    public abstract void drain(String brokerName);
+
+    /** Tells whether another process than the first leads now. Stock has no leader. */
+    public abstract boolean hasNewLeader();
+
+    /** Stops the first process with SIGSTOP, so that it keeps its connections and answers nothing. */
+    public final void pauseFirst() {
+        processes().get(0).pause();
+    }
+
+    /** Returns the lab of the servers. Other processes that are started in it end with them. */
+    public final Lab lab() {
+        return lab;
+    }
+
     /** Returns the user and system time of all processes so far, which the kernel counts in steps of 10 ms. Any thread. */
     public final Duration cpu() {
         return processes().stream()
@@ -82,6 +99,22 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
             return answer.body();
         } catch (IOException failure) {
             throw new IllegalStateException(address + " did not answer a lookup of " + topic, failure);
+        }
+    }
+
+    /**
+     * Sends one request to a NameServer or a broker.
+     *
+     * @throws IllegalStateException if it does not succeed
+     */
+    public static void request(HostPort address, int code, Map<String, String> fields, byte[] body) {
+        try {
+            RawResponse answer = RawClient.ask(address, code, fields, body, READY_TIMEOUT);
+            if (answer.code() != ResponseCode.SUCCESS) {
+                throw new IllegalStateException(address + " refused request " + code + ": " + answer.header());
+            }
+        } catch (IOException failure) {
+            throw new IllegalStateException(address + " did not answer request " + code, failure);
         }
     }
 

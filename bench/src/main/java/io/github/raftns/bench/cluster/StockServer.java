@@ -4,10 +4,12 @@ import io.github.raftns.bench.lab.process.Lab;
 import io.github.raftns.bench.lab.process.RestartableProcess;
 import io.github.raftns.bench.lab.rocketmq.StockNameServer;
 import io.github.raftns.bench.lab.traffic.FirstAnswer;
+import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Runs several unmodified NameServers of one release, which know nothing of each other. */
@@ -41,6 +43,19 @@ final class StockServer extends Server {
 
     @Override
     public boolean keepsRoutes() {
+        return false;
+    }
+
+    /** Sends what {@code mqadmin wipeWritePerm} sends. */
+    @Override
+    public void drain(String brokerName) {
+        for (HostPort address : addresses()) {
+            request(address, RequestCode.WIPE_WRITE_PERMISSION, Map.of("brokerName", brokerName), new byte[0]);
+        }
+    }
+
+    @Override
+    public boolean hasNewLeader() {
         return false;
     }
 

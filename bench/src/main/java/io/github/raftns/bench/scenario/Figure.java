@@ -24,6 +24,12 @@ public enum Figure {
     LONGEST_WAIT("next write, longest", "s"),
     SLOWEST_LOOKUP("slowest lookup", "ms"),
     LOOKUP_RATE("lookups", "per second"),
+    SLOWEST_RECOVERY("slowest application", "s"),
+    MEDIAN_RECOVERY("median application", "s"),
+    FASTEST_RECOVERY("fastest application", "s"),
+    /** The time until a failed broker is out of the routes, whether it was fenced or removed. */
+    FENCE_TIME("broker out of the routes", "s"),
+    FAILED_SENDS("failed sends", ""),
     COMPILER_SHARE("JIT compilers", "% of the CPU"),
     EVENT_LOOP_SHARE("event loops", "%"),
     WORKER_SHARE("workers", "%"),

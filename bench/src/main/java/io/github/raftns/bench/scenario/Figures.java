@@ -6,8 +6,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Holds what one side did in one round. A figure that was not measured is absent. */
-public record Figures(Map<Figure, Value> values) {
-    public static final Figures NONE = new Figures(Map.of());
+public record Figures(Map<Figure, Value> values, Timeline timeline) {
+    public static final Figures NONE = new Figures(Map.of(), Timeline.NONE);
 
     public Figures {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
@@ -20,7 +20,11 @@ public record Figures(Map<Figure, Value> values) {
     public Figures with(Figure figure, Value value) {
         Map<Figure, Value> more = new TreeMap<>(values);
         more.put(figure, value);
-        return new Figures(more);
+        return new Figures(more, timeline);
+    }
+
+    public Figures with(Timeline other) {
+        return new Figures(values, other);
     }
 
     @Override

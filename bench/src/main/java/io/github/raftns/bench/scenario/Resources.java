@@ -5,11 +5,11 @@ import java.util.Deque;
 import java.util.function.Consumer;
 
 /** Closes what a scenario has opened, in reverse order. */
-final class Resources implements AutoCloseable {
+public final class Resources implements AutoCloseable {
     private final Deque<Runnable> closers = new ArrayDeque<>();
 
     /** Returns the resource. */
-    <T> T add(T resource, Consumer<T> closer) {
+    public <T> T add(T resource, Consumer<T> closer) {
         closers.push(() -> closer.accept(resource));
         return resource;
     }

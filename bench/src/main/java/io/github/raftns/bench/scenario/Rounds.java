@@ -9,11 +9,17 @@ import java.util.Optional;
  * Holds every round of one benchmark, in the order of measurement.
  *
  * @param stock empty if stock was not measured
+ * @param agent those of raftns for applications with the agent; empty if the benchmark runs no applications
  */
-public record Rounds(List<Figures> stock, List<Figures> ours) {
+public record Rounds(List<Figures> stock, List<Figures> ours, List<Figures> agent) {
     public Rounds {
         stock = List.copyOf(stock);
         ours = List.copyOf(ours);
+        agent = List.copyOf(agent);
+    }
+
+    public Rounds(List<Figures> stock, List<Figures> ours) {
+        this(stock, ours, List.of());
     }
 
     public Optional<Value> stock(Figure figure) {
@@ -22,6 +28,10 @@ public record Rounds(List<Figures> stock, List<Figures> ours) {
 
     public Optional<Value> ours(Figure figure) {
         return summary(ours, figure);
+    }
+
+    public Optional<Value> agent(Figure figure) {
+        return summary(agent, figure);
     }
 
     /** Returns the sum of a count, and otherwise the median. A round at or below it that was cut short could raise it. */
