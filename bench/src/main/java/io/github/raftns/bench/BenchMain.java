@@ -3,6 +3,7 @@ package io.github.raftns.bench;
 import io.github.raftns.bench.cluster.Installation;
 import io.github.raftns.bench.cluster.Launcher;
 import io.github.raftns.bench.lab.process.TestJvm;
+import io.github.raftns.bench.outage.Outage;
 import io.github.raftns.bench.report.JsonResult;
 import io.github.raftns.bench.report.Report;
 import io.github.raftns.bench.scenario.Scenario;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -49,8 +51,12 @@ public final class BenchMain {
         Run run = Run.of(scenarios, new Setup(launcher, options.pace(), options.withStock(), progress));
         settings.put("took", Run.minutes(run.took()));
 
-        Report report =
-                new Report(catalog.rows(run.results()), catalog.cpuShares(run.results()), run.failures(), settings);
+        Report report = new Report(
+                catalog.rows(run.results()),
+                catalog.outageRows(run.results()),
+                catalog.cpuShares(run.results()),
+                run.failures(),
+                settings);
         out.print(report.text());
         Path root = TestJvm.projectDirectory();
         if (options.resultFile().isPresent()) {
@@ -64,7 +70,20 @@ public final class BenchMain {
                     root.resolve("docs/performance.md"),
                     options.subcommand().equals("all") ? "bin/bench" : "bin/bench " + options.subcommand());
         }
+        writeCharts(catalog.charts(run.results()), options, progress);
         return !run.failures().isEmpty() || (options.check() && report.missesAMust()) ? FAILED : 0;
+    }
+
+    private static void writeCharts(Map<String, String> charts, Options options, PrintStream progress)
+            throws IOException {
+        for (Map.Entry<String, String> chart : charts.entrySet()) {
+            Path directory = Files.createDirectories(TestJvm.buildDirectory().resolve("charts"));
+            progress.println(
+                    "wrote " + Files.writeString(directory.resolve(chart.getKey() + ".svg"), chart.getValue()));
+            if (options.writesPage() && chart.getKey().equals(Catalog.PICTURED.name())) {
+                Files.writeString(TestJvm.projectDirectory().resolve("docs/images/outage.svg"), chart.getValue());
+            }
+        }
     }
 
     /** @throws IllegalArgumentException if the pattern is no regular expression, or is found in no name or title */
@@ -100,6 +119,10 @@ public final class BenchMain {
                         + ", as user "
                         + Files.getOwner(installation.directory()).getName());
         settings.put("rounds", options.pace().rounds() + (options.quick() ? ", quick" : ""));
+        if (options.isOutage()) {
+            settings.put("applications", options.pace().applications() + " on each side, with client " + Outage.CLIENT);
+            settings.put("brokers", "stock " + options.stock().number());
+        }
         if (!options.nodeFlags().isEmpty()) {
             settings.put("added node flags", "`" + options.nodeFlags() + "`");
         }

@@ -4,8 +4,12 @@ import static io.github.raftns.bench.report.Bound.NONE;
 import static io.github.raftns.bench.report.Bound.atMost;
 import static io.github.raftns.bench.report.Bound.timesStock;
 
+import io.github.raftns.bench.outage.Event;
+import io.github.raftns.bench.outage.Outage;
 import io.github.raftns.bench.report.Bound;
 import io.github.raftns.bench.report.CpuShareRow;
+import io.github.raftns.bench.report.OutageChart;
+import io.github.raftns.bench.report.OutageRow;
 import io.github.raftns.bench.report.Row;
 import io.github.raftns.bench.scenario.Calm;
 import io.github.raftns.bench.scenario.Failover;
@@ -22,12 +26,18 @@ import io.github.raftns.bench.scenario.Value;
 import io.github.raftns.bench.scenario.WriteVisibility;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists the benchmarks, and the rows and bounds of the table that each one fills. */
 final class Catalog {
+    /** The outage whose chart the docs show. */
+    static final Outage PICTURED = new Outage(Event.HOST_HANGS, false);
+
     private static final Bound ZERO = atMost(0);
     private static final Bound STOCK = timesStock(1);
 
@@ -42,6 +52,7 @@ final class Catalog {
     private final List<Scenario> scenarios = new ArrayList<>();
     private final List<Line> lines = new ArrayList<>();
     private final Map<String, List<Scenario>> selections = new HashMap<>();
+    private final Map<Outage, Bound> outages = new LinkedHashMap<>();
     private final int shrink;
 
     Catalog(Pace pace) {
@@ -52,6 +63,7 @@ final class Catalog {
         addFailovers("fast");
         selections.put("all", List.copyOf(scenarios));
         addSecurity();
+        addOutages();
         for (String profile : List.of("steady", "fast")) {
             Calm calm = add(new Calm(profile), "calm");
             row(calm, Figure.ELECTIONS, ZERO, NONE);
@@ -77,6 +89,40 @@ final class Catalog {
                 .map(scenario -> new CpuShareRow(scenario.title(), results.get(scenario.name())))
                 .filter(CpuShareRow::isMeasured)
                 .toList();
+    }
+
+    List<OutageRow> outageRows(Map<String, Rounds> results) {
+        return measuredOutages(results)
+                .map(outage -> new OutageRow(
+                        outage.title() + ": " + outage.event().end(), results.get(outage.name()), outages.get(outage)))
+                .toList();
+    }
+
+    /** Returns an SVG for each fault that was measured, by the name of the benchmark. */
+    Map<String, String> charts(Map<String, Rounds> results) {
+        return measuredOutages(results)
+                .filter(outage -> outage.event().isFault())
+                .collect(Collectors.toMap(
+                        Outage::name,
+                        outage -> OutageChart.svg(outage.title(), Outage.CLIENT, results.get(outage.name()))));
+    }
+
+    private Stream<Outage> measuredOutages(Map<String, Rounds> results) {
+        return outages.keySet().stream().filter(outage -> results.containsKey(outage.name()));
+    }
+
+    /** They run in pairs, so each stands beside one that takes about as long. */
+    private void addOutages() {
+        for (boolean earlyFence : List.of(false, true)) {
+            outages.put(new Outage(Event.BROKER_HANGS, earlyFence), atMost(1));
+            outages.put(new Outage(Event.HOST_HANGS, earlyFence), atMost(2));
+        }
+        outages.put(new Outage(Event.BROKER_KILLED, false), NONE);
+        outages.put(new Outage(Event.DRAIN, false), atMost(1));
+        // The broker comes first, so that its JVM does not start while the new topic is measured.
+        outages.put(new Outage(Event.NEW_BROKER, false), atMost(5));
+        outages.put(new Outage(Event.NEW_TOPIC, false), atMost(5));
+        outages.keySet().forEach(outage -> add(outage, "outage"));
     }
 
     private void addFloods() {

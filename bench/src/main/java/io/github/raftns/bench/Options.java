@@ -64,7 +64,11 @@ record Options(
 
     Pace pace() {
         Pace pace = quick ? Pace.QUICK : Pace.FULL;
-        return pace.withRounds(rounds.orElse(pace.rounds()));
+        return pace.withRounds(rounds.orElse(isOutage() ? 1 : pace.rounds()));
+    }
+
+    boolean isOutage() {
+        return subcommand.equals("outage");
     }
 
     /** Returns the name of the file in {@code bench/results}. A partial or altered run has none. */
@@ -79,7 +83,7 @@ record Options(
     /** Tells whether this is one of the runs that the performance page describes. */
     boolean writesPage() {
         return resultFile()
-                .filter(Set.of("all-5.5.0.json", "security.json")::contains)
+                .filter(Set.of("all-5.5.0.json", "security.json", "outage-5.5.0.json")::contains)
                 .isPresent();
     }
 }

@@ -1,40 +1,67 @@
 package io.github.raftns.bench;
 
+import io.github.raftns.bench.outage.Outage;
 import io.github.raftns.bench.scenario.Rounds;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.bench.scenario.Setup;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Runs benchmarks one after another and holds their results. One that fails does not keep the others from running.
+ * Outages consist mostly of waiting, so they run, and fail, in pairs.
  *
  * @param results by the name of the benchmark, in their order
  * @param failures the name and the reason of each benchmark that could not be completed
  */
 record Run(Map<String, Rounds> results, List<String> failures, Duration took) {
+    private interface Measurement {
+        Map<String, Rounds> run(Setup setup) throws InterruptedException;
+    }
+
+    private record Step(String name, Measurement measurement) {}
+
     @SuppressWarnings("checkstyle:IllegalCatch") // a failure is reported, and the rest of a long run is kept
     static Run of(List<Scenario> scenarios, Setup setup) throws InterruptedException {
         Map<String, Rounds> results = new LinkedHashMap<>();
         List<String> failures = new ArrayList<>();
         long begun = System.nanoTime();
-        for (int i = 0; i < scenarios.size(); i++) {
-            Scenario scenario = scenarios.get(i);
+        List<Step> steps = steps(scenarios);
+        for (int i = 0; i < steps.size(); i++) {
+            Step step = steps.get(i);
             setup.progress()
-                    .println("[" + (i + 1) + "/" + scenarios.size() + ", " + minutes(since(begun)) + "] "
-                            + scenario.name());
+                    .println("[" + (i + 1) + "/" + steps.size() + ", " + minutes(since(begun)) + "] " + step.name());
             try {
-                results.put(scenario.name(), scenario.run(setup));
+                results.putAll(step.measurement().run(setup));
             } catch (RuntimeException | AssertionError failure) {
                 failure.printStackTrace(setup.progress());
-                failures.add(scenario.name() + ": "
+                failures.add(step.name() + ": "
                         + failure.toString().lines().findFirst().orElseThrow());
             }
         }
         return new Run(results, failures, since(begun));
+    }
+
+    private static List<Step> steps(List<Scenario> scenarios) {
+        List<Step> steps = new ArrayList<>();
+        Deque<Scenario> left = new ArrayDeque<>(scenarios);
+        while (!left.isEmpty()) {
+            Scenario next = left.remove();
+            if (next instanceof Outage first && left.peek() instanceof Outage second) {
+                left.remove();
+                steps.add(new Step(
+                        first.name() + " and " + second.name(),
+                        setup -> Outage.runTogether(List.of(first, second), setup)));
+            } else {
+                steps.add(new Step(next.name(), setup -> Map.of(next.name(), next.run(setup))));
+            }
+        }
+        return steps;
     }
 
     private static Duration since(long nanos) {

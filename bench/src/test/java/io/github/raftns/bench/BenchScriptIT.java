@@ -30,6 +30,7 @@ final class BenchScriptIT {
                 "versus --nodes 2       | --nodes wants 1, 3 or 5",
                 "micro --check          | --check does not go with micro",
                 "failover --nodes 5     | --nodes goes with all, versus, scale and growth",
+                "outage --nodes 1       | --nodes does not go with outage",
                 "micro Lookup Header    | one pattern at a time; to select both, give 'Lookup|Header'",
                 "versus --fast          | unknown option --fast"
             })

@@ -94,6 +94,17 @@ final class CatalogTest {
     }
 
     @Test
+    void outagesAreARunOfTheirOwnWithOneRound() {
+        assertThat(catalog.selection("outage"))
+                .hasSize(8)
+                .contains(Catalog.PICTURED)
+                .doesNotContainAnyElementsOf(catalog.selection("all"));
+        assertThat(options("subcommand=outage").pace().rounds()).isOne();
+        assertThat(options("subcommand=outage").writesPage()).isTrue();
+        assertThat(options("subcommand=outage", "quick=true").writesPage()).isFalse();
+    }
+
+    @Test
     void theWholeRunWritesThePage() {
         assertThat(options("check=true").writesPage()).isTrue();
     }

@@ -13,6 +13,7 @@ import io.github.raftns.e2e.Group;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,10 +51,32 @@ final class VersusE2E {
                     .containsKeys(
                             Figure.COMPILER_SHARE, Figure.EVENT_LOOP_SHARE, Figure.WORKER_SHARE, Figure.APPLY_SHARE);
         }
-        assertThat(new Report(catalog.rows(run.results()), catalog.cpuShares(run.results()), List.of(), new TreeMap<>())
+        assertThat(new Report(
+                                catalog.rows(run.results()),
+                                List.of(),
+                                catalog.cpuShares(run.results()),
+                                List.of(),
+                                new TreeMap<>())
                         .text())
                 .doesNotContain("not measured");
         assertThat(catalog.rows(run.results())).isNotEmpty().allMatch(row -> row.ours()
                 .isPresent());
+    }
+
+    @Test
+    void twoOutagesRunTogetherAndFillTheirRows() throws Exception {
+        Launcher launcher = new Launcher(Installation.ofThisJvm(), RocketmqVersion.V5_5_0, 3);
+
+        Run run = Run.of(
+                BenchMain.matching(catalog.selection("outage"), "host-hangs-5s|new-topic"),
+                new Setup(launcher, Pace.MOMENT, true, System.out));
+
+        assertThat(run.failures()).isEmpty();
+        assertThat(catalog.outageRows(run.results()))
+                .hasSize(2)
+                .allMatch(row -> row.rounds().agent(Figure.SLOWEST_RECOVERY).isPresent());
+        assertThat(run.results().get("outage-host-hangs-5s").ours(Figure.FAILED_SENDS))
+                .hasValueSatisfying(failed -> assertThat(failed.amount()).isPositive());
+        assertThat(catalog.charts(run.results())).containsOnlyKeys("outage-host-hangs-5s");
     }
 }

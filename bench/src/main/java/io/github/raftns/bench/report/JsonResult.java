@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Rounds;
+import io.github.raftns.bench.scenario.Timeline;
 import io.github.raftns.bench.scenario.Value;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,11 +34,26 @@ public final class JsonResult {
                 json.writeObjectFieldStart(result.getKey());
                 writeRounds(json, "stock", result.getValue().stock());
                 writeRounds(json, "raftns", result.getValue().ours());
+                if (!result.getValue().agent().isEmpty()) {
+                    writeRounds(json, "agent", result.getValue().agent());
+                }
                 json.writeEndObject();
             }
             json.writeEndObject();
             json.writeEndObject();
         }
+    }
+
+    private static void writeTimeline(JsonGenerator json, Timeline timeline) throws IOException {
+        json.writeObjectFieldStart("timeline");
+        json.writeNumberField("firstSecond", Timeline.secondOf(0));
+        json.writeNumberField("stepSeconds", Timeline.STEP.toSeconds());
+        json.writeArrayFieldStart("failedPercent");
+        for (int percent : timeline.failedPercent()) {
+            json.writeNumber(percent);
+        }
+        json.writeEndArray();
+        json.writeEndObject();
     }
 
     private static void writeRounds(JsonGenerator json, String side, List<Figures> rounds) throws IOException {
@@ -47,6 +63,9 @@ public final class JsonResult {
             for (Map.Entry<Figure, Value> each : round.values().entrySet()) {
                 String name = each.getKey().name() + (each.getValue().cutShort() ? "_AT_LEAST" : "");
                 json.writeNumberField(name, each.getValue().amount());
+            }
+            if (!round.timeline().equals(Timeline.NONE)) {
+                writeTimeline(json, round.timeline());
             }
             json.writeEndObject();
         }

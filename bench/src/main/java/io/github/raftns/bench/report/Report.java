@@ -15,19 +15,28 @@ import java.util.stream.Stream;
 /**
  * Presents a run as Markdown that also reads well on a terminal.
  *
+ * @param outages the lines of the table of outages, which a run has instead of the rows
  * @param cpuShares the lines of a second table, which is left out if there are none
  * @param failures the benchmarks that could not be completed, each with its reason
  * @param settings what somebody must know to repeat the run, by name
  */
 public record Report(
-        List<Row> rows, List<CpuShareRow> cpuShares, List<String> failures, SortedMap<String, String> settings) {
+        List<Row> rows,
+        List<OutageRow> outages,
+        List<CpuShareRow> cpuShares,
+        List<String> failures,
+        SortedMap<String, String> settings) {
 
     public boolean missesAMust() {
-        return rows.stream().anyMatch(Row::missesMust);
+        return checkedRows().anyMatch(Row::missesMust);
+    }
+
+    private Stream<Row> checkedRows() {
+        return Stream.concat(rows.stream(), outages.stream().map(OutageRow::checked));
     }
 
     public String text() {
-        return table(Row.COLUMNS, rows.stream().map(Row::cells).toList())
+        return mainTable()
                 + "\n"
                 + tally("Musts", Row::must)
                 + tally("Aims", Row::aim)
@@ -41,6 +50,14 @@ public record Report(
                         .collect(Collectors.joining("", "| run | |\n|---|---|\n", ""));
     }
 
+    private String mainTable() {
+        return outages.isEmpty()
+                ? table(Row.COLUMNS, rows.stream().map(Row::cells).toList())
+                : table(
+                        OutageRow.COLUMNS,
+                        outages.stream().map(OutageRow::cells).toList());
+    }
+
     private String cpuShareTable() {
         return cpuShares.isEmpty()
                 ? ""
@@ -50,7 +67,7 @@ public record Report(
     }
 
     private String tally(String kind, Function<Row, Bound> bound) {
-        List<Bound.Outcome> outcomes = rows.stream()
+        List<Bound.Outcome> outcomes = checkedRows()
                 .filter(row -> !bound.apply(row).equals(Bound.NONE))
                 .map(row -> bound.apply(row).check(row.stock(), row.ours()))
                 .toList();

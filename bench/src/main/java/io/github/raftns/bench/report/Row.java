@@ -37,14 +37,15 @@ public record Row(String title, Optional<Value> stock, Optional<Value> ours, Bou
     }
 
     private String cell(Bound bound) {
-        if (bound.equals(Bound.NONE)) {
-            return "";
-        }
-        return bound
-                + switch (bound.check(stock, ours)) {
-                    case MET -> ": met";
-                    case MISSED -> ": **missed**";
-                    case UNKNOWN -> ": not measured";
-                };
+        return bound.equals(Bound.NONE) ? "" : bound + outcome(bound);
+    }
+
+    /** Returns the words that follow a bound in its cell. */
+    String outcome(Bound bound) {
+        return switch (bound.check(stock, ours)) {
+            case MET -> ": met";
+            case MISSED -> ": **missed**";
+            case UNKNOWN -> ": not measured";
+        };
     }
 }

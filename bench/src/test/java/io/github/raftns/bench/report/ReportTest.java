@@ -79,7 +79,11 @@ final class ReportTest {
     void thePageGetsLossesAndFailuresInPlaceOfItsFormerTable() throws IOException {
         Row lost = row(Figure.CPU, rounds(Figure.CPU, 10), rounds(Figure.CPU, 20), FIFTH);
         Report report = new Report(
-                List.of(lost), List.of(), List.of("flood: no leader"), new TreeMap<>(Map.of("commit", "c0ffee")));
+                List.of(lost),
+                List.of(),
+                List.of(),
+                List.of("flood: no leader"),
+                new TreeMap<>(Map.of("commit", "c0ffee")));
         Path page = Files.writeString(
                 directory.resolve("page.md"),
                 "before\n<!-- bin/bench: begin -->\nstale\n<!-- bin/bench: end -->\nafter\n");
@@ -99,7 +103,8 @@ final class ReportTest {
     @Test
     void theSecondTableShowsTheMiddleRoundOfEachShareThatWasMeasured() {
         Rounds flood = new Rounds(rounds(Figure.COMPILER_SHARE, 20), rounds(Figure.COMPILER_SHARE, 90, 40.6, 10));
-        Report report = new Report(List.of(), List.of(new CpuShareRow("flood", flood)), List.of(), new TreeMap<>());
+        Report report =
+                new Report(List.of(), List.of(), List.of(new CpuShareRow("flood", flood)), List.of(), new TreeMap<>());
 
         assertThat(report.text().replaceAll(" +", " "))
                 .contains("| stock: JIT | raftns: JIT |\n", "| flood | 20 | 41 |\n");
