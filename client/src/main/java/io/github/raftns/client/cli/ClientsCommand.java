@@ -105,14 +105,15 @@ final class ClientsCommand implements Callable<Integer> {
         table.printTo(ns.out());
         ns.print("");
         ns.print("connections: " + clients.getConnections() + " in all, " + clients.getUnused() + " unused, "
-                + clients.getApplications() + " of applications, " + clients.getWithAgent() + " with the agent");
+                + clients.getApplications() + " from applications, " + clients.getWithAgent() + " with the agent");
         if (clients.getMore()) {
             ns.note("only the first " + clients.getGroupsCount() + " rows are shown; narrow the list with --search");
         }
         if (clients.getStayingOnHungNode() > 0) {
-            ns.note("warning: " + clients.getStayingOnHungNode()
-                    + " of the applications' connections would stay on a hung node;"
-                    + " add the raftns agent, or upgrade their RocketMQ client to 4.9.1 or later");
+            ns.note(
+                    "warning: " + clients.getStayingOnHungNode()
+                            + " of the applications' connections would stay on a hung node;"
+                            + " add the raftns agent (client 4.3 or newer), or upgrade their RocketMQ client to 4.9.1 or later");
         }
     }
 }

@@ -49,7 +49,7 @@ class NsClientsIT {
                         "127.0.0.9  application  JAVA      4.7.1    -      4            2,3    stays on a hung node",
                         "127.0.0.2  application  JAVA      4.7.1    0.2.0  2            1      -",
                         "",
-                        "connections: 8 in all, 2 unused, 6 of applications, 2 with the agent");
+                        "connections: 8 in all, 2 unused, 6 from applications, 2 with the agent");
         assertThat(ns.err()).startsWith("ns: warning: 4 of the applications' connections would stay");
     }
 

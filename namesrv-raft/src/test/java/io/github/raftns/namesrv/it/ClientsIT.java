@@ -65,7 +65,7 @@ class ClientsIT {
                         "127.0.1.4 raftns JAVA - - 2 1 -");
         Cluster.await(Cluster.PATIENCE)
                 .untilAsserted(() -> assertThat(new Operator(cluster).run("clients", "--search", "go"))
-                        .contains("127.0.1.2", "1 unused, 3 of applications, 0 with the agent")
+                        .contains("127.0.1.2", "1 unused, 3 from applications, 0 with the agent")
                         .doesNotContain("JAVA"));
     }
 
