@@ -40,7 +40,9 @@ final class AgentOptions {
             case "exclude":
                 if (!TOPIC_PATTERN.matcher(value).matches()) {
                     throw invalid(
-                            option, "name one topic or pattern each time, as in exclude=orders,exclude=payments-*");
+                            option,
+                            "name one topic or pattern each time, of letters, digits and %|_-*,"
+                                    + " as in exclude=orders,exclude=payments-*");
                 }
                 // The client knows a topic as namespace%topic, and the application may know it without the namespace.
                 excluded.put(

@@ -5,6 +5,7 @@ import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.security.ProtectionDomain;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -16,13 +17,13 @@ import java.util.function.Consumer;
  * start counts. The options are described in docs/applications.md.
  */
 public final class RaftnsAgent {
-    private static final AgentLog LOG =
-            new AgentLog(line -> System.err.println(Instant.now() + " " + line), System::nanoTime);
+    private static final AgentLog LOG = new AgentLog(
+            line -> System.err.println(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + line), System::nanoTime);
     private static final AtomicReference<String> FIRST_OPTIONS = new AtomicReference<>();
 
     private RaftnsAgent() {}
 
-    /** Starts the agent with its default options. */
+    /** Starts the agent with the options in the system property {@code raftns.agent.options}, if that is set. */
     public static void start() {
         start("");
     }
@@ -39,7 +40,9 @@ public final class RaftnsAgent {
 
     private static void startOnce(String givenOptions, Consumer<Agent> start) {
         LOG.guard("start", () -> {
-            String text = givenOptions == null ? "" : givenOptions;
+            String text = givenOptions == null || givenOptions.isEmpty()
+                    ? System.getProperty("raftns.agent.options", "")
+                    : givenOptions;
             if (!FIRST_OPTIONS.compareAndSet(null, text)) {
                 if (!text.isEmpty() && !text.equals(FIRST_OPTIONS.get())) {
                     LOG.write("ignores the options '" + text

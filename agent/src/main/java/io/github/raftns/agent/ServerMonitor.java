@@ -1,6 +1,8 @@
 package io.github.raftns.agent;
 
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -14,6 +16,9 @@ import java.util.function.UnaryOperator;
  */
 final class ServerMonitor {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    /** The interval doubles up to this while a server is silent, since the client logs each failed connect at length. */
+    private static final Duration CHECK_INTERVAL_MAX = Duration.ofSeconds(16);
 
     /** This can be short, because moving away from a server that is only slow does no harm. */
     private static final Duration SILENT_AFTER = Duration.ofSeconds(1);
@@ -62,7 +67,11 @@ final class ServerMonitor {
     private synchronized void finish(Server server, ServerState state) {
         server.isBeingChecked = false;
         server.state = state;
-        if (state != ServerState.SILENT) {
+        if (state == ServerState.SILENT) {
+            server.nextCheck.reset(server.backoff);
+            server.backoff = Collections.min(Arrays.asList(server.backoff.multipliedBy(2), CHECK_INTERVAL_MAX));
+        } else {
+            server.backoff = CHECK_INTERVAL;
             server.lastAnswer = state;
         }
     }
@@ -73,6 +82,7 @@ final class ServerMonitor {
         final Deadline expiry;
         ServerState state = ServerState.UNKNOWN;
         ServerState lastAnswer = ServerState.UNKNOWN;
+        Duration backoff = CHECK_INTERVAL;
         boolean isBeingChecked;
 
         Server(LongSupplier nanoClock) {

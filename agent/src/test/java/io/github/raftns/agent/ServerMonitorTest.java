@@ -43,6 +43,21 @@ final class ServerMonitorTest {
     }
 
     @Test
+    void aServerThatStaysSilentIsCheckedLessAndLessOften() {
+        server = last -> ServerState.SILENT;
+        List<Integer> checkedAt = new ArrayList<>();
+        for (int second = 0; second < 60; second++) {
+            stateAt(second * 1_000L);
+            if (!checks.isEmpty()) {
+                checks.remove(0).run();
+                checkedAt.add(second);
+            }
+        }
+
+        assertThat(checkedAt).containsExactly(0, 1, 3, 7, 15, 31, 47);
+    }
+
+    @Test
     void anOldResultIsNotTrusted() {
         stateAt(0);
         checks.remove(0).run();

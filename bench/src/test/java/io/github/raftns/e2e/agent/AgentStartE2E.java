@@ -80,7 +80,7 @@ final class AgentStartE2E {
         Path unchanged = SpringBootJar.build(lab, boot, rocketmqSpring, false);
         Path withDependency = SpringBootJar.build(lab, boot, rocketmqSpring, true);
 
-        assertPushesReach(unchanged, spec.withAgent("poll=30s"));
+        assertPushesReach(unchanged, spec.withAgent().withFlags("-Draftns.agent.options=poll=30s"));
         assertPushesReach(withDependency, spec.withFlags("-Draftns.agent.options=poll=30s"));
         assertPushesReach(withDependency, spec.withAgent("poll=30s"));
     }
