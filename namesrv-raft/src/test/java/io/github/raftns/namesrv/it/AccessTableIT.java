@@ -160,10 +160,10 @@ class AccessTableIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {RequestCode.WATCH, RequestCode.END_WATCH})
-    void aStockSignatureCountsForAWatchBecauseTheAgentHasNoOther(int code) throws Exception {
+    @CsvSource({"WATCH, " + RequestCode.WATCH, "END_WATCH, " + RequestCode.END_WATCH})
+    void aStockSignatureCountsForAWatchBecauseTheAgentHasNoOther(String name, int code) throws Exception {
         usePolicy("enforce", Role.NONE);
-        Case watch = new Case("a watch", code, HeaderForm.JSON, false);
+        Case watch = new Case(name, code, HeaderForm.JSON, false);
 
         assertEnforced(watch, RequestSigner.stock(SecurityFiles.key(Role.READER)), true);
         assertEnforced(watch, RequestSigner.NONE, false);
