@@ -32,7 +32,7 @@ class NsClientsIT {
     void theListsOfAllNodesAreAddedUp() {
         cluster.node(1).clients = ClientList.newBuilder()
                 .addGroups(
-                        OLD.toBuilder().setHost("127.0.0.2").setAgent("0.2.0").setStaysOnHungNode(false))
+                        OLD.toBuilder().setHost("127.0.0.2").setAgent("0.3.0").setStaysOnHungNode(false))
                 .setConnections(2)
                 .setApplications(2)
                 .setWithAgent(2)
@@ -47,7 +47,7 @@ class NsClientsIT {
                 .containsExactly(
                         "HOST       KIND         LANGUAGE  VERSION  AGENT  CONNECTIONS  NODES  WARNING",
                         "127.0.0.9  application  JAVA      4.7.1    -      4            2,3    stays on a hung node",
-                        "127.0.0.2  application  JAVA      4.7.1    0.2.0  2            1      -",
+                        "127.0.0.2  application  JAVA      4.7.1    0.3.0  2            1      -",
                         "",
                         "connections: 8 in all, 2 unused, 6 from applications, 2 with the agent");
         assertThat(ns.err()).startsWith("ns: warning: 4 of the applications' connections would stay");

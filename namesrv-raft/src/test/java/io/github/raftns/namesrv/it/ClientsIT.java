@@ -74,9 +74,9 @@ class ClientsIT {
         cluster = Cluster.start(directory, 1, Map.of());
         RawConnection application = connect("127.0.1.1", 1);
         lookUp(application, "JAVA", V4_7_1);
-        check(application, "0.2.0");
+        check(application, "0.3.0");
         lookUp(application, "JAVA", V4_7_1);
-        assertThat(rows()).containsExactly("127.0.1.1 application JAVA 4.7.1 0.2.0 1 1 -");
+        assertThat(rows()).containsExactly("127.0.1.1 application JAVA 4.7.1 0.3.0 1 1 -");
 
         application.close();
         Cluster.await(Cluster.PATIENCE).until(() -> rows().isEmpty());
@@ -94,7 +94,7 @@ class ClientsIT {
     void theConsoleAddsUpAllNodesAndNamesOneThatIsDown() throws Exception {
         cluster = Cluster.start(directory, Map.of());
         for (int node : cluster.numbers()) {
-            check(connect("127.0.1.1", node), "0.2.0");
+            check(connect("127.0.1.1", node), "0.3.0");
             send(connect("127.0.1.2", node), RequestCode.CLUSTER_INFO, "JAVA", V4_7_1, "");
         }
         Cluster.await(Cluster.PATIENCE).untilAsserted(() -> assertThat(
