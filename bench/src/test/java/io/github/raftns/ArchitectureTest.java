@@ -1,5 +1,8 @@
 package io.github.raftns;
 
+import com.tngtech.archunit.library.Architectures;
+import java.util.stream.Stream;
+import java.util.List;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -35,6 +38,12 @@ class ArchitectureTest {
             .withImportOption(location -> !location.contains("-tests.jar") && !location.contains("/jmh_generated/"))
             .importPackages("io.github.raftns");
 
+    /** The layers of the node, from the top. The generated messages lie below them all. */
+    private static final List<String> LAYERS = List.of("node", "server", "broker", "request", "replication", "state", "metrics", "wire");
+
+    /** The part of the replication layer that runs JRaft. */
+    private static final String[] RAFT = Stream.of("", ".apply", ".config", ".disk", ".peer").map(name -> ROOT + "namesrv.replication" + name).toArray(String[]::new);
+
     /** For each of our packages, the other packages of ours that it may use. Every package must be listed. */
     private static final Map<String, Set<String>> ALLOWED = new TreeMap<>();
 
@@ -66,262 +75,40 @@ class ArchitectureTest {
 
         allow("namesrv.wire");
         allow("namesrv.metrics");
-        allow("namesrv.read");
-        allow("namesrv.cluster", "rpc.model");
-        allow("namesrv.lifecycle", "namesrv.cluster", "namesrv.command", "rpc.model", "rpc.time", "rpc.wire");
-        allow("namesrv.access", "namesrv.cluster", "rpc.auth", "rpc.message", "rpc.model", "rpc.server", "rpc.time");
-        allow("namesrv.admin", "rpc.model", "namesrv.access", "namesrv.lifecycle", "namesrv.request", "rpc.wire");
-        allow(
-                "namesrv.backup",
-                "namesrv.cluster",
-                "namesrv.command",
-                "namesrv.machine",
-                "namesrv.read",
-                "rpc.model",
-                "rpc.time",
-                "rpc.wire",
-                "store");
-        allow(
-                "namesrv.replication.disk",
-                "namesrv.backup",
-                "namesrv.cluster",
-                "namesrv.command",
-                "namesrv.lifecycle",
-                "namesrv.machine",
-                "namesrv.replication.config",
-                "rpc.model",
-                "rpc.time",
-                "store",
-                "store.checkpoint",
-                "store.rocksdb");
-        allow("namesrv.command", "namesrv.cluster", "namesrv.wire", "rpc.model");
-        allow("namesrv.admission", "namesrv.metrics", "rpc.time");
-        allow("namesrv.leadership", "namesrv.cluster", "namesrv.command", "namesrv.metrics", "rpc.model");
-        allow("namesrv.probe", "rpc.client", "rpc.message", "rpc.model", "rpc.time");
-        allow(
-                "namesrv.liveness",
-                "namesrv.cluster",
-                "namesrv.command",
-                "namesrv.leadership",
-                "namesrv.probe",
-                "namesrv.read",
-                "namesrv.metrics",
-                "rpc.model",
-                "rpc.time");
-        allow("namesrv.machine", "namesrv.cluster", "namesrv.command", "namesrv.wire", "rpc.model", "store");
-        allow("namesrv.view", "namesrv.cluster", "namesrv.command", "rpc.codec", "rpc.message", "rpc.model");
-        allow(
-                "namesrv.inspect",
-                "namesrv.command",
-                "namesrv.view",
-                "rpc.codec",
-                "rpc.inspect",
-                "rpc.message",
-                "rpc.model",
-                "rpc.wire");
-        allow("namesrv.replication.config", "namesrv.cluster", "namesrv.leadership", "rpc.model");
-        allow(
-                "namesrv.replication.apply",
-                "namesrv.cluster",
-                "namesrv.command",
-                "namesrv.leadership",
-                "namesrv.machine",
-                "namesrv.metrics",
-                "namesrv.read",
-                "namesrv.replication.config",
-                "rpc.model",
-                "rpc.time",
-                "store",
-                "store.checkpoint");
-        allow(
-                "namesrv.replication.peer",
-                "rpc.tls",
-                "rpc.transport",
-                "namesrv.lifecycle",
-                "rpc.wire",
-                "namesrv.cluster",
-                "namesrv.command",
-                "namesrv.leadership",
-                "namesrv.replication.config",
-                "namesrv.wire",
-                "rpc.model",
-                "rpc.time");
-        allow(
-                "namesrv.replication",
-                "namesrv.replication.disk",
-                "namesrv.cluster",
-                "namesrv.command",
-                "namesrv.leadership",
-                "namesrv.machine",
-                "namesrv.metrics",
-                "namesrv.read",
-                "namesrv.replication.apply",
-                "namesrv.replication.config",
-                "namesrv.replication.peer",
-                "rpc.model",
-                "rpc.time",
-                "store");
-        allow(
-                "namesrv.request",
-                "namesrv.access",
-                "namesrv.cluster",
-                "namesrv.command",
-                "namesrv.leadership",
-                "namesrv.session",
-                "namesrv.view",
-                "rpc.codec",
-                "rpc.message",
-                "rpc.model",
-                "rpc.server",
-                "rpc.time");
-        allow(
-                "namesrv.health",
-                "namesrv.cluster",
-                "namesrv.leadership",
-                "namesrv.liveness",
-                "namesrv.metrics",
-                "namesrv.request",
-                "rpc.server",
-                "rpc.time");
-        allow(
-                "namesrv.forwarding",
-                "namesrv.cluster",
-                "namesrv.command",
-                "namesrv.leadership",
-                "namesrv.metrics",
-                "namesrv.read",
-                "rpc.model",
-                "rpc.time");
-        allow(
-                "namesrv.controller",
-                "namesrv.cluster",
-                "namesrv.command",
-                "namesrv.leadership",
-                "namesrv.liveness",
-                "namesrv.metrics",
-                "namesrv.read",
-                "namesrv.request",
-                "namesrv.view",
-                "rpc.model",
-                "rpc.time");
-        allow(
-                "namesrv.registration",
-                "namesrv.access",
-                "namesrv.cluster",
-                "namesrv.admission",
-                "namesrv.command",
-                "namesrv.controller",
-                "namesrv.forwarding",
-                "namesrv.health",
-                "namesrv.leadership",
-                "namesrv.liveness",
-                "namesrv.metrics",
-                "namesrv.request",
-                "namesrv.view",
-                "rpc.codec",
-                "rpc.message",
-                "rpc.model",
-                "rpc.server",
-                "rpc.time");
-        allow(
-                "namesrv.handler",
-                "namesrv.access",
-                "rpc.transport",
-                "namesrv.cluster",
-                "namesrv.admission",
-                "namesrv.command",
-                "namesrv.controller",
-                "namesrv.forwarding",
-                "namesrv.health",
-                "namesrv.inspect",
-                "namesrv.leadership",
-                "namesrv.liveness",
-                "namesrv.metrics",
-                "namesrv.read",
-                "namesrv.registration",
-                "namesrv.request",
-                "namesrv.view",
-                "namesrv.watch",
-                "rpc.codec",
-                "rpc.message",
-                "rpc.model",
-                "rpc.server",
-                "rpc.time",
-                "rpc.wire");
-        allow(
-                "namesrv.watch",
-                "rpc.transport",
-                "namesrv.command",
-                "namesrv.metrics",
-                "namesrv.view",
-                "rpc.message",
-                "rpc.model",
-                "rpc.server",
-                "rpc.time",
-                "rpc.wire");
-        allow(
-                "namesrv.notify",
-                "namesrv.cluster",
-                "namesrv.command",
-                "namesrv.leadership",
-                "namesrv.metrics",
-                "namesrv.view",
-                "rpc.client",
-                "rpc.message",
-                "rpc.model",
-                "rpc.time");
-        allow(
-                "namesrv.session",
-                "namesrv.cluster",
-                "namesrv.command",
-                "namesrv.leadership",
-                "namesrv.metrics",
-                "namesrv.view",
-                "rpc.model",
-                "rpc.time");
-        allow(
-                "namesrv.addresses",
-                "namesrv.cluster",
-                "namesrv.leadership",
-                "rpc.client",
-                "rpc.message",
-                "rpc.model",
-                "rpc.time",
-                "rpc.wire");
-        allow(
-                "namesrv.http",
-                "namesrv.access",
-                "rpc.tls",
-                "namesrv.request",
-                "namesrv.cluster",
-                "namesrv.leadership",
-                "namesrv.metrics",
-                "namesrv.view",
-                "rpc.model",
-                "rpc.time");
-        allow(
-                "namesrv.console",
-                "namesrv.access",
-                "namesrv.cluster",
-                "namesrv.command",
-                "namesrv.http",
-                "namesrv.view",
-                "rpc.client",
-                "rpc.codec",
-                "rpc.inspect",
-                "rpc.message",
-                "rpc.model",
-                "rpc.time",
-                "rpc.wire");
-        allow(
-                "namesrv.config",
-                "namesrv.access",
-                "rpc.auth",
-                "namesrv.cluster",
-                "namesrv.command",
-                "namesrv.leadership",
-                "rpc.model",
-                "rpc.tls");
+        allow("namesrv.server");
+        allow("namesrv.broker");
+        allow("namesrv.state");
+        allow("namesrv.state.cluster", "rpc.model");
+        allow("namesrv.replication.lifecycle", "namesrv.state.cluster", "namesrv.state.command", "rpc.model", "rpc.time", "rpc.wire");
+        allow("namesrv.request.access", "namesrv.state.cluster", "rpc.auth", "rpc.message", "rpc.model", "rpc.server", "rpc.time");
+        allow("namesrv.server.admin", "namesrv.replication.lifecycle", "namesrv.request", "namesrv.request.access", "rpc.model", "rpc.wire");
+        allow("namesrv.replication.backup", "namesrv.replication.leadership", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.machine", "rpc.model", "rpc.time", "rpc.wire", "store");
+        allow("namesrv.replication.disk", "namesrv.replication.backup", "namesrv.replication.config", "namesrv.replication.lifecycle", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.machine", "rpc.model", "rpc.time", "store", "store.checkpoint", "store.rocksdb");
+        allow("namesrv.state.command", "namesrv.state.cluster", "namesrv.wire", "rpc.model");
+        allow("namesrv.request.admission", "namesrv.metrics", "rpc.time");
+        allow("namesrv.replication.leadership", "namesrv.metrics", "namesrv.state.cluster", "namesrv.state.command", "rpc.model");
+        allow("namesrv.broker.probe", "rpc.client", "rpc.message", "rpc.model", "rpc.time");
+        allow("namesrv.broker.liveness", "namesrv.broker.probe", "namesrv.metrics", "namesrv.replication.leadership", "namesrv.request.health", "namesrv.state.cluster", "namesrv.state.command", "rpc.model", "rpc.time");
+        allow("namesrv.state.machine", "namesrv.state.cluster", "namesrv.state.command", "namesrv.wire", "rpc.model", "store");
+        allow("namesrv.state.view", "namesrv.state.cluster", "namesrv.state.command", "rpc.codec", "rpc.message", "rpc.model");
+        allow("namesrv.state.inspect", "namesrv.state.command", "namesrv.state.view", "rpc.codec", "rpc.inspect", "rpc.message", "rpc.model", "rpc.wire");
+        allow("namesrv.replication.config", "namesrv.replication.leadership", "namesrv.state.cluster", "rpc.model");
+        allow("namesrv.replication.apply", "namesrv.metrics", "namesrv.replication.config", "namesrv.replication.leadership", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.machine", "rpc.model", "rpc.time", "store", "store.checkpoint");
+        allow("namesrv.replication.peer", "namesrv.replication.config", "namesrv.replication.leadership", "namesrv.replication.lifecycle", "namesrv.state.cluster", "namesrv.state.command", "namesrv.wire", "rpc.model", "rpc.time", "rpc.tls", "rpc.transport", "rpc.wire");
+        allow("namesrv.replication", "namesrv.metrics", "namesrv.replication.apply", "namesrv.replication.config", "namesrv.replication.disk", "namesrv.replication.leadership", "namesrv.replication.peer", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.machine", "rpc.model", "rpc.time", "store");
+        allow("namesrv.request", "namesrv.replication.leadership", "namesrv.request.access", "namesrv.request.session", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.view", "rpc.codec", "rpc.message", "rpc.model", "rpc.server", "rpc.time");
+        allow("namesrv.request.health", "namesrv.metrics", "namesrv.replication.leadership", "namesrv.request", "namesrv.state.cluster", "rpc.server", "rpc.time");
+        allow("namesrv.replication.forwarding", "namesrv.metrics", "namesrv.replication.leadership", "namesrv.state.cluster", "namesrv.state.command", "rpc.model", "rpc.time");
+        allow("namesrv.broker.controller", "namesrv.broker.liveness", "namesrv.metrics", "namesrv.replication.leadership", "namesrv.request", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.view", "rpc.model", "rpc.time");
+        allow("namesrv.broker.registration", "namesrv.broker.controller", "namesrv.broker.liveness", "namesrv.metrics", "namesrv.replication.forwarding", "namesrv.replication.leadership", "namesrv.request", "namesrv.request.access", "namesrv.request.admission", "namesrv.request.health", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.view", "rpc.codec", "rpc.message", "rpc.model", "rpc.server", "rpc.time");
+        allow("namesrv.server.handler", "namesrv.broker.controller", "namesrv.broker.liveness", "namesrv.broker.registration", "namesrv.metrics", "namesrv.replication.forwarding", "namesrv.replication.leadership", "namesrv.request", "namesrv.request.access", "namesrv.request.admission", "namesrv.request.health", "namesrv.server.watch", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.inspect", "namesrv.state.view", "rpc.codec", "rpc.message", "rpc.model", "rpc.server", "rpc.time", "rpc.transport", "rpc.wire");
+        allow("namesrv.server.watch", "namesrv.metrics", "namesrv.state.command", "namesrv.state.view", "rpc.message", "rpc.model", "rpc.server", "rpc.time", "rpc.transport", "rpc.wire");
+        allow("namesrv.broker.notify", "namesrv.metrics", "namesrv.replication.leadership", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.view", "rpc.client", "rpc.message", "rpc.model", "rpc.time");
+        allow("namesrv.request.session", "namesrv.metrics", "namesrv.replication.leadership", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.view", "rpc.model", "rpc.time");
+        allow("namesrv.server.addresses", "namesrv.replication.leadership", "namesrv.state.cluster", "rpc.client", "rpc.message", "rpc.model", "rpc.time", "rpc.wire");
+        allow("namesrv.server.http", "namesrv.metrics", "namesrv.replication.leadership", "namesrv.request", "namesrv.request.access", "namesrv.state.cluster", "namesrv.state.view", "rpc.model", "rpc.time", "rpc.tls");
+        allow("namesrv.server.console", "namesrv.request.access", "namesrv.server.http", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.view", "rpc.client", "rpc.codec", "rpc.inspect", "rpc.message", "rpc.model", "rpc.time", "rpc.wire");
+        allow("namesrv.node.config", "namesrv.replication.leadership", "namesrv.request.access", "namesrv.state.cluster", "namesrv.state.command", "rpc.auth", "rpc.model", "rpc.tls");
         allow("client.api", "rpc.message", "rpc.model");
         allow("client.leader", "rpc.model");
         allow(
@@ -499,7 +286,7 @@ class ArchitectureTest {
                 "rpc.transport",
                 "rpc.server",
                 "rpc.client",
-                "namesrv.http",
+                "namesrv.server.http",
                 "namesrv.replication.peer",
                 "bench.lab.traffic");
         library(
@@ -509,16 +296,16 @@ class ArchitectureTest {
                 "rpc.transport",
                 "rpc.server",
                 "rpc.client",
-                "namesrv.http",
+                "namesrv.server.http",
                 "namesrv.replication.peer");
         library(
                 "com.fasterxml.jackson..",
                 "rpc.codec",
-                "namesrv.http",
-                "namesrv.console",
+                "namesrv.server.http",
+                "namesrv.server.console",
                 "client.cli",
                 "bench.report");
-        library("org.pcollections..", "namesrv.view");
+        library("org.pcollections..", "namesrv.state.view");
         library("org.HdrHistogram..", "bench.load", "bench.scenario");
         library("org.openjdk.jmh..", "bench.micro");
         library("com.sun.jna..", "bench.lab.network");
@@ -528,23 +315,23 @@ class ArchitectureTest {
         library("com.sun.net.httpserver.."); // the HTTP port is served with Netty
         library(
                 "com.google.protobuf..",
-                "namesrv.admin",
-                "namesrv.lifecycle",
-                "namesrv.backup",
+                "namesrv.server.admin",
+                "namesrv.replication.lifecycle",
+                "namesrv.replication.backup",
                 "namesrv.replication.disk",
                 "rpc.codec",
                 "rpc.model",
                 "rpc.wire",
                 "namesrv.wire",
-                "namesrv.console",
-                "namesrv.command",
-                "namesrv.machine",
+                "namesrv.server.console",
+                "namesrv.state.command",
+                "namesrv.state.machine",
                 "namesrv.replication.apply",
                 "namesrv.replication.peer",
-                "namesrv.handler",
+                "namesrv.server.handler",
                 "bench.lab.traffic",
-                "namesrv.watch",
-                "namesrv.addresses",
+                "namesrv.server.watch",
+                "namesrv.server.addresses",
                 "client.cluster",
                 "client.call",
                 "client.route",
@@ -569,6 +356,18 @@ class ArchitectureTest {
 
     private static String packageOf(JavaClass type) {
         return type.getPackageName().startsWith(ROOT) ? type.getPackageName().substring(ROOT.length()) : "";
+    }
+
+    @Test
+    void everyClassOfTheNodeIsInALayerAndUsesNoneAboveIt() {
+        Architectures.LayeredArchitecture rule = Architectures.layeredArchitecture().consideringOnlyDependenciesInLayers().ensureAllClassesAreContainedInArchitecture();
+        for (String layer : LAYERS) {
+            rule = rule.layer(layer).definedBy(ROOT + "namesrv." + layer + "..");
+        }
+        for (int depth = 0; depth < LAYERS.size(); depth++) {
+            rule = rule.whereLayer(LAYERS.get(depth)).mayOnlyAccessLayers(LAYERS.subList(depth, LAYERS.size()).toArray(String[]::new));
+        }
+        rule.check(CLASSES.that(resideInAnyPackage(ROOT + "namesrv..")));
     }
 
     @Test
@@ -636,14 +435,12 @@ class ArchitectureTest {
         ArchRule rule = noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        ROOT + "namesrv.machine",
-                        ROOT + "namesrv.backup",
-                        ROOT + "namesrv.replication..",
-                        ROOT + "namesrv.node",
-                        ROOT + "bench..")
+                        ROOT + "namesrv.state.machine",
+                        ROOT + "namesrv.replication.backup",
+                        ROOT + "namesrv.node", ROOT + "bench..").and().resideOutsideOfPackages(RAFT)
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage(ROOT + "namesrv.machine");
+                .resideInAPackage(ROOT + "namesrv.state.machine");
         rule.check(CLASSES);
     }
 
@@ -665,7 +462,7 @@ class ArchitectureTest {
     void machineAndCommandAreDeterministic() {
         ArchRule rule = noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + "namesrv.machine", ROOT + "namesrv.command")
+                .resideInAnyPackage(ROOT + "namesrv.state.machine", ROOT + "namesrv.state.command")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
                                 "java.time..",
@@ -693,7 +490,7 @@ class ArchitectureTest {
     void machineCallsNoSaltedFactory() {
         ArchRule rule = noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + "namesrv.machine", ROOT + "namesrv.command")
+                .resideInAnyPackage(ROOT + "namesrv.state.machine", ROOT + "namesrv.state.command")
                 .should()
                 .callMethodWhere(describe("a collection factory with a salted order", call -> {
                     String owner = call.getTargetOwner().getName();
@@ -734,8 +531,7 @@ class ArchitectureTest {
                 .that()
                 .resideOutsideOfPackages(ROOT + "namesrv.node", ROOT + "client.cli", ROOT + "bench..", ROOT + "testkit")
                 .and()
-                .resideOutsideOfPackage(
-                        ROOT + "namesrv.replication..") // JRaft and bolt are configured by system properties
+                .resideOutsideOfPackages(RAFT) // JRaft and bolt are configured by system properties
                 .should()
                 .callMethodWhere(describe("the process's environment", call -> {
                     String owner = call.getTargetOwner().getName();
@@ -757,7 +553,7 @@ class ArchitectureTest {
     void messagesAndCommandsAreImmutable() {
         ArchRule rule = classes()
                 .that()
-                .resideInAnyPackage(ROOT + "rpc.model", ROOT + "rpc.message", ROOT + "namesrv.command")
+                .resideInAnyPackage(ROOT + "rpc.model", ROOT + "rpc.message", ROOT + "namesrv.state.command")
                 .and()
                 .areNotAnonymousClasses()
                 .and()
@@ -797,7 +593,7 @@ class ArchitectureTest {
         ArchRule rule = methods()
                 .that()
                 .areDeclaredInClassesThat()
-                .resideOutsideOfPackages(ROOT + "rpc.wire", ROOT + "namesrv.wire", ROOT + "namesrv.replication..")
+                .resideOutsideOfPackages(ROOT + "rpc.wire", ROOT + "namesrv.wire").and().resideOutsideOfPackages(RAFT)
                 .and()
                 .arePublic()
                 .should()
@@ -823,7 +619,7 @@ class ArchitectureTest {
     void onlyTheirOwnPackageSeesTheHandlers() {
         ArchRule rule = classes()
                 .that()
-                .resideInAPackage(ROOT + "namesrv.handler")
+                .resideInAPackage(ROOT + "namesrv.server.handler")
                 .and()
                 .haveSimpleNameEndingWith("Handler")
                 .should()

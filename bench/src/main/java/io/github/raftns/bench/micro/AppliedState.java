@@ -1,11 +1,11 @@
 package io.github.raftns.bench.micro;
 
-import io.github.raftns.namesrv.command.RegisterBroker;
-import io.github.raftns.namesrv.machine.AppliedBatch;
-import io.github.raftns.namesrv.machine.Batch;
-import io.github.raftns.namesrv.machine.StateMachine;
-import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.namesrv.view.RouteViewHolder;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.machine.AppliedBatch;
+import io.github.raftns.namesrv.state.machine.Batch;
+import io.github.raftns.namesrv.state.machine.StateMachine;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.Term;

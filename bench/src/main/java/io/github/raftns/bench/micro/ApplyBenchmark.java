@@ -1,7 +1,7 @@
 package io.github.raftns.bench.micro;
 
 import io.github.raftns.bench.load.BrokerTable;
-import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.namesrv.state.view.RouteView;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

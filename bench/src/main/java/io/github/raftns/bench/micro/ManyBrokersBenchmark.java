@@ -1,8 +1,8 @@
 package io.github.raftns.bench.micro;
 
 import io.github.raftns.bench.load.BrokerTable;
-import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.namesrv.view.RouteViewHolder;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.List;

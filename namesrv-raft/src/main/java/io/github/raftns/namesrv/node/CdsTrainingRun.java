@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.config.ConfigFault;
-import io.github.raftns.namesrv.config.ConfigFile;
-import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.node.config.ConfigFault;
+import io.github.raftns.namesrv.node.config.ConfigFile;
+import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.client.RpcConnection;

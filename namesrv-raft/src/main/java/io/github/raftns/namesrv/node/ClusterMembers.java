@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.cluster.ClusterMember;
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.cluster.Membership;
-import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.config.PeerAddresses;
-import io.github.raftns.namesrv.view.RouteViewHolder;
+import io.github.raftns.namesrv.state.cluster.ClusterMember;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import java.util.List;
 
 /** Lists the cluster's members as this node's state has them, at the addresses that they last announced. Any thread. */

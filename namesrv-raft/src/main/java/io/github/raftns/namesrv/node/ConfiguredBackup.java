@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.backup.BackupFile;
-import io.github.raftns.namesrv.backup.BackupHeader;
-import io.github.raftns.namesrv.backup.BackupUnreadable;
-import io.github.raftns.namesrv.lifecycle.BackupSource;
-import io.github.raftns.namesrv.lifecycle.BackupSummary;
-import io.github.raftns.namesrv.lifecycle.CannotRun;
+import io.github.raftns.namesrv.replication.backup.BackupFile;
+import io.github.raftns.namesrv.replication.backup.BackupHeader;
+import io.github.raftns.namesrv.replication.backup.BackupUnreadable;
+import io.github.raftns.namesrv.replication.lifecycle.BackupSource;
+import io.github.raftns.namesrv.replication.lifecycle.BackupSummary;
+import io.github.raftns.namesrv.replication.lifecycle.CannotRun;
 import java.nio.file.Path;
 import java.util.Optional;
 

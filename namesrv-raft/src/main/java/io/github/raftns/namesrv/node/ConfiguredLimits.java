@@ -1,14 +1,14 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.config.LivenessConfig;
-import io.github.raftns.namesrv.config.NodeConfig;
-import io.github.raftns.namesrv.config.SocketConfig;
-import io.github.raftns.namesrv.lifecycle.DiskState;
-import io.github.raftns.namesrv.liveness.LivenessLimits;
+import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
+import io.github.raftns.namesrv.node.config.LivenessConfig;
+import io.github.raftns.namesrv.node.config.NodeConfig;
+import io.github.raftns.namesrv.node.config.SocketConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
 import io.github.raftns.namesrv.replication.disk.DataDirectory;
+import io.github.raftns.namesrv.replication.lifecycle.DiskState;
 import io.github.raftns.rpc.codec.BodyLimits;
 import io.github.raftns.rpc.server.ServerLimits;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.command.ClusterSetting;
-import io.github.raftns.namesrv.command.ClusterSettings;
-import io.github.raftns.namesrv.config.ChangeRules;
-import io.github.raftns.namesrv.config.ConfigFault;
-import io.github.raftns.namesrv.config.NodeConfig;
-import io.github.raftns.namesrv.handler.ConfigRefused;
-import io.github.raftns.namesrv.handler.NodeConfiguration;
+import io.github.raftns.namesrv.node.config.ChangeRules;
+import io.github.raftns.namesrv.node.config.ConfigFault;
+import io.github.raftns.namesrv.node.config.NodeConfig;
+import io.github.raftns.namesrv.server.handler.ConfigRefused;
+import io.github.raftns.namesrv.server.handler.NodeConfiguration;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.ClusterSettings;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;

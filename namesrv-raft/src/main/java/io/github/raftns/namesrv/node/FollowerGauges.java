@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.cluster.ClusterMember;
 import io.github.raftns.namesrv.replication.RaftMetrics;
+import io.github.raftns.namesrv.state.cluster.ClusterMember;
 import java.util.List;
 import java.util.Map;
 

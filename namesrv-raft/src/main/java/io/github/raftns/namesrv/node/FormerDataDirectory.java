@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.config.FormerReading;
-import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.node.config.FormerReading;
+import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.disk.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;

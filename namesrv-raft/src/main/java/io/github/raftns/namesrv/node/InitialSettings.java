@@ -1,13 +1,13 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.command.ChangeSettings;
-import io.github.raftns.namesrv.command.ClusterSetting;
-import io.github.raftns.namesrv.command.ClusterSettings;
-import io.github.raftns.namesrv.command.Origin;
-import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.command.Proposer;
-import io.github.raftns.namesrv.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.view.RouteViewHolder;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.state.command.ChangeSettings;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.ClusterSettings;
+import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Proposer;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.Map;

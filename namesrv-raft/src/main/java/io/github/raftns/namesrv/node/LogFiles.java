@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.cluster.NodeId;
-import io.github.raftns.namesrv.config.LogConfig;
+import io.github.raftns.namesrv.node.config.LogConfig;
+import io.github.raftns.namesrv.state.cluster.NodeId;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.command.AppliedPoint;
-import io.github.raftns.namesrv.command.StateDigest;
-import io.github.raftns.namesrv.machine.StateRows;
-import io.github.raftns.namesrv.read.StateAudit;
 import io.github.raftns.namesrv.replication.apply.DigestHistory;
-import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.namesrv.replication.leadership.StateAudit;
+import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.machine.StateRows;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.store.HandleCount;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.lifecycle.LifecycleStatus;
+import io.github.raftns.namesrv.replication.lifecycle.LifecycleStatus;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.admin.AdminGateway;
-import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
+import io.github.raftns.namesrv.server.admin.AdminGateway;
 
 /**
  * Holds what a replica takes from the node that outlasts it.

@@ -1,16 +1,16 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.access.AccessMode;
-import io.github.raftns.namesrv.access.RefusalLog;
-import io.github.raftns.namesrv.command.MemberRecord;
-import io.github.raftns.namesrv.config.NodeConfig;
-import io.github.raftns.namesrv.http.Readiness;
-import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.metrics.MetricsRegistry;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.RequestKind;
+import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.RaftReplication;
-import io.github.raftns.namesrv.view.RouteViewHolder;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.request.access.AccessMode;
+import io.github.raftns.namesrv.request.access.RefusalLog;
+import io.github.raftns.namesrv.server.http.Readiness;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import java.time.Instant;
 import java.util.function.Supplier;
 

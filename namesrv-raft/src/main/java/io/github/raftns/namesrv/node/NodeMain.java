@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.config.ConfigFault;
-import io.github.raftns.namesrv.config.ConfigReader;
-import io.github.raftns.namesrv.config.NodeConfig;
-import io.github.raftns.namesrv.config.ProcessInputs;
+import io.github.raftns.namesrv.node.config.ConfigFault;
+import io.github.raftns.namesrv.node.config.ConfigReader;
+import io.github.raftns.namesrv.node.config.NodeConfig;
+import io.github.raftns.namesrv.node.config.ProcessInputs;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.cluster.Membership;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.store.StoreOpener;
 import io.github.raftns.store.rocksdb.RocksSettings;
 import io.github.raftns.store.rocksdb.RocksStore;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.disk.DataDirectory;
 import io.github.raftns.namesrv.replication.disk.DirectoryRefused;
 import java.security.Security;

@@ -1,15 +1,15 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.access.AccessControl;
-import io.github.raftns.namesrv.access.AccessPolicy;
-import io.github.raftns.namesrv.access.RefusalLog;
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.config.ConfigFault;
-import io.github.raftns.namesrv.config.NodeConfig;
-import io.github.raftns.namesrv.config.SecurityConfig;
-import io.github.raftns.namesrv.health.NodeCondition;
-import io.github.raftns.namesrv.http.HttpSecurity;
+import io.github.raftns.namesrv.node.config.ConfigFault;
+import io.github.raftns.namesrv.node.config.NodeConfig;
+import io.github.raftns.namesrv.node.config.SecurityConfig;
 import io.github.raftns.namesrv.replication.peer.PeerTls;
+import io.github.raftns.namesrv.request.access.AccessControl;
+import io.github.raftns.namesrv.request.access.AccessPolicy;
+import io.github.raftns.namesrv.request.access.RefusalLog;
+import io.github.raftns.namesrv.request.health.NodeCondition;
+import io.github.raftns.namesrv.server.http.HttpSecurity;
+import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.rpc.client.ClientSecurity;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.tls.ServerTls;

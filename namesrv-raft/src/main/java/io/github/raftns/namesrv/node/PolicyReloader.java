@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.access.AccessPolicy;
-import io.github.raftns.namesrv.config.AccessPolicyFile;
-import io.github.raftns.namesrv.config.ConfigFault;
+import io.github.raftns.namesrv.node.config.AccessPolicyFile;
+import io.github.raftns.namesrv.node.config.ConfigFault;
+import io.github.raftns.namesrv.request.access.AccessPolicy;
 import io.github.raftns.rpc.model.Printable;
 import java.nio.file.Path;
 import java.util.Arrays;

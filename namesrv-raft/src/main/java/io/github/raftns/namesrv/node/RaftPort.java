@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.lifecycle.NodeLifecycle;
+import io.github.raftns.namesrv.replication.lifecycle.NodeLifecycle;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.time.Timers;

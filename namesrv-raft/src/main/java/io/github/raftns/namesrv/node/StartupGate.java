@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.leadership.Leadership;
-import io.github.raftns.namesrv.lifecycle.LifecycleStatus;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.replication.leadership.Leadership;
+import io.github.raftns.namesrv.replication.lifecycle.LifecycleStatus;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.server.RpcServer;
 import io.github.raftns.rpc.time.Timers;

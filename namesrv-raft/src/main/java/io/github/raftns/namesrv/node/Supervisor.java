@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.health.SystemdNotifier;
-import io.github.raftns.namesrv.http.Readiness;
+import io.github.raftns.namesrv.request.health.SystemdNotifier;
+import io.github.raftns.namesrv.server.http.Readiness;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.transport.UnixDatagrams;
 import java.io.IOException;

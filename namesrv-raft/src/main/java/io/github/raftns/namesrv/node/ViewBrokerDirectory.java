@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.command.MemberRecord;
-import io.github.raftns.namesrv.liveness.BrokerDirectory;
-import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.namesrv.view.RouteViewHolder;
+import io.github.raftns.namesrv.broker.liveness.BrokerDirectory;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.List;

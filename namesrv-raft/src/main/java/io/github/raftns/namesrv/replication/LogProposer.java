@@ -1,16 +1,16 @@
 package io.github.raftns.namesrv.replication;
 
 import com.alipay.sofa.jraft.entity.Task;
-import io.github.raftns.namesrv.command.Command;
-import io.github.raftns.namesrv.command.CommandCodec;
-import io.github.raftns.namesrv.command.Origin;
-import io.github.raftns.namesrv.command.OriginCodec;
-import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.command.Proposer;
-import io.github.raftns.namesrv.command.Refusal;
-import io.github.raftns.namesrv.command.RegisterBroker;
 import io.github.raftns.namesrv.replication.apply.Proposal;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.CommandCodec;
+import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.OriginCodec;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Proposer;
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.model.TopicChunk;

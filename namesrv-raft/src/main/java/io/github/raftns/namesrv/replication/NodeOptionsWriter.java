@@ -5,11 +5,11 @@ import com.alipay.sofa.jraft.option.ApplyTaskMode;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.rpc.RpcClient;
-import io.github.raftns.namesrv.cluster.RaftConfiguration;
 import io.github.raftns.namesrv.replication.config.PeerIds;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
 import io.github.raftns.namesrv.replication.peer.PeerNodeOptions;
+import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
 import java.time.Duration;
 import java.util.Set;
 

@@ -8,10 +8,10 @@ import com.codahale.metrics.Gauge;
 import com.codahale.metrics.Metric;
 import com.codahale.metrics.Sampling;
 import com.codahale.metrics.Snapshot;
-import io.github.raftns.namesrv.cluster.Peer;
 import io.github.raftns.namesrv.metrics.Distribution;
 import io.github.raftns.namesrv.metrics.MetricsRegistry;
 import io.github.raftns.namesrv.replication.config.PeerIds;
+import io.github.raftns.namesrv.state.cluster.Peer;
 import java.util.OptionalLong;
 
 /**

@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.replication;
 
-import io.github.raftns.namesrv.command.Command;
-import io.github.raftns.namesrv.command.Origin;
-import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.command.Proposer;
 import io.github.raftns.namesrv.metrics.LatencyHistogram;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.util.concurrent.CompletionStage;

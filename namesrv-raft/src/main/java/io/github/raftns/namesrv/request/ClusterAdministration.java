@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.request;
 
-import io.github.raftns.namesrv.access.Decision;
+import io.github.raftns.namesrv.request.access.Decision;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletionStage;
 

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.request;
 
-import io.github.raftns.namesrv.session.SessionLimits;
+import io.github.raftns.namesrv.request.session.SessionLimits;
 import java.time.Duration;
 
 /**

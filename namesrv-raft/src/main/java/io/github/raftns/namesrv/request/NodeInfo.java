@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.request;
 
-import io.github.raftns.namesrv.cluster.History;
-import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.Member;
 import java.util.List;
 import java.util.Objects;
 

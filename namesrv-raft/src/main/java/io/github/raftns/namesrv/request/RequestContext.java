@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.request;
 
-import io.github.raftns.namesrv.access.Decision;
-import io.github.raftns.namesrv.command.MemberRecord;
-import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.namesrv.request.access.Decision;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.Epoch;

@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.request;
 
-import io.github.raftns.namesrv.access.Decision;
-import io.github.raftns.namesrv.leadership.LeaderAge;
-import io.github.raftns.namesrv.leadership.Leadership;
-import io.github.raftns.namesrv.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.namesrv.view.RouteViewHolder;
+import io.github.raftns.namesrv.replication.leadership.LeaderAge;
+import io.github.raftns.namesrv.replication.leadership.Leadership;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.request.access.Decision;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.message.ReplicaStamp;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.time.MonotonicClock;

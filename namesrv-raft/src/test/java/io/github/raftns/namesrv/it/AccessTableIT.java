@@ -2,9 +2,9 @@ package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.access.RefusalLog;
-import io.github.raftns.namesrv.access.Role;
 import io.github.raftns.namesrv.node.TestNodes;
+import io.github.raftns.namesrv.request.access.RefusalLog;
+import io.github.raftns.namesrv.request.access.Role;
 import io.github.raftns.rpc.auth.RequestSigner;
 import io.github.raftns.rpc.auth.SignedRequest;
 import io.github.raftns.rpc.codec.FrameException;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.client.node.NodeConnector;
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.cluster.Membership;
-import io.github.raftns.namesrv.http.Readiness;
 import io.github.raftns.namesrv.node.NameServerNode;
 import io.github.raftns.namesrv.node.StartRefused;
 import io.github.raftns.namesrv.node.TestNodes;
+import io.github.raftns.namesrv.server.http.Readiness;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.testing.ElectionControl;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RpcClient;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.it;
 
-import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
+import io.github.raftns.namesrv.state.cluster.Member;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 

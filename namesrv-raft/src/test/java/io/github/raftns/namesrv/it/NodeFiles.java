@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.it;
 
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.cluster.NodeId;
-import io.github.raftns.namesrv.config.ConfigFault;
-import io.github.raftns.namesrv.config.ConfigFile;
-import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.node.config.ConfigFault;
+import io.github.raftns.namesrv.node.config.ConfigFile;
+import io.github.raftns.namesrv.node.config.NodeConfig;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.FreePorts;
 import java.io.IOException;

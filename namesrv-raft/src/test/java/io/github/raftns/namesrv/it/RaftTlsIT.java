@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.raftns.namesrv.access.RefusalLog;
 import io.github.raftns.namesrv.node.TestNodes;
+import io.github.raftns.namesrv.request.access.RefusalLog;
 import io.github.raftns.rpc.tls.TemporaryAuthority;
 import io.github.raftns.rpc.tls.TlsOptions;
 import java.io.IOException;

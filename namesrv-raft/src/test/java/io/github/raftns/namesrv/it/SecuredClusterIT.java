@@ -9,7 +9,7 @@ import io.github.raftns.client.api.Freshness;
 import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.node.AdminOverHttp;
 import io.github.raftns.client.proxy.NameServerProxy;
-import io.github.raftns.namesrv.access.Role;
+import io.github.raftns.namesrv.request.access.Role;
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.auth.RequestSigner;
 import io.github.raftns.rpc.client.ClientLimits;

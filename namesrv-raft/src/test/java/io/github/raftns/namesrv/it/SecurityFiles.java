@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.it;
 
-import io.github.raftns.namesrv.access.Role;
+import io.github.raftns.namesrv.request.access.Role;
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.tls.ClientTls;
 import io.github.raftns.rpc.tls.TemporaryAuthority;

@@ -3,10 +3,10 @@ package io.github.raftns.namesrv.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.raftns.namesrv.command.ClusterSetting;
-import io.github.raftns.namesrv.command.ClusterSettings;
-import io.github.raftns.namesrv.config.ConfigFile;
-import io.github.raftns.namesrv.handler.ConfigRefused;
+import io.github.raftns.namesrv.node.config.ConfigFile;
+import io.github.raftns.namesrv.server.handler.ConfigRefused;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.ClusterSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

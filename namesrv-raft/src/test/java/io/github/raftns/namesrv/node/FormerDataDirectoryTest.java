@@ -2,9 +2,9 @@ package io.github.raftns.namesrv.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.config.FormerReading;
-import io.github.raftns.namesrv.config.Invocation;
-import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.node.config.FormerReading;
+import io.github.raftns.namesrv.node.config.Invocation;
+import io.github.raftns.namesrv.node.config.NodeConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package io.github.raftns.namesrv.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.command.ChangeSettings;
-import io.github.raftns.namesrv.command.ClusterSetting;
-import io.github.raftns.namesrv.command.Origin;
-import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.state.command.ChangeSettings;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Nodes;

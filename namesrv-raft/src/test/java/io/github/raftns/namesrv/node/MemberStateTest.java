@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.lifecycle.LifecycleStatus;
+import io.github.raftns.namesrv.replication.lifecycle.LifecycleStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

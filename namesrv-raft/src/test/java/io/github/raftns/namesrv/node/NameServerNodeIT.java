@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.namesrv.config.ConfigFile;
-import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.node.config.ConfigFile;
+import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.testkit.FreePorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;

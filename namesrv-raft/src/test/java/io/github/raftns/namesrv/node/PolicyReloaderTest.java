@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.access.AccessMode;
-import io.github.raftns.namesrv.config.ConfigFault;
+import io.github.raftns.namesrv.node.config.ConfigFault;
+import io.github.raftns.namesrv.request.access.AccessMode;
 import io.github.raftns.testkit.CapturedLog;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.github.raftns.namesrv.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.command.Vocabulary;
-import io.github.raftns.namesrv.liveness.ReachableAddress;
-import io.github.raftns.namesrv.probe.ProbeResult;
+import io.github.raftns.namesrv.broker.liveness.ReachableAddress;
+import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.state.command.Vocabulary;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;

@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.access.RefusalLog;
-import io.github.raftns.namesrv.config.NodeConfig;
+import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
+import io.github.raftns.namesrv.request.access.RefusalLog;
 import io.github.raftns.rpc.server.RpcServer;
 
 /** Gives tests in other packages the access to a node that fault injection needs. */

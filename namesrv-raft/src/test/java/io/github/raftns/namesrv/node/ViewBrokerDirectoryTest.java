@@ -3,10 +3,10 @@ package io.github.raftns.namesrv.node;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.command.FenceBroker;
-import io.github.raftns.namesrv.command.FenceCause;
-import io.github.raftns.namesrv.command.RegisterBroker;
-import io.github.raftns.namesrv.liveness.BrokerDirectory;
+import io.github.raftns.namesrv.broker.liveness.BrokerDirectory;
+import io.github.raftns.namesrv.state.command.FenceBroker;
+import io.github.raftns.namesrv.state.command.FenceCause;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.raftns.namesrv.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.rpc.client.ClientLimits;

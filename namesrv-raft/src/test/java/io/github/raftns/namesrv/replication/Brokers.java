@@ -2,9 +2,9 @@ package io.github.raftns.namesrv.replication;
 
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 
-import io.github.raftns.namesrv.command.Command;
-import io.github.raftns.namesrv.command.DeleteTopic;
-import io.github.raftns.namesrv.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.DeleteTopic;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;

@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.replication;
 
-import io.github.raftns.namesrv.command.Command;
-import io.github.raftns.namesrv.command.Origin;
-import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.read.ReadPolicy;
+import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.testing.LogContract;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.replication;
 
-import io.github.raftns.namesrv.cluster.Member;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
+import io.github.raftns.namesrv.state.cluster.Member;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.access.Decision;
+import io.github.raftns.namesrv.request.access.Decision;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.message.ClusterInfoRequest;

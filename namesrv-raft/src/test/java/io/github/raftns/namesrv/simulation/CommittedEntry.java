@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.command.Command;
-import io.github.raftns.namesrv.command.MemberRecord;
-import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.command.UnregisterBroker;
-import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.UnregisterBroker;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.Term;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.command.MemberRecord;
-import io.github.raftns.namesrv.liveness.ProbePath;
-import io.github.raftns.namesrv.view.GroupView;
+import io.github.raftns.namesrv.broker.liveness.ProbePath;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.view.GroupView;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 

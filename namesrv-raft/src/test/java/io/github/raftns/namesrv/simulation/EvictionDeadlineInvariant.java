@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.command.MemberRecord;
-import io.github.raftns.namesrv.view.GroupView;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.HashMap;

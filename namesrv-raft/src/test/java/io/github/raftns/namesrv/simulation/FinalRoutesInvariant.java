@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.command.ClusterSetting;
-import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;

@@ -1,16 +1,16 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.command.ControllerRequest;
-import io.github.raftns.namesrv.command.MemberRecord;
-import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.command.StateDigest;
-import io.github.raftns.namesrv.leadership.LivenessQuery;
-import io.github.raftns.namesrv.machine.AppliedBatch;
-import io.github.raftns.namesrv.machine.Batch;
-import io.github.raftns.namesrv.machine.StateMachine;
-import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.namesrv.view.RouteViewHolder;
+import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.machine.AppliedBatch;
+import io.github.raftns.namesrv.state.machine.Batch;
+import io.github.raftns.namesrv.state.machine.StateMachine;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.command.Command;
+import io.github.raftns.namesrv.state.command.Command;
 
 /** Watches one guarantee throughout a run. Each hook throws {@link Violation} when the guarantee is broken. */
 interface Invariant {

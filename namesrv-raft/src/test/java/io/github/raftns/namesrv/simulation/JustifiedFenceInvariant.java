@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.command.Command;
-import io.github.raftns.namesrv.command.FenceBroker;
-import io.github.raftns.namesrv.command.FenceCause;
-import io.github.raftns.namesrv.command.MemberRecord;
-import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.FenceBroker;
+import io.github.raftns.namesrv.state.command.FenceCause;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Outcome;
 import java.util.HashMap;
 import java.util.Map;
 

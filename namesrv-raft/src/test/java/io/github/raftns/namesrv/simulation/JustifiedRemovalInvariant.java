@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.command.Command;
-import io.github.raftns.namesrv.command.ExpireBroker;
-import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.ExpireBroker;
+import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;

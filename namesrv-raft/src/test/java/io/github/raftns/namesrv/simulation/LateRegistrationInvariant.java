@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.command.RegisterBroker;
-import io.github.raftns.namesrv.command.UnregisterBroker;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.rpc.model.BrokerKey;
 
 /**

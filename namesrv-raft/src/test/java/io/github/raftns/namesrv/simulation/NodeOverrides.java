@@ -1,16 +1,16 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.command.Command;
-import io.github.raftns.namesrv.command.Proposer;
-import io.github.raftns.namesrv.leadership.ControllerApi;
-import io.github.raftns.namesrv.leadership.Forwarder;
-import io.github.raftns.namesrv.liveness.BrokerDirectory;
-import io.github.raftns.namesrv.liveness.LivenessLimits;
-import io.github.raftns.namesrv.probe.Prober;
-import io.github.raftns.namesrv.read.ReadBarrier;
+import io.github.raftns.namesrv.broker.liveness.BrokerDirectory;
+import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
+import io.github.raftns.namesrv.broker.probe.Prober;
+import io.github.raftns.namesrv.replication.leadership.ControllerApi;
+import io.github.raftns.namesrv.replication.leadership.Forwarder;
+import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
 import io.github.raftns.namesrv.request.HandlerLimits;
-import io.github.raftns.namesrv.view.RouteView;
-import io.github.raftns.namesrv.view.RouteViewHolder;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.Proposer;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.server.Ending;
 import io.github.raftns.rpc.server.PeerAnswer;

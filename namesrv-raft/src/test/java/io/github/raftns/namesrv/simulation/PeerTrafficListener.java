@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.command.ControllerRequest;
-import io.github.raftns.namesrv.leadership.LivenessQuery;
+import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.command.ControllerRequest;
 
 /** Observes the messages that nodes send each other. */
 interface PeerTrafficListener {

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.probe.ProbeResult;
+import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.rpc.model.BrokerAddress;
 import java.time.Duration;
 import java.util.HashMap;

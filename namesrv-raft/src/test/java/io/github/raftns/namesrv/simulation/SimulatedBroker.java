@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.simulation;
 
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 
-import io.github.raftns.namesrv.probe.ProbeResult;
+import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.RegistrationRequests;
 import io.github.raftns.rpc.message.HeartbeatRequest;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.github.raftns.namesrv.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.command.Command;
-import io.github.raftns.namesrv.command.Origin;
-import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.leadership.Leadership;
-import io.github.raftns.namesrv.read.ReadPolicy;
+import io.github.raftns.namesrv.replication.leadership.Leadership;
+import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.testing.LogContract;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;

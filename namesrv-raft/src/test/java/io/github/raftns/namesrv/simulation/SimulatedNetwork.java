@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.ControllerRequest;
 import io.github.raftns.rpc.model.BrokerName;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.command.ChangeSettings;
-import io.github.raftns.namesrv.command.ClusterSetting;
-import io.github.raftns.namesrv.command.Command;
-import io.github.raftns.namesrv.command.ExpireBroker;
-import io.github.raftns.namesrv.command.FenceBroker;
-import io.github.raftns.namesrv.command.MarkState;
-import io.github.raftns.namesrv.command.Origin;
-import io.github.raftns.namesrv.command.Outcome;
 import io.github.raftns.namesrv.metrics.Transition;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.command.ChangeSettings;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.ExpireBroker;
+import io.github.raftns.namesrv.state.command.FenceBroker;
+import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.Outcome;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

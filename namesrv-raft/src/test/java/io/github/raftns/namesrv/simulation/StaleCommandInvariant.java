@@ -1,15 +1,15 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.command.Base;
-import io.github.raftns.namesrv.command.Command;
-import io.github.raftns.namesrv.command.ExpireBroker;
-import io.github.raftns.namesrv.command.FenceBroker;
-import io.github.raftns.namesrv.command.MemberRecord;
-import io.github.raftns.namesrv.command.RegisterBroker;
-import io.github.raftns.namesrv.command.UnfenceBroker;
-import io.github.raftns.namesrv.command.UnregisterBroker;
-import io.github.raftns.namesrv.view.GroupView;
-import io.github.raftns.namesrv.view.RouteView;
+import io.github.raftns.namesrv.state.command.Base;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.ExpireBroker;
+import io.github.raftns.namesrv.state.command.FenceBroker;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.UnfenceBroker;
+import io.github.raftns.namesrv.state.command.UnregisterBroker;
+import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.command.UnregisterBroker;
+import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.rpc.model.BrokerIdentity;
 
 /** Checks that an unregistration removes only a broker that sent it, and never a later registration. */

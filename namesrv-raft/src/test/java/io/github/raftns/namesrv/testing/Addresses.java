@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.namesrv.probe.ProbeResult;
-import io.github.raftns.namesrv.probe.Prober;
+import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.broker.probe.Prober;
 import io.github.raftns.rpc.model.BrokerAddress;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.option.ReplicatorOptions;
 import com.alipay.sofa.jraft.util.ThreadId;
-import io.github.raftns.namesrv.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.Member;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.HashMap;

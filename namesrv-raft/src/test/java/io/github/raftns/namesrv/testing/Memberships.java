@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.namesrv.cluster.ClusterMember;
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.cluster.MemberRole;
-import io.github.raftns.namesrv.cluster.Membership;
-import io.github.raftns.namesrv.cluster.NodeId;
+import io.github.raftns.namesrv.state.cluster.ClusterMember;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.MemberRole;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.model.HostPort;
 import java.util.List;
 import java.util.UUID;

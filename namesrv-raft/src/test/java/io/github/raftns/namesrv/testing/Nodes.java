@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.cluster.NodeId;
-import io.github.raftns.namesrv.leadership.Leadership;
+import io.github.raftns.namesrv.replication.leadership.Leadership;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Term;
 import java.util.Optional;

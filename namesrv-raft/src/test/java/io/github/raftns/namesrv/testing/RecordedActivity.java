@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.namesrv.liveness.BrokerActivity;
-import io.github.raftns.namesrv.liveness.BrokerLiveness;
-import io.github.raftns.namesrv.liveness.ChannelProbe;
-import io.github.raftns.namesrv.liveness.LivenessService;
+import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
+import io.github.raftns.namesrv.broker.liveness.BrokerLiveness;
+import io.github.raftns.namesrv.broker.liveness.ChannelProbe;
+import io.github.raftns.namesrv.broker.liveness.LivenessService;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;

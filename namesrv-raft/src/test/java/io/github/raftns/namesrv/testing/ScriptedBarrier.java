@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.namesrv.read.ReadBarrier;
-import io.github.raftns.namesrv.read.ReadNotPossible;
-import io.github.raftns.namesrv.read.ReadPolicy;
+import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
+import io.github.raftns.namesrv.replication.leadership.ReadNotPossible;
+import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

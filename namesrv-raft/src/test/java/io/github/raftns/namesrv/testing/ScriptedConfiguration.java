@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.namesrv.command.ClusterSetting;
-import io.github.raftns.namesrv.command.ClusterSettings;
-import io.github.raftns.namesrv.handler.ConfigRefused;
-import io.github.raftns.namesrv.handler.NodeConfiguration;
+import io.github.raftns.namesrv.server.handler.ConfigRefused;
+import io.github.raftns.namesrv.server.handler.NodeConfiguration;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.ClusterSettings;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.namesrv.liveness.EventLoopLag;
+import io.github.raftns.namesrv.request.health.EventLoopLag;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.util.OptionalLong;
 

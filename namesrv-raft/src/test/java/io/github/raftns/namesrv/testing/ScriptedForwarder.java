@@ -1,14 +1,14 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.command.Arrival;
-import io.github.raftns.namesrv.command.ControllerRequest;
-import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.leadership.Forwarder;
-import io.github.raftns.namesrv.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
-import io.github.raftns.namesrv.leadership.LivenessQuery;
-import io.github.raftns.namesrv.leadership.LivenessReply;
+import io.github.raftns.namesrv.replication.leadership.Forwarder;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
+import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.command.Arrival;
+import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

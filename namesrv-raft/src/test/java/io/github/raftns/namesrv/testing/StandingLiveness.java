@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
-import io.github.raftns.namesrv.liveness.LeaderLiveness;
+import io.github.raftns.namesrv.broker.liveness.LeaderLiveness;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;

@@ -12,7 +12,7 @@ package io.github.raftns.rpc.message;
  *       session implements {@link WriteRequest} instead, and goes into its list.
  *   <li>Add a method for it to {@link RequestVisitor}.
  *   <li>Add a case to the switch in {@code rpc.codec.RequestDecoder}.
- *   <li>Handle it in {@code namesrv.handler.RequestRouter}; the compiler names every other visitor.
+ *   <li>Handle it in {@code namesrv.server.handler.RequestRouter}; the compiler names every other visitor.
  * </ol>
  *
  * <p>A native request with a protobuf body needs no record and no visitor method: the decoder's case makes it a

@@ -9,7 +9,7 @@
  *   <li>{@code transport.FrameSplitter} cuts the bytes into frames.
  *   <li>{@code ServerConnection} wraps each frame in a {@code ServerCall}, which has {@code codec.RequestDecoder} turn
  *       it into a {@code message.Request}.
- *   <li>The server's one {@code RequestHandler} gets the call. In a node that is {@code namesrv.handler.RequestRouter}.
+ *   <li>The server's one {@code RequestHandler} gets the call. In a node that is {@code namesrv.server.handler.RequestRouter}.
  *   <li>{@code Call.reply} sends the response through the connection's {@code Outbox}, in the header format of the
  *       request.
  * </ol>

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.apply;
 
-import io.github.raftns.namesrv.read.ReadNotPossible;
+import io.github.raftns.namesrv.replication.leadership.ReadNotPossible;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;

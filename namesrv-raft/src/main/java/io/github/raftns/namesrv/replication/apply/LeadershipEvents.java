@@ -1,12 +1,12 @@
 package io.github.raftns.namesrv.replication.apply;
 
 import com.alipay.sofa.jraft.entity.PeerId;
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.cluster.Peer;
-import io.github.raftns.namesrv.leadership.Leadership;
-import io.github.raftns.namesrv.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.config.PeerAddresses;
 import io.github.raftns.namesrv.replication.config.PeerIds;
+import io.github.raftns.namesrv.replication.leadership.Leadership;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.rpc.model.Term;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.replication.apply;
 
-import io.github.raftns.namesrv.command.AppliedPoint;
-import io.github.raftns.namesrv.command.StateDigest;
-import io.github.raftns.namesrv.machine.Batch;
-import io.github.raftns.namesrv.machine.StateFault;
-import io.github.raftns.namesrv.machine.StateMachine;
-import io.github.raftns.namesrv.machine.StateRows;
+import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.machine.Batch;
+import io.github.raftns.namesrv.state.machine.StateFault;
+import io.github.raftns.namesrv.state.machine.StateMachine;
+import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.store.KeyValueStore;
 import io.github.raftns.store.StoreOpener;
 import io.github.raftns.store.StoreSnapshot;

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.replication.config;
 
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.cluster.Peer;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.rpc.model.HostPort;
 import java.util.Map;
 import java.util.Optional;

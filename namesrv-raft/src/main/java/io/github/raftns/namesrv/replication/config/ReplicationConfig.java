@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.replication.config;
 
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.cluster.Peer;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.Peer;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.replication.disk;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
-import io.github.raftns.namesrv.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.store.StoreFault;
 import java.io.IOException;
 import java.nio.file.Path;

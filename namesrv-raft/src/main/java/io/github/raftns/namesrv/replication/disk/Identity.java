@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.replication.disk;
 
-import io.github.raftns.namesrv.cluster.History;
-import io.github.raftns.namesrv.cluster.NodeId;
-import io.github.raftns.namesrv.cluster.Peer;
+import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.state.cluster.Peer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.replication.disk;
 
 import com.alipay.sofa.jraft.entity.LocalStorageOutter.StablePBMeta;
-import io.github.raftns.namesrv.cluster.LogPosition;
-import io.github.raftns.namesrv.cluster.Membership;
-import io.github.raftns.namesrv.lifecycle.DiskState;
-import io.github.raftns.namesrv.lifecycle.DiskState.Condition;
-import io.github.raftns.namesrv.lifecycle.Promise;
+import io.github.raftns.namesrv.replication.lifecycle.DiskState;
+import io.github.raftns.namesrv.replication.lifecycle.DiskState.Condition;
+import io.github.raftns.namesrv.replication.lifecycle.Promise;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.store.Disk;
 import io.github.raftns.store.StoreFault;
 import io.github.raftns.store.rocksdb.RocksLibrary;

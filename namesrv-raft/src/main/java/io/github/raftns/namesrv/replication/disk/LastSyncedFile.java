@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.disk;
 
-import io.github.raftns.namesrv.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.store.Disk;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.disk;
 
-import io.github.raftns.namesrv.cluster.NodeId;
+import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.store.StoreFault;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,12 +2,12 @@ package io.github.raftns.namesrv.replication.disk;
 
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
-import io.github.raftns.namesrv.cluster.LogPosition;
-import io.github.raftns.namesrv.command.CommandCodec;
-import io.github.raftns.namesrv.command.CommandFormatException;
-import io.github.raftns.namesrv.machine.Batch;
-import io.github.raftns.namesrv.machine.FirstState;
-import io.github.raftns.namesrv.machine.StateMachine;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
+import io.github.raftns.namesrv.state.command.CommandCodec;
+import io.github.raftns.namesrv.state.command.CommandFormatException;
+import io.github.raftns.namesrv.state.machine.Batch;
+import io.github.raftns.namesrv.state.machine.FirstState;
+import io.github.raftns.namesrv.state.machine.StateMachine;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.store.StoreFault;

@@ -4,7 +4,7 @@ import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
-import io.github.raftns.namesrv.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.store.StoreFault;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

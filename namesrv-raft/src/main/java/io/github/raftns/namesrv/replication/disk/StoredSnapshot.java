@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.replication.disk;
 
 import com.alipay.sofa.jraft.entity.LocalStorageOutter.LocalSnapshotPbMeta;
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
-import io.github.raftns.namesrv.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.store.Disk;
 import io.github.raftns.store.StoreFault;
 import io.github.raftns.store.checkpoint.CheckpointVerifier;

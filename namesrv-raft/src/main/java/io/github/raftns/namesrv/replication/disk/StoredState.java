@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.replication.disk;
 
-import io.github.raftns.namesrv.cluster.LogPosition;
-import io.github.raftns.namesrv.cluster.Membership;
-import io.github.raftns.namesrv.command.AppliedPoint;
-import io.github.raftns.namesrv.command.StateDigest;
-import io.github.raftns.namesrv.machine.StateFault;
-import io.github.raftns.namesrv.machine.StateRows;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.machine.StateFault;
+import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.StoreFault;
 import io.github.raftns.store.checkpoint.StateDirectory;

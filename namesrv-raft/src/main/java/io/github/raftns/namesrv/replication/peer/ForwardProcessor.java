@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import io.github.raftns.namesrv.command.ControllerRequestCodec;
-import io.github.raftns.namesrv.command.Outcome;
-import io.github.raftns.namesrv.command.OutcomeCodec;
-import io.github.raftns.namesrv.leadership.ControllerApi;
+import io.github.raftns.namesrv.replication.leadership.ControllerApi;
+import io.github.raftns.namesrv.state.command.ControllerRequestCodec;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.OutcomeCodec;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

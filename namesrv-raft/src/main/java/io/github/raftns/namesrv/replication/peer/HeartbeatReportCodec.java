@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.replication.peer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.github.raftns.namesrv.cluster.NodeId;
-import io.github.raftns.namesrv.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.wire.PeerMessages;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import io.github.raftns.namesrv.leadership.ControllerApi;
+import io.github.raftns.namesrv.replication.leadership.ControllerApi;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

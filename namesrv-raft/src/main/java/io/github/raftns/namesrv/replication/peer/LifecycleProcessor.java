@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.replication.peer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.github.raftns.namesrv.lifecycle.PeerCallHandler;
+import io.github.raftns.namesrv.replication.lifecycle.PeerCallHandler;
 import io.github.raftns.namesrv.wire.PeerMessages;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;

@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.replication.peer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.github.raftns.namesrv.cluster.NodeId;
-import io.github.raftns.namesrv.leadership.LivenessQuery;
-import io.github.raftns.namesrv.leadership.LivenessReply;
+import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
+import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.wire.PeerMessages;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.Term;

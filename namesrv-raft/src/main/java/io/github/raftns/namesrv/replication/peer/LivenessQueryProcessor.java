@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
+import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;

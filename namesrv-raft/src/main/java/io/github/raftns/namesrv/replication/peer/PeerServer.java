@@ -4,7 +4,7 @@ import com.alipay.remoting.config.BoltServerOption;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
-import io.github.raftns.namesrv.lifecycle.PeerCallHandler;
+import io.github.raftns.namesrv.replication.lifecycle.PeerCallHandler;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import java.lang.reflect.Field;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import io.github.raftns.namesrv.leadership.ControllerApi;
-import io.github.raftns.namesrv.leadership.LivenessQueryHandler;
+import io.github.raftns.namesrv.replication.leadership.ControllerApi;
+import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
 
 /** Holds the components of the running replica that answer other nodes of its history. */
 record ReplicaHandlers(String historyId, ControllerApi controller, LivenessQueryHandler queries) {}

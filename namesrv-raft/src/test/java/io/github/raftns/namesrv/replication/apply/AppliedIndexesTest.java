@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.replication.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.raftns.namesrv.read.ReadNotPossible;
 import io.github.raftns.namesrv.replication.ManualTimers;
+import io.github.raftns.namesrv.replication.leadership.ReadNotPossible;
 import io.github.raftns.rpc.model.LogIndex;
 import java.time.Duration;
 import java.util.ArrayList;

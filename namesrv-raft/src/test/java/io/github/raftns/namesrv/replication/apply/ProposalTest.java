@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
-import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.ArrayList;
 import java.util.List;

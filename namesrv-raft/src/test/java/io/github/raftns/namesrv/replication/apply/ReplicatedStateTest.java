@@ -3,10 +3,10 @@ package io.github.raftns.namesrv.replication.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.raftns.namesrv.command.AppliedPoint;
-import io.github.raftns.namesrv.machine.Batch;
-import io.github.raftns.namesrv.machine.StateFault;
 import io.github.raftns.namesrv.replication.Brokers;
+import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.machine.Batch;
+import io.github.raftns.namesrv.state.machine.StateFault;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.store.checkpoint.CheckpointVerifier;

@@ -5,11 +5,11 @@ import static io.github.raftns.namesrv.replication.disk.Directories.stateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.entity.PeerId;
-import io.github.raftns.namesrv.cluster.LogPosition;
-import io.github.raftns.namesrv.lifecycle.DiskState;
-import io.github.raftns.namesrv.lifecycle.DiskState.Condition;
-import io.github.raftns.namesrv.lifecycle.Founding;
-import io.github.raftns.namesrv.machine.FirstState;
+import io.github.raftns.namesrv.replication.lifecycle.DiskState;
+import io.github.raftns.namesrv.replication.lifecycle.DiskState.Condition;
+import io.github.raftns.namesrv.replication.lifecycle.Founding;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
+import io.github.raftns.namesrv.state.machine.FirstState;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.store.Disk;

@@ -1,14 +1,14 @@
 package io.github.raftns.namesrv.replication.disk;
 
-import io.github.raftns.namesrv.cluster.ClusterMember;
-import io.github.raftns.namesrv.cluster.History;
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.cluster.MemberRole;
-import io.github.raftns.namesrv.cluster.NodeId;
-import io.github.raftns.namesrv.command.ClusterSetting;
-import io.github.raftns.namesrv.lifecycle.DiskState;
-import io.github.raftns.namesrv.lifecycle.Founding;
-import io.github.raftns.namesrv.machine.StateRows;
+import io.github.raftns.namesrv.replication.lifecycle.DiskState;
+import io.github.raftns.namesrv.replication.lifecycle.Founding;
+import io.github.raftns.namesrv.state.cluster.ClusterMember;
+import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.MemberRole;
+import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.WallClock;
 import io.github.raftns.store.Disk;

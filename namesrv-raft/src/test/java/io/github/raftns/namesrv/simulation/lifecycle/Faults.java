@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.simulation.lifecycle;
 
-import io.github.raftns.namesrv.cluster.Bootstrap;
-import io.github.raftns.namesrv.cluster.LogPosition;
-import io.github.raftns.namesrv.cluster.Peer;
-import io.github.raftns.namesrv.lifecycle.DiskState;
+import io.github.raftns.namesrv.replication.lifecycle.DiskState;
 import io.github.raftns.namesrv.simulation.EventScheduler;
+import io.github.raftns.namesrv.state.cluster.Bootstrap;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.Peer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;

@@ -1,13 +1,13 @@
 package io.github.raftns.namesrv.simulation.lifecycle;
 
-import io.github.raftns.namesrv.cluster.Bootstrap;
-import io.github.raftns.namesrv.cluster.History;
-import io.github.raftns.namesrv.cluster.LogPosition;
-import io.github.raftns.namesrv.cluster.Membership;
-import io.github.raftns.namesrv.cluster.RaftConfiguration;
-import io.github.raftns.namesrv.lifecycle.DiskState;
+import io.github.raftns.namesrv.replication.lifecycle.DiskState;
 import io.github.raftns.namesrv.simulation.EventScheduler;
 import io.github.raftns.namesrv.simulation.Violation;
+import io.github.raftns.namesrv.state.cluster.Bootstrap;
+import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;

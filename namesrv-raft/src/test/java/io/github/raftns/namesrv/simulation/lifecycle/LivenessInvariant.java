@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.simulation.lifecycle;
 
-import io.github.raftns.namesrv.cluster.ClusterMember;
-import io.github.raftns.namesrv.cluster.History;
-import io.github.raftns.namesrv.cluster.MemberRole;
-import io.github.raftns.namesrv.cluster.Peer;
-import io.github.raftns.namesrv.cluster.RaftConfiguration;
-import io.github.raftns.namesrv.lifecycle.DiskState;
+import io.github.raftns.namesrv.replication.lifecycle.DiskState;
+import io.github.raftns.namesrv.state.cluster.ClusterMember;
+import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.MemberRole;
+import io.github.raftns.namesrv.state.cluster.Peer;
+import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.simulation.lifecycle;
 
-import io.github.raftns.namesrv.cluster.LogPosition;
-import io.github.raftns.namesrv.cluster.Membership;
-import io.github.raftns.namesrv.cluster.Peer;
-import io.github.raftns.namesrv.cluster.RaftConfiguration;
-import io.github.raftns.namesrv.command.StateDigest;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.cluster.Peer;
+import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
+import io.github.raftns.namesrv.state.command.StateDigest;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;

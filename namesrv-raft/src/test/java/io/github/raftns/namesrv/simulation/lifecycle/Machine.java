@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.simulation.lifecycle;
 
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.cluster.Membership;
-import io.github.raftns.namesrv.cluster.NodeId;
-import io.github.raftns.namesrv.lifecycle.LifecycleSettings;
+import io.github.raftns.namesrv.replication.lifecycle.LifecycleSettings;
 import io.github.raftns.namesrv.simulation.EventScheduler;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.simulation.lifecycle;
 
-import io.github.raftns.namesrv.cluster.Bootstrap;
-import io.github.raftns.namesrv.cluster.ClusterMember;
-import io.github.raftns.namesrv.cluster.Member;
-import io.github.raftns.namesrv.cluster.MemberRole;
-import io.github.raftns.namesrv.cluster.NodeId;
 import io.github.raftns.namesrv.simulation.EventScheduler;
+import io.github.raftns.namesrv.state.cluster.Bootstrap;
+import io.github.raftns.namesrv.state.cluster.ClusterMember;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.MemberRole;
+import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.wire.AddMember;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;

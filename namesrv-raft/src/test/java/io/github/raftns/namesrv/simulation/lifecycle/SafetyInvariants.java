@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.simulation.lifecycle;
 
-import io.github.raftns.namesrv.cluster.History;
-import io.github.raftns.namesrv.cluster.Peer;
-import io.github.raftns.namesrv.lifecycle.DiskState;
-import io.github.raftns.namesrv.lifecycle.Founding;
+import io.github.raftns.namesrv.replication.lifecycle.DiskState;
+import io.github.raftns.namesrv.replication.lifecycle.Founding;
 import io.github.raftns.namesrv.simulation.EventScheduler;
+import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.Peer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;

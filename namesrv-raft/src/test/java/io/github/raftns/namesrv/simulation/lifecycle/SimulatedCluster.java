@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.simulation.lifecycle;
 
-import io.github.raftns.namesrv.cluster.Bootstrap;
-import io.github.raftns.namesrv.cluster.NodeId;
-import io.github.raftns.namesrv.lifecycle.DiskState;
+import io.github.raftns.namesrv.replication.lifecycle.DiskState;
 import io.github.raftns.namesrv.simulation.EventScheduler;
 import io.github.raftns.namesrv.simulation.Violation;
+import io.github.raftns.namesrv.state.cluster.Bootstrap;
+import io.github.raftns.namesrv.state.cluster.NodeId;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

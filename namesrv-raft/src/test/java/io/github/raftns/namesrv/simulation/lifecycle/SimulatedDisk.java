@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.simulation.lifecycle;
 
-import io.github.raftns.namesrv.cluster.History;
-import io.github.raftns.namesrv.cluster.Peer;
-import io.github.raftns.namesrv.lifecycle.DiskState;
-import io.github.raftns.namesrv.lifecycle.Promise;
+import io.github.raftns.namesrv.replication.lifecycle.DiskState;
+import io.github.raftns.namesrv.replication.lifecycle.Promise;
+import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.Peer;
 import java.util.Optional;
 import java.util.UUID;
 

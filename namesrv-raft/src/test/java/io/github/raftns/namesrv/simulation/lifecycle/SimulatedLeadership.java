@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.simulation.lifecycle;
 
-import io.github.raftns.namesrv.cluster.Membership;
-import io.github.raftns.namesrv.cluster.Peer;
-import io.github.raftns.namesrv.cluster.RaftConfiguration;
-import io.github.raftns.namesrv.command.Outcome;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.cluster.Peer;
+import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
+import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.ArrayDeque;
 import java.util.Collections;

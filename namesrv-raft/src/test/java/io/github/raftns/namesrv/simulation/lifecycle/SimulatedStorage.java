@@ -1,16 +1,16 @@
 package io.github.raftns.namesrv.simulation.lifecycle;
 
-import io.github.raftns.namesrv.cluster.History;
-import io.github.raftns.namesrv.cluster.LogPosition;
-import io.github.raftns.namesrv.cluster.Membership;
-import io.github.raftns.namesrv.cluster.Peer;
-import io.github.raftns.namesrv.cluster.RaftConfiguration;
-import io.github.raftns.namesrv.lifecycle.BackupSource;
-import io.github.raftns.namesrv.lifecycle.BackupSummary;
-import io.github.raftns.namesrv.lifecycle.DiskState;
-import io.github.raftns.namesrv.lifecycle.Founding;
-import io.github.raftns.namesrv.lifecycle.NodeStorage;
-import io.github.raftns.namesrv.lifecycle.Promise;
+import io.github.raftns.namesrv.replication.lifecycle.BackupSource;
+import io.github.raftns.namesrv.replication.lifecycle.BackupSummary;
+import io.github.raftns.namesrv.replication.lifecycle.DiskState;
+import io.github.raftns.namesrv.replication.lifecycle.Founding;
+import io.github.raftns.namesrv.replication.lifecycle.NodeStorage;
+import io.github.raftns.namesrv.replication.lifecycle.Promise;
+import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.cluster.Peer;
+import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;

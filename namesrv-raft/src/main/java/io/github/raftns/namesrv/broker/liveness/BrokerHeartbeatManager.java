@@ -1,0 +1,372 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
+import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
+import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Term;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Tracks, on the leader and for one term, which brokers are alive, and starts the eviction of those that are not. Every
+ * broker begins the term with a full lease, because a new leader cannot know what its predecessor received. Results
+ * that arrive after {@link #close} start nothing.
+ *
+ * <p>This class feeds registrations, heartbeats, disconnects and probe results into one {@link BrokerHeartbeatState}
+ * per broker. Each tick it applies changes of the route view, drains the heartbeats, probes silent brokers, unfences
+ * those that are alive, and hands what {@link EvictionPolicy} finds due to the {@link EvictionCoordinator}.
+ *
+ * <p>Liveness thread only.
+ */
+final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
+    private final Term term;
+    private final LivenessService.Ports ports;
+    private final LivenessLimits limits;
+    private final ContactBuffer buffer;
+    private final ReachabilityTracker reachability;
+    private final SuspectSet suspects;
+    private final BrokerStateTable brokers;
+    private final LeaseTable leases;
+    private final TransitionLog transitions;
+    private final ProbeScheduler probes;
+    private final SelfPreservation selfPreservation;
+    private final EvictionPolicy policy;
+    private final EvictionCoordinator evictions;
+    private final Unfencer unfencer;
+    private final RenewalConfirmer renewals;
+    private final Executor owner;
+
+    /** Disconnects of registrations that this node has not applied yet, and so has no state for. */
+    private final List<Disconnect> earlyDisconnects = new ArrayList<>();
+
+    private BrokerDirectory.Snapshot followed = new BrokerDirectory.Snapshot(LogIndex.NONE, List.of());
+    private boolean initialized;
+    private boolean open = true;
+
+    BrokerHeartbeatManager(
+            Term term,
+            LivenessService.Ports ports,
+            LivenessLimits limits,
+            LagAwareProber prober,
+            ContactBuffer buffer,
+            BrokerChannels channels,
+            ReachabilityTracker reachability,
+            SuspectSet suspects,
+            LivenessQueryHandler queryHandler,
+            Executor owner,
+            long nowNanos) {
+        this.term = term;
+        this.ports = ports;
+        this.limits = limits;
+        this.buffer = buffer;
+        this.reachability = reachability;
+        this.suspects = suspects;
+        this.owner = owner;
+        this.brokers = new BrokerStateTable(ports.clock(), nowNanos);
+        this.leases = new LeaseTable(nowNanos, limits.timeout());
+        this.transitions = new TransitionLog(term, ports.metrics());
+        this.probes = new ProbeScheduler(prober, channels, reachability, limits, owner, this::onProbeResult);
+        this.selfPreservation = new SelfPreservation(ports.metrics());
+        this.policy =
+                new EvictionPolicy(limits, brokers, leases, reachability, channels, selfPreservation, ports.lag());
+        LeadershipConfirmations confirmations = new LeadershipConfirmations(ports.barrier(), owner);
+        this.evictions = new EvictionCoordinator(
+                term, ports, queryHandler, limits.queryTimeout(), owner, confirmations, policy, transitions, this);
+        this.unfencer = new Unfencer(term, ports, limits, brokers, transitions, owner, this::update);
+        this.renewals = new RenewalConfirmer(
+                ports.directory(), brokers, confirmations, evictions, unfencer, this::drainContacts);
+    }
+
+    Term term() {
+        return term;
+    }
+
+    boolean selfPreservationOn() {
+        return selfPreservation.isOn();
+    }
+
+    /** @param changed the registered brokers, if the route view has changed since the last tick */
+    void tick(Optional<BrokerDirectory.Snapshot> changed) {
+        // A disconnect, or the start of the term, may already have applied a newer snapshot.
+        changed.filter(snapshot -> snapshot.at().value() > followed.at().value())
+                .ifPresent(this::follow);
+        drainContacts();
+        List<Disconnect> early = List.copyOf(earlyDisconnects);
+        earlyDisconnects.clear();
+        early.forEach(this::onDisconnect);
+        long now = brokers.now();
+        probes.tick(brokers.all(), now);
+        brokers.all().forEach(unfencer::unfenceIfAlive);
+        startEvictions(now);
+    }
+
+    /** Extends all leases and grace periods by a time in which this node could not receive heartbeats. */
+    void postpone(long nanos) {
+        drainContacts(); // heartbeats from before the pause are postponed like the rest
+        leases.postponeAll(nanos, ports.clock().nanoTime());
+        brokers.all().forEach(each -> each.postpone(nanos, brokers.now()));
+    }
+
+    /**
+     * A broker closed its last channel to some node. That is reported only once in a term, so it is kept if the
+     * registration is still unknown here: a broker may die right after it registered, before the next tick or before
+     * this node has applied the entry.
+     */
+    void onDisconnect(Disconnect disconnect) {
+        long epoch = disconnect.epoch().index();
+        if (epoch > followed.at().value()) {
+            follow(ports.directory().take());
+        }
+        if (epoch > followed.at().value()) {
+            earlyDisconnects.add(disconnect);
+            return;
+        }
+        BrokerHeartbeatState state = brokers.get(disconnect.broker(), disconnect.epoch());
+        if (state != null) {
+            drainContacts();
+            long at = brokers.termTime(disconnect.atNanos());
+            state.onDisconnect(at, brokers.now(), at >= -limits.queryTimeout().toNanos());
+            if (state.disconnected()) {
+                markSuspect(state.registered());
+                probes.probeNow(state, brokers.now());
+            }
+        }
+    }
+
+    /** Completes the result once it is known whether the broker is still registered. */
+    void confirm(BrokerKey broker, Epoch epoch, CompletableFuture<Outcome> result) {
+        renewals.confirm(broker, epoch, result);
+    }
+
+    /** Passes on what {@link LeaderLiveness#hasProcessEnded} describes. */
+    void hasProcessEnded(BrokerIdentity broker, boolean suspected, Consumer<Boolean> next) {
+        Optional<BrokerHeartbeatState> stopped = ports.directory()
+                .find(broker.key())
+                .map(current -> brokers.get(current.broker(), current.epoch()))
+                .filter(state -> state.stoppedAnswering(brokers.now()));
+        if (!suspected && stopped.isEmpty()) {
+            next.accept(false);
+            return;
+        }
+        LivenessQuery query =
+                new LivenessQuery(ports.self(), term, List.of(LivenessQuery.Suspect.formerProcessOf(broker)));
+        FormerProcessQuery.start(ports.members().get(), member -> evictions.ask(member, query), owner, connected -> {
+            if (connected) {
+                stopped.ifPresent(BrokerHeartbeatState::onStillConnected);
+            }
+            next.accept(!connected);
+        });
+    }
+
+    void close() {
+        open = false;
+        renewals.close(); // first: closing the coordinator resumes the confirmations that wait for an eviction
+        evictions.close();
+        selfPreservation.close();
+    }
+
+    /** Copies the state of each broker, so that other threads can show it to operators. */
+    Map<BrokerKey, LivenessSnapshot> snapshots() {
+        Map<BrokerKey, LivenessSnapshot> snapshots = new HashMap<>();
+        for (BrokerHeartbeatState each : brokers.all()) {
+            Optional<Lease> lease = leases.find(each.broker());
+            snapshots.put(
+                    each.broker(),
+                    new LivenessSnapshot(
+                            each.registered().epoch(),
+                            brokers.clockTime(lease.map(Lease::deadlineNanos).orElse(0L)),
+                            reachability.path(each.registered()),
+                            evictions.cause(each.broker()),
+                            each.disconnected(),
+                            each.addressTaken(),
+                            each.unansweredProbes(),
+                            each.refusing(),
+                            each.contacted(),
+                            lease.map(Lease::spared).orElse(false)));
+        }
+        return snapshots;
+    }
+
+    /** Starts tracking new registrations, each with a full lease, and stops tracking those that have gone. */
+    void follow(BrokerDirectory.Snapshot snapshot) {
+        long nowNanos = ports.clock().nanoTime();
+        leases.follow(snapshot.brokers(), nowNanos);
+        followed = snapshot;
+        Set<BrokerKey> present = new HashSet<>();
+        for (BrokerDirectory.Registered each : snapshot.brokers()) {
+            present.add(each.broker());
+            BrokerHeartbeatState state = brokers.get(each.broker());
+            if (state != null && state.registered().epoch().equals(each.epoch())) {
+                update(state, each);
+                continue;
+            }
+            if (state != null) {
+                reportGone(state, "replaced");
+            }
+            brokers.put(new BrokerHeartbeatState(each, brokers.termTime(nowNanos)));
+            if (initialized) {
+                transitions.registered(each, state != null);
+            }
+        }
+        brokers.keepOnly(present, gone -> reportGone(gone, "goodbye"));
+        SharedAddresses shared = new SharedAddresses(snapshot.brokers());
+        long now = brokers.termTime(nowNanos);
+        brokers.all()
+                .forEach(each -> each.onAddressShared(
+                        shared.latestEpoch(each.registered().address()), now));
+        initialized = true;
+    }
+
+    /** Stores the current version of a tracked registration, and reports a change of its fence. */
+    private void update(BrokerHeartbeatState state, BrokerDirectory.Registered current) {
+        boolean wasFenced = state.registered().fenced();
+        if (wasFenced && !current.fenced()) {
+            transitions.unfenced(current, state.silence(brokers.now()), unfencer.isInFlight(current.broker()));
+        }
+        if (!wasFenced && current.fenced() && state.takeUnreportedFence()) {
+            transitions.fenceSeenInView(current);
+        }
+        state.update(current);
+    }
+
+    /** Reports a registration that left the view, unless the outcome of its eviction reports it. */
+    private void reportGone(BrokerHeartbeatState gone, String reason) {
+        Optional<EvictionCause> unreported = gone.unreportedRemoval();
+        if (unreported.isPresent()) {
+            transitions.removalSeenInView(gone.registered(), unreported.get());
+        } else if (evictions.proposed(gone.broker()).isEmpty() && !gone.removed()) {
+            transitions.left(gone.registered(), reason);
+        }
+    }
+
+    /** Applies all heartbeats received so far to leases and states. */
+    private void drainContacts() {
+        long nowNanos = ports.clock().nanoTime();
+        for (LastContact contact : buffer.drain()) {
+            leases.renew(contact);
+            BrokerHeartbeatState state = brokers.get(contact.broker(), contact.epoch());
+            if (state != null) {
+                reachability.onContact(contact, state.ignoresProbes(), nowNanos);
+                state.onContact(brokers.termTime(contact.atNanos()), brokers.termTime(contact.earliestNanos()));
+                unfencer.unfenceIfAlive(state);
+            }
+        }
+    }
+
+    private void onProbeResult(BrokerHeartbeatState state, ProbePath path, ProbeResult result) {
+        if (open
+                && result.isAnswer()
+                && state.registered().fenced()
+                && !ports.directory().at().equals(followed.at())) {
+            follow(ports.directory().take()); // another broker may have registered the address since the last tick
+        }
+        if (!open || brokers.get(state.broker()) != state) {
+            return;
+        }
+        if (path == ProbePath.ADDRESS && result.isAnswer()) {
+            state.onAddressAnswered();
+            if (state.addressInDoubt()) {
+                state.onProbeInconclusive();
+                return;
+            }
+        }
+        state.onProbeResult(result, brokers.now());
+        if (result.isAnswer()) {
+            if (path == ProbePath.ADDRESS) {
+                reachability.prove(state.registered(), result, ports.clock().nanoTime());
+            }
+            unfencer.unfenceIfAlive(state);
+        } else {
+            // A refusal needs no disconnect: the connections may have closed before the term, or while nodes lagged.
+            boolean closed = state.disconnected() || result == ProbeResult.REFUSED;
+            if (closed && path == ProbePath.ADDRESS && reachability.isProven(state.registered())) {
+                state.onStoppedAnswering(brokers.now());
+            }
+            // Leave no gap between probes: a broker that resumes answers the pending one at once.
+            probes.probeIfDue(state, brokers.now());
+        }
+    }
+
+    private void startEvictions(long now) {
+        selfPreservation.update(
+                followed.brokers(), policy.atRisk(now), ports.clock().nanoTime());
+        List<PendingEviction> due = policy.due(now, evictions::has);
+        due.forEach(each -> markSuspect(each.registered()));
+        // Least recently tried first. Some evictions are dropped while a member is down and are due again at once;
+        // they must not starve the others.
+        due.sort(Comparator.comparingLong(each -> brokers.get(each.broker()).evictionStartedNanos()));
+        List<PendingEviction> first = due.subList(0, Math.min(due.size(), evictions.capacity()));
+        first.forEach(each -> brokers.get(each.broker()).onEvictionStarted(now));
+        evictions.start(first);
+    }
+
+    private void markSuspect(BrokerDirectory.Registered registered) {
+        suspects.add(registered.broker(), registered.epoch(), ports.clock().nanoTime() + SuspectSet.PERIOD.toNanos());
+    }
+
+    @Override
+    public void onReply(Member from, LivenessReply reply, long askedNanos) {
+        long nowNanos = ports.clock().nanoTime();
+        for (LivenessReply.Observation each : reply.observations()) {
+            if (each.contactAgeMillis() >= 0) {
+                buffer.add(new LastContact(
+                        each.broker(),
+                        each.epoch(),
+                        nowNanos - TimeUnit.MILLISECONDS.toNanos(each.contactAgeMillis()),
+                        askedNanos - TimeUnit.MILLISECONDS.toNanos(each.contactAgeMaxMillis()),
+                        from.id()));
+            }
+            BrokerHeartbeatState state = brokers.get(each.broker(), each.epoch());
+            if (state != null) {
+                if (each.answers()) {
+                    state.onAnswer(brokers.termTime(askedNanos), brokers.now());
+                }
+                if (each.channels() > 0) {
+                    state.onChannelReported(brokers.termTime(askedNanos));
+                }
+            }
+        }
+        drainContacts();
+    }
+
+    @Override
+    public boolean isStillDue(PendingEviction pending) {
+        drainContacts(); // a report may have come in since the last tick
+        return policy.isStillDue(pending);
+    }
+
+    @Override
+    public void onRemoved(PendingEviction decided) {
+        BrokerHeartbeatState state =
+                brokers.get(decided.broker(), decided.registered().epoch());
+        if (state != null) {
+            state.onRemoved();
+        }
+    }
+
+    @Override
+    public void onOutcomeUnknown(PendingEviction pending) {
+        BrokerHeartbeatState state =
+                brokers.get(pending.broker(), pending.registered().epoch());
+        if (state != null) {
+            state.onOutcomeUnknown(pending.cause());
+        }
+    }
+}

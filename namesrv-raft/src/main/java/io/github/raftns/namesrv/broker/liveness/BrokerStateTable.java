@@ -1,0 +1,72 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Holds the leader's {@link BrokerHeartbeatState} of each registered broker, and the time base of those states. "Term
+ * time" is nanoseconds since this node began to lead; unlike readings of the monotonic clock, which may overflow, such
+ * times compare as plain numbers.
+ *
+ * <p>Liveness thread only.
+ */
+final class BrokerStateTable {
+    private final MonotonicClock clock;
+    private final long originNanos;
+    private final Map<BrokerKey, BrokerHeartbeatState> states = new LinkedHashMap<>();
+
+    BrokerStateTable(MonotonicClock clock, long originNanos) {
+        this.clock = clock;
+        this.originNanos = originNanos;
+    }
+
+    /** The current term time. */
+    long now() {
+        return termTime(clock.nanoTime());
+    }
+
+    long termTime(long clockNanos) {
+        return clockNanos - originNanos;
+    }
+
+    long clockTime(long termNanos) {
+        return termNanos + originNanos;
+    }
+
+    /** A live view, in the order in which the brokers were first tracked. */
+    Collection<BrokerHeartbeatState> all() {
+        return states.values();
+    }
+
+    /** Null if the broker is not tracked. */
+    BrokerHeartbeatState get(BrokerKey broker) {
+        return states.get(broker);
+    }
+
+    /** Null if the broker is not tracked, or under another epoch. */
+    BrokerHeartbeatState get(BrokerKey broker, Epoch epoch) {
+        BrokerHeartbeatState state = states.get(broker);
+        return state != null && state.registered().epoch().equals(epoch) ? state : null;
+    }
+
+    void put(BrokerHeartbeatState state) {
+        states.put(state.broker(), state);
+    }
+
+    /** Removes all other brokers, and passes the state of each to the callback. */
+    void keepOnly(Set<BrokerKey> present, Consumer<BrokerHeartbeatState> onRemoval) {
+        states.values().removeIf(state -> {
+            boolean gone = !present.contains(state.broker());
+            if (gone) {
+                onRemoval.accept(state);
+            }
+            return gone;
+        });
+    }
+}

@@ -1,0 +1,42 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+import io.github.raftns.namesrv.metrics.Transition;
+
+/** Names the reason why a broker is removed or fenced. The names appear in log events. */
+enum EvictionCause {
+    /** Removal: the lease ran out on the leader's clock, and no node received a heartbeat. */
+    EXPIRED(Transition.EXPIRED, "its lease ran out without a heartbeat"),
+    /** Removal: the broker closed its channels to all nodes and answered no probe during the grace period. */
+    HUNG_UP(Transition.HUNG_UP, "it closed its connections and answered no probe"),
+    /** Removal: no node has a channel, as after a restart; no contact in this term; the proven address refuses. */
+    REFUSED(Transition.REFUSED, "it has no connection, and its address refuses new ones"),
+    /**
+     * Removal: another broker has registered its address, and it has neither sent a heartbeat nor answered on a channel
+     * since. Metrics count it as a disconnect.
+     */
+    ADDRESS_TAKEN(Transition.HUNG_UP, "another broker has registered its address"),
+    /** Fence: the broker answers no probe on a path on which it answered before. */
+    SILENT(Transition.FENCED, "it stopped answering probes");
+
+    private final Transition transition;
+    private final String reason;
+
+    EvictionCause(Transition transition, String reason) {
+        this.transition = transition;
+        this.reason = reason;
+    }
+
+    /** Returns it in words, for the history of events. */
+    String reason() {
+        return reason;
+    }
+
+    Transition transition() {
+        return transition;
+    }
+
+    /** Whether members must probe the broker themselves before they reply to the leader's query. */
+    boolean needsProbe() {
+        return this != EXPIRED;
+    }
+}

@@ -1,0 +1,274 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+import io.github.raftns.namesrv.metrics.Transition;
+import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
+import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
+import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.ExpireBroker;
+import io.github.raftns.namesrv.state.command.FenceBroker;
+import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Term;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+
+/**
+ * Takes a due removal or fence through its checks and into the Raft log, at most one for each broker at a time.
+ *
+ * <pre>
+ * due --> query every --> still due? --> read index: does this --> still due? --> propose with --> outcome
+ *         member          no: drop       node still lead?          no: drop       this term
+ * </pre>
+ *
+ * <p>It removes nothing itself. The state machine checks epoch, term and data version again, since a registration may
+ * enter the log just ahead of the eviction, and the lease goes when the broker has left the route view. An eviction
+ * that was dropped, or whose outcome is unknown, starts again at the next tick if it is still due.
+ *
+ * <p>Liveness thread only; results from other threads come back to it as tasks.
+ */
+final class EvictionCoordinator {
+    /** Members probe each queried broker, and after the loss of a site they must not probe thousands at once. */
+    private static final int IN_FLIGHT_MAX = 256;
+
+    /** Keeps the state of the brokers in step with their evictions. */
+    interface Listener {
+        /**
+         * Applies a member's reply, and all heartbeats received so far.
+         *
+         * @param askedNanos when the query was sent; the reply is no older
+         */
+        void onReply(Member from, LivenessReply reply, long askedNanos);
+
+        /** Whether the eviction is still due, given everything received by now. */
+        boolean isStillDue(PendingEviction pending);
+
+        /** The removal was applied. */
+        void onRemoved(PendingEviction decided);
+
+        /** The outcome of the proposal is unknown; the route view will show it. */
+        void onOutcomeUnknown(PendingEviction pending);
+    }
+
+    private final Term term;
+    private final LivenessService.Ports ports;
+    private final LivenessQueryHandler queryHandler;
+    private final Duration queryTimeout;
+    private final Executor owner;
+    private final LeadershipConfirmations confirmations;
+    private final EvictionPolicy policy;
+    private final TransitionLog transitions;
+    private final Listener listener;
+    private final Map<BrokerKey, PendingEviction> inFlight = new HashMap<>();
+    private boolean closed;
+
+    EvictionCoordinator(
+            Term term,
+            LivenessService.Ports ports,
+            LivenessQueryHandler queryHandler,
+            Duration queryTimeout,
+            Executor owner,
+            LeadershipConfirmations confirmations,
+            EvictionPolicy policy,
+            TransitionLog transitions,
+            Listener listener) {
+        this.term = term;
+        this.ports = ports;
+        this.queryHandler = queryHandler;
+        this.queryTimeout = queryTimeout;
+        this.owner = owner;
+        this.confirmations = confirmations;
+        this.policy = policy;
+        this.transitions = transitions;
+        this.listener = listener;
+    }
+
+    boolean has(BrokerKey broker) {
+        return inFlight.containsKey(broker);
+    }
+
+    /** The broker's eviction, if it has been proposed and so may be in the log. */
+    Optional<PendingEviction> proposed(BrokerKey broker) {
+        return Optional.ofNullable(inFlight.get(broker)).filter(PendingEviction::isProposed);
+    }
+
+    Optional<EvictionCause> cause(BrokerKey broker) {
+        return Optional.ofNullable(inFlight.get(broker)).map(PendingEviction::cause);
+    }
+
+    /** How many more evictions may start now. */
+    int capacity() {
+        return IN_FLIGHT_MAX - inFlight.size();
+    }
+
+    /** Starts evictions, at most {@link #capacity} of them, for brokers that have none in flight. */
+    void start(List<PendingEviction> due) {
+        if (due.isEmpty()) {
+            return;
+        }
+        due.forEach(each -> inFlight.put(each.broker(), each));
+        List<LivenessQuery.Suspect> suspects =
+                due.stream().map(PendingEviction::suspect).toList();
+        LivenessQuery query = new LivenessQuery(ports.self(), term, suspects);
+        List<Member> members = ports.members().get();
+        QueryRound round = new QueryRound(due, members.size());
+        for (Member member : members) {
+            GuardedCall.make(
+                    () -> ask(member, query),
+                    Optional.<LivenessReply>empty(),
+                    owner,
+                    reply -> round.onReply(member, reply));
+        }
+    }
+
+    /** The leader queries itself too: it may have channels that it has not probed yet. */
+    CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query) {
+        return member.id().equals(ports.self())
+                ? queryHandler.handleQuery(query).thenApply(Optional::of)
+                : ports.forwarder().ask(member, query, queryTimeout);
+    }
+
+    /** Called when the term ends. Nothing more is proposed, and whoever waits for an eviction is resumed. */
+    void close() {
+        closed = true;
+        List<PendingEviction> left = List.copyOf(inFlight.values());
+        inFlight.clear();
+        left.forEach(each -> each.waiting().forEach(Runnable::run));
+    }
+
+    private void finish(Collection<PendingEviction> dropped) {
+        for (PendingEviction each : dropped) {
+            inFlight.remove(each.broker(), each);
+            each.waiting().forEach(Runnable::run);
+        }
+    }
+
+    /** Returns those that are still due, and drops the others. */
+    private List<PendingEviction> stillDue(List<PendingEviction> pending) {
+        Map<Boolean, List<PendingEviction>> parts =
+                pending.stream().collect(Collectors.partitioningBy(listener::isStillDue));
+        finish(parts.get(false));
+        return parts.get(true);
+    }
+
+    /** Called when all members have replied or timed out. Waits until the last of the evictions may be proposed. */
+    private void afterQuery(List<PendingEviction> replied) {
+        if (closed) {
+            return;
+        }
+        List<PendingEviction> pending = stillDue(replied);
+        Duration wait = pending.stream()
+                .map(policy::remainingDelay)
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
+        if (wait.isZero() || wait.isNegative()) {
+            confirmLeadership(pending);
+        } else {
+            ports.timers().after(wait, () -> owner.execute(() -> confirmLeadership(pending)));
+        }
+    }
+
+    private void confirmLeadership(List<PendingEviction> pending) {
+        if (closed || pending.isEmpty()) {
+            return;
+        }
+        confirmations.await(leads -> confirmed(pending, leads));
+    }
+
+    private void confirmed(List<PendingEviction> pending, boolean leads) {
+        if (closed) {
+            return;
+        }
+        if (leads) {
+            stillDue(pending).forEach(this::propose);
+        } else {
+            finish(pending); // this node may have been deposed; the next tick tries again
+        }
+    }
+
+    private void propose(PendingEviction pending) {
+        pending.markProposed();
+        Command command = command(pending);
+        Origin origin = Origin.decidedBy(
+                ports.self(), ports.wallClock().millis(), pending.cause().reason());
+        GuardedCall.make(
+                () -> ports.proposer().propose(command, origin, term),
+                new Outcome.Unknown("a fault while proposing"),
+                owner,
+                outcome -> decided(pending, outcome));
+    }
+
+    private Command command(PendingEviction pending) {
+        BrokerDirectory.Registered registered = pending.registered();
+        return pending.cause() == EvictionCause.SILENT
+                ? new FenceBroker(
+                        registered.broker(),
+                        registered.epoch(),
+                        term,
+                        policy.fenceCause(pending),
+                        ports.wallClock().millis(),
+                        registered.version())
+                : new ExpireBroker(registered.broker(), registered.epoch(), term, registered.version());
+    }
+
+    private void decided(PendingEviction pending, Outcome outcome) {
+        Transition transition;
+        if (outcome.isSuccess()) {
+            transition = pending.cause().transition();
+        } else if (outcome instanceof Outcome.Refused) {
+            transition = Transition.VERDICT_REFUSED;
+        } else {
+            transition = Transition.VERDICT_UNDECIDED;
+        }
+        transitions.evictionFinished(pending, transition, outcome);
+        if (transition == Transition.VERDICT_UNDECIDED) {
+            listener.onOutcomeUnknown(pending);
+        } else if (outcome.isSuccess() && pending.cause() != EvictionCause.SILENT) {
+            listener.onRemoved(pending);
+        }
+        finish(List.of(pending));
+    }
+
+    /** Collects the replies of all members to one query. */
+    private final class QueryRound {
+        private final List<PendingEviction> pending;
+        private final long askedNanos = ports.clock().nanoTime();
+        private int awaited;
+
+        QueryRound(List<PendingEviction> pending, int members) {
+            this.pending = pending;
+            this.awaited = members;
+        }
+
+        void onReply(Member member, Optional<LivenessReply> reply) {
+            if (closed) {
+                return;
+            }
+            reply.ifPresent(given -> listener.onReply(member, given, askedNanos));
+            Map<BrokerKey, LivenessReply.Observation> observations = new HashMap<>();
+            reply.ifPresent(given -> given.observations().forEach(each -> observations.put(each.broker(), each)));
+            for (PendingEviction each : pending) {
+                LivenessReply.Observation observation = observations.get(each.broker());
+                if (observation != null
+                        && observation.epoch().equals(each.registered().epoch())) {
+                    each.add(observation);
+                } else {
+                    each.markReplyMissing();
+                }
+            }
+            awaited--;
+            if (awaited == 0) {
+                afterQuery(pending);
+            }
+        }
+    }
+}

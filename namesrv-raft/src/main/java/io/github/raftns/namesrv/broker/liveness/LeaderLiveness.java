@@ -1,0 +1,42 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Epoch;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** Receives, on the leader, the liveness information and requests that members send. Any thread; never blocks. */
+public interface LeaderLiveness {
+    /** Applies a member's report; accepted only while this node leads. */
+    HeartbeatReportResult handleReport(HeartbeatReport report);
+
+    /**
+     * Counts a registration that this leader wrote as a heartbeat, even if the member's report of it is lost.
+     *
+     * @param atNanos when it arrived, on this node's monotonic clock; the broker may have sent it some time before
+     */
+    void registered(BrokerKey broker, Epoch epoch, long atNanos);
+
+    /**
+     * Records a heartbeat, and finds out whether the broker is still registered after it. Waits for an eviction that
+     * has already been proposed.
+     *
+     * @return {@code Unchanged} if it is registered, with a full lease; {@code Refused} if it has gone;
+     *     {@code NotLeader}; or {@code Unknown}. Never completes exceptionally
+     */
+    CompletionStage<Outcome> confirm(BrokerKey broker, Epoch epoch);
+
+    /**
+     * Finds out whether the process that last registered as this broker has ended, so that a request on a new
+     * connection comes from another one. It has if there is a sign of a restart and none of the connections on which it
+     * registered, at any member, answers a probe. Never completes exceptionally.
+     *
+     * @param suspected whether the caller has such a sign; the other one is an address that has stopped answering
+     * @return empty if this node does not lead
+     */
+    CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, boolean suspected);
+}

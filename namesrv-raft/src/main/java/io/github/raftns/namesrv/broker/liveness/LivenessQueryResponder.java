@@ -1,0 +1,132 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.broker.probe.Prober;
+import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
+import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
+import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.Epoch;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Answers the leader's {@link LivenessQuery} on any member, from the heartbeats and channels that this node has and
+ * from the probes that the query asks for. Thread-safe; never blocks.
+ */
+final class LivenessQueryResponder implements LivenessQueryHandler {
+    private final LivenessService.Ports ports;
+    private final Duration probeTimeout;
+    private final Prober prober;
+    private final ReachabilityTracker reachability;
+    private final BrokerChannels channels;
+    private final RegisteredConnections registeredConnections;
+    private final ContactBuffer buffer;
+    private final SuspectSet suspects;
+    private final AtomicInteger dialling = new AtomicInteger();
+
+    LivenessQueryResponder(
+            LivenessService.Ports ports,
+            Duration probeTimeout,
+            Prober prober,
+            ReachabilityTracker reachability,
+            BrokerChannels channels,
+            RegisteredConnections registeredConnections,
+            ContactBuffer buffer,
+            SuspectSet suspects) {
+        this.ports = ports;
+        this.probeTimeout = probeTimeout;
+        this.prober = prober;
+        this.reachability = reachability;
+        this.channels = channels;
+        this.registeredConnections = registeredConnections;
+        this.buffer = buffer;
+        this.suspects = suspects;
+    }
+
+    /** While this is true, no probe connection may be closed, or a live broker would be reported as silent. */
+    boolean isDialling() {
+        return dialling.get() > 0;
+    }
+
+    @Override
+    public CompletionStage<LivenessReply> handleQuery(LivenessQuery query) {
+        Map<LivenessQuery.Suspect, CompletableFuture<ProbeResult>> answers = new LinkedHashMap<>();
+        for (LivenessQuery.Suspect suspect : query.suspects()) {
+            probe(suspect).ifPresent(answer -> answers.put(suspect, answer.toCompletableFuture()));
+        }
+        // Build all observations when the last probe has ended, or the ages in the earlier ones would be out of date.
+        return CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new))
+                .thenApply(all -> new LivenessReply(
+                        ports.self(),
+                        answers.entrySet().stream()
+                                .flatMap(each -> observation(
+                                        each.getKey(), each.getValue().join())
+                                        .stream())
+                                .toList()));
+    }
+
+    /** Returns empty if this node cannot tell, because it has not applied the registration or has removed it. */
+    private Optional<CompletionStage<ProbeResult>> probe(LivenessQuery.Suspect suspect) {
+        if (suspect.formerProcessAt() != null && suspect.epoch().equals(Epoch.NONE)) {
+            return Optional.of(registeredConnections
+                    .anyAnswers(suspect.broker(), suspect.formerProcessAt(), probeTimeout)
+                    .thenApply(answers -> answers ? ProbeResult.ANSWERED : ProbeResult.SILENT));
+        }
+        suspects.add(suspect.broker(), suspect.epoch(), ports.clock().nanoTime() + SuspectSet.PERIOD.toNanos());
+        if (suspect.formerProcessAt() != null) {
+            return Optional.of(channels.ask(suspect.broker(), suspect.epoch(), probeTimeout)
+                    .thenApply(asked ->
+                            asked == ChannelProbe.Result.ANSWERED ? ProbeResult.ANSWERED : ProbeResult.SILENT));
+        }
+        if (!suspect.dial()) {
+            return Optional.of(CompletableFuture.completedStage(ProbeResult.SILENT));
+        }
+        return ports.directory()
+                .find(suspect.broker())
+                .filter(found -> found.epoch().equals(suspect.epoch()))
+                .map(this::probeOnAllPaths);
+    }
+
+    /** Probes the broker's address and its channels. An answer on a channel overrides the result at the address. */
+    private CompletionStage<ProbeResult> probeOnAllPaths(BrokerDirectory.Registered broker) {
+        return dial(broker.address())
+                .thenApply(dialled -> reachability.interpret(broker, dialled))
+                .thenCombine(
+                        channels.ask(broker.broker(), broker.epoch(), probeTimeout),
+                        (dialled, asked) -> asked == ChannelProbe.Result.ANSWERED ? ProbeResult.ANSWERED : dialled);
+    }
+
+    private CompletionStage<ProbeResult> dial(BrokerAddress address) {
+        dialling.incrementAndGet();
+        return CompletableFuture.completedStage(address)
+                .thenCompose(dialled -> prober.ask(dialled, probeTimeout))
+                .whenComplete((result, fault) -> dialling.decrementAndGet());
+    }
+
+    /**
+     * What this node knows at the time of its reply. Empty if that would be "no channel and no answer" while this node
+     * lagged and may have missed the answer.
+     */
+    private Optional<LivenessReply.Observation> observation(LivenessQuery.Suspect suspect, ProbeResult asked) {
+        int open = channels.open(suspect.broker(), suspect.epoch());
+        if (asked == ProbeResult.INCONCLUSIVE && open == 0) {
+            return Optional.empty();
+        }
+        long now = ports.clock().nanoTime();
+        Optional<LastContact> heard = buffer.latest(suspect.broker())
+                .filter(contact -> contact.epoch().equals(suspect.epoch()));
+        return Optional.of(new LivenessReply.Observation(
+                suspect.broker(),
+                suspect.epoch(),
+                heard.map(contact -> contact.ageMillis(now)).orElse(-1L),
+                heard.map(contact -> contact.maxAgeMillis(now)).orElse(-1L),
+                open,
+                asked.isAnswer()));
+    }
+}

@@ -1,0 +1,521 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+import io.github.raftns.namesrv.broker.probe.Prober;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.replication.leadership.Forwarder;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.replication.leadership.Leadership;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
+import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
+import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
+import io.github.raftns.namesrv.request.health.EventLoopLag;
+import io.github.raftns.namesrv.request.health.ThreadPauseDetector;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Proposer;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.time.Timers;
+import io.github.raftns.rpc.time.WallClock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Receives the heartbeats and disconnects of brokers on every node, and passes them to the leader. On the leader they
+ * go to the {@link BrokerHeartbeatManager}. A follower sends one report each tick, and a disconnect at once. The
+ * service also answers the leader's query before an eviction, tells handlers which renewals are suspect, and finds out
+ * which brokers answer this node's probes. Only removals, fences and unfences enter the log.
+ *
+ * <p>The public methods may be called on any thread and never block. Everything else belongs to the liveness thread,
+ * the timer thread that runs the tick. Event loops reach it through {@link ContactBuffer} and a queue, so a heartbeat
+ * never waits. Results from other threads come back to it as tasks.
+ *
+ * <p>Before each task the liveness thread checks how long it did not run. A paused node received no heartbeats, so it
+ * extends all leases by the pause before it decides anything. For a node that only lags, see {@link EventLoopLag}.
+ */
+public final class LivenessService implements BrokerActivity, LeaderLiveness, LivenessQueryHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(LivenessService.class);
+
+    /**
+     * The dependencies of the service.
+     *
+     * @param members the current members of the cluster, this node included
+     */
+    public record Ports(
+            NodeId self,
+            Supplier<List<Member>> members,
+            BrokerDirectory directory,
+            LeadershipWatch leadership,
+            Forwarder forwarder,
+            Proposer proposer,
+            ReadBarrier barrier,
+            Prober prober,
+            EventLoopLag lag,
+            ReachabilityStore reachabilityStore,
+            MonotonicClock clock,
+            WallClock wallClock,
+            Timers timers,
+            NodeMetrics metrics) {}
+
+    /** A disconnect that was accepted from a member, which will not report it again in that term. */
+    private record ReportedDisconnect(Term term, Disconnect disconnect) {}
+
+    /** An upper bound on how long a node holds a registration or a confirmation until a leader takes it. */
+    private static final Duration FORWARDING_DELAY_MAX = Duration.ofSeconds(10);
+
+    private final Ports ports;
+    private final LivenessLimits limits;
+    private final Executor owner;
+    private final LagAwareProber prober;
+    private final ThreadPauseDetector pauses;
+    private final BrokerChannels channels = new BrokerChannels();
+    private final ContactBuffer buffer = new ContactBuffer();
+    private final SuspectSet suspects = new SuspectSet();
+    private final RecentDisconnects disconnects = new RecentDisconnects(channels, buffer);
+    private final Queue<ReportedDisconnect> reportedDisconnects = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean flushScheduled = new AtomicBoolean();
+    private final AtomicBoolean reporting = new AtomicBoolean();
+    private final RegisteredConnections registeredConnections = new RegisteredConnections();
+    private final LivenessQueryResponder responder;
+
+    // Liveness thread only.
+    private final ReachabilityTracker reachability;
+    private BrokerHeartbeatManager heartbeatManager; // null unless this node leads, or may lead again in this term
+    private boolean suspended;
+    private long suspendedNanos;
+    private LogIndex followed = LogIndex.NONE;
+
+    // Written by the liveness thread and read by any, for operators.
+    private volatile Map<BrokerKey, LivenessSnapshot> snapshots = Map.of();
+    private volatile boolean selfPreservationOn;
+
+    /** Loads the stored reachable addresses. */
+    public LivenessService(Ports ports, LivenessLimits limits) {
+        this.ports = ports;
+        this.limits = limits;
+        this.owner = task -> ports.timers().after(Duration.ZERO, () -> run(task));
+        this.prober = new LagAwareProber(ports.prober(), ports.lag(), ports.clock());
+        this.reachability = new ReachabilityTracker(
+                prober,
+                channels,
+                ports.reachabilityStore(),
+                owner,
+                ports.clock().nanoTime());
+        this.responder = new LivenessQueryResponder(
+                ports,
+                limits.memberProbeTimeout(),
+                prober,
+                reachability,
+                channels,
+                registeredConnections,
+                buffer,
+                suspects);
+        this.pauses = new ThreadPauseDetector(
+                limits.tick(), limits.pauseMin(), ports.clock().nanoTime());
+    }
+
+    /** Starts the tick; the handle stops it. Called once, when the route view is available. */
+    public Timers.Timer start() {
+        return ports.timers().every(limits.tick(), () -> run(this::tick));
+    }
+
+    @Override
+    public void recordHeartbeat(BrokerKey broker, Epoch epoch) {
+        recordHeartbeatAt(broker, epoch, ports.clock().nanoTime());
+    }
+
+    @Override
+    public void recordHeartbeatAt(BrokerKey broker, Epoch epoch, long atNanos) {
+        buffer.add(new LastContact(broker, epoch, atNanos, ports.self()));
+    }
+
+    @Override
+    public void registered(BrokerKey broker, Epoch epoch, long atNanos) {
+        recordDelayedContact(broker, epoch, atNanos, FORWARDING_DELAY_MAX.toNanos(), ports.self());
+    }
+
+    /**
+     * Records a heartbeat that may be up to {@code agoNanos} older than its arrival, and so cancels no disconnect
+     * within that time.
+     */
+    private void recordDelayedContact(BrokerKey broker, Epoch epoch, long atNanos, long agoNanos, NodeId by) {
+        buffer.add(new LastContact(broker, epoch, atNanos, atNanos - agoNanos, by));
+    }
+
+    @Override
+    public void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe probe) {
+        channels.opened(broker, epoch, connection, prober.on(probe));
+    }
+
+    @Override
+    public void registeredOn(BrokerIdentity broker, long connection, ChannelProbe probe) {
+        registeredConnections.add(broker, connection, probe);
+    }
+
+    @Override
+    public void unregisteredOn(BrokerIdentity broker, long connection) {
+        registeredConnections.remove(broker, connection);
+    }
+
+    @Override
+    public boolean hasRegisteredOn(BrokerIdentity broker, long connection) {
+        return registeredConnections.contains(broker, connection);
+    }
+
+    @Override
+    public void closed(long connection, boolean counts) {
+        registeredConnections.closed(connection);
+        Map<BrokerKey, Epoch> orphans = channels.closed(connection);
+        if (!counts || orphans.isEmpty()) {
+            return;
+        }
+        long now = ports.clock().nanoTime();
+        orphans.forEach((broker, epoch) -> {
+            suspects.add(broker, epoch, now + SuspectSet.PERIOD.toNanos());
+            disconnects.add(broker, epoch, now);
+        });
+        scheduleDisconnectFlush();
+    }
+
+    /** Schedules one flush for all connections that close together. */
+    private void scheduleDisconnectFlush() {
+        if (flushScheduled.compareAndSet(false, true)) {
+            owner.execute(() -> {
+                flushScheduled.set(false);
+                flushDisconnects();
+            });
+        }
+    }
+
+    /** Suspect means a recent disconnect or eviction attempt, or no heartbeat for more than half the timeout. */
+    @Override
+    public boolean isSuspect(BrokerKey broker, Epoch epoch, long timeoutMillis) {
+        long now = ports.clock().nanoTime();
+        if (suspects.contains(broker, epoch, now)) {
+            return true;
+        }
+        long leaseMillis = timeoutMillis > 0 ? timeoutMillis : limits.timeout().toMillis();
+        return buffer.latest(broker)
+                .filter(contact -> contact.epoch().equals(epoch))
+                .map(contact -> contact.ageMillis(now) > leaseMillis / 2)
+                .orElse(true);
+    }
+
+    @Override
+    public CompletionStage<Outcome> confirm(BrokerKey broker, Epoch epoch) {
+        if (!ports.leadership().current().isLeader()) {
+            return CompletableFuture.completedStage(notLeader());
+        }
+        recordDelayedContact(broker, epoch, ports.clock().nanoTime(), FORWARDING_DELAY_MAX.toNanos(), ports.self());
+        CompletableFuture<Outcome> result = new CompletableFuture<>();
+        owner.execute(() -> {
+            Leadership leadership = ports.leadership().current();
+            if (leadership.isLeader()) {
+                startLeading(leadership.term());
+                heartbeatManager.confirm(broker, epoch, result);
+            } else {
+                result.complete(notLeader());
+            }
+        });
+        return result;
+    }
+
+    @Override
+    public CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, boolean suspected) {
+        CompletableFuture<Optional<Boolean>> result = new CompletableFuture<>();
+        owner.execute(() -> {
+            Leadership leadership = ports.leadership().current();
+            if (leadership.isLeader()) {
+                startLeading(leadership.term());
+                heartbeatManager.hasProcessEnded(broker, suspected, ended -> result.complete(Optional.of(ended)));
+            } else {
+                result.complete(Optional.empty());
+            }
+        });
+        return result;
+    }
+
+    @Override
+    public CompletionStage<LivenessReply> handleQuery(LivenessQuery query) {
+        return responder.handleQuery(query);
+    }
+
+    @Override
+    public HeartbeatReportResult handleReport(HeartbeatReport report) {
+        Leadership leadership = ports.leadership().current();
+        if (!leadership.isLeader()) {
+            return HeartbeatReportResult.NOT_ACCEPTED;
+        }
+        long now = ports.clock().nanoTime();
+        if (pauses.nanosSincePause(now) < limits.tick().toNanos()) {
+            // The report may have waited through the pause, which would make its ages too young. The sender repeats it.
+            return HeartbeatReportResult.NOT_ACCEPTED;
+        }
+        for (HeartbeatReport.Contact heard : report.contacts()) {
+            recordDelayedContact(
+                    heard.broker(),
+                    heard.epoch(),
+                    before(now, heard.ageMillis()),
+                    limits.reportTimeout().toNanos(),
+                    report.from());
+        }
+        if (!report.disconnects().isEmpty()) {
+            report.disconnects()
+                    .forEach(each -> reportedDisconnects.add(new ReportedDisconnect(
+                            leadership.term(),
+                            new Disconnect(each.broker(), each.epoch(), before(now, each.ageMillis())))));
+            scheduleDisconnectFlush();
+        }
+        return new HeartbeatReportResult(
+                true, leadership.term(), ports.directory().at());
+    }
+
+    private static long before(long nowNanos, long ageMillis) {
+        return nowNanos - TimeUnit.MILLISECONDS.toNanos(Math.max(0, ageMillis));
+    }
+
+    @Override
+    public BrokerLiveness describe(BrokerKey broker, Epoch epoch) {
+        long now = ports.clock().nanoTime();
+        Optional<LivenessSnapshot> known = Optional.ofNullable(snapshots.get(broker))
+                .filter(each -> each.epoch().equals(epoch));
+        Optional<LastContact> seen =
+                buffer.latest(broker).filter(contact -> contact.epoch().equals(epoch));
+        return new BrokerLiveness(
+                known.map(each -> Math.max(0, TimeUnit.NANOSECONDS.toMillis(each.deadlineNanos() - now)))
+                        .orElse(-1L),
+                seen.map(contact -> contact.ageMillis(now)).orElse(-1L),
+                seen.map(contact -> contact.by().value()).orElse(""),
+                known.map(LivenessSnapshot::path).orElse(ProbePath.NONE),
+                known.map(LivenessSnapshot::notes).orElse(""));
+    }
+
+    /** Whether this node leads and holds evictions back because too many are due at once. Any thread. */
+    public boolean selfPreservationOn() {
+        return selfPreservationOn;
+    }
+
+    /** Runs every task of the liveness thread, so that none decides anything before a pause is accounted for. */
+    private void run(Runnable task) {
+        pauses.onRun(ports.clock().nanoTime(), this::onPause);
+        task.run();
+    }
+
+    private void onPause(long gapNanos) {
+        disconnects.postpone(gapNanos);
+        if (heartbeatManager != null) {
+            suspendedNanos += gapNanos;
+            heartbeatManager.postpone(gapNanos);
+            ports.metrics().leasesPostponed();
+            LOG.warn("event=pause millis={} leases=postponed", TimeUnit.NANOSECONDS.toMillis(gapNanos));
+        }
+    }
+
+    private void tick() {
+        Optional<BrokerDirectory.Snapshot> changed = refreshBrokers();
+        Leadership leadership = ports.leadership().current();
+        if (leadership.isLeader()) {
+            lead(leadership.term(), changed);
+        } else {
+            follow(leadership);
+        }
+        reachability.tick(ports.clock().nanoTime());
+    }
+
+    private void lead(Term term, Optional<BrokerDirectory.Snapshot> changed) {
+        startLeading(term);
+        flushDisconnects();
+        heartbeatManager.tick(changed);
+        snapshots = heartbeatManager.snapshots();
+        selfPreservationOn = heartbeatManager.selfPreservationOn();
+    }
+
+    /** Creates the heartbeat manager of this term, or resumes the one that exists. */
+    private void startLeading(Term term) {
+        if (heartbeatManager != null && heartbeatManager.term().equals(term)) {
+            resume();
+            return;
+        }
+        stopLeading();
+        heartbeatManager = new BrokerHeartbeatManager(
+                term,
+                ports,
+                limits,
+                prober,
+                buffer,
+                channels,
+                reachability,
+                suspects,
+                this,
+                owner,
+                ports.clock().nanoTime());
+        heartbeatManager.follow(ports.directory().take());
+    }
+
+    /**
+     * Resumes after a leadership transfer that failed. No heartbeat was processed meanwhile, so leases are extended.
+     */
+    private void resume() {
+        if (suspended) {
+            suspended = false;
+            heartbeatManager.postpone(ports.clock().nanoTime() - suspendedNanos);
+            heartbeatManager.follow(ports.directory().take());
+        }
+    }
+
+    private void follow(Leadership leadership) {
+        if (heartbeatManager != null
+                && heartbeatManager.term().equals(leadership.term())
+                && leadership.leader().isEmpty()) {
+            suspend(); // keep the state: members do not repeat in this term what they have reported
+        } else {
+            stopLeading();
+            // Members report these again to the next leader.
+            reportedDisconnects.removeIf(each -> each.term().compareTo(leadership.term()) <= 0);
+        }
+        if (!reachability.isDialling() && !responder.isDialling()) {
+            prober.keepOnly(Set.of());
+        }
+        // Without a leader the heartbeats stay buffered for the next one, which grants full leases anyway. A node that
+        // is elected but has not begun to lead is its own leader, and waits.
+        leader(leadership).ifPresent(to -> report(to, leadership.term()));
+    }
+
+    private void suspend() {
+        if (!suspended) {
+            suspended = true;
+            suspendedNanos = ports.clock().nanoTime();
+            snapshots = Map.of();
+            selfPreservationOn = false;
+        }
+    }
+
+    private void stopLeading() {
+        if (heartbeatManager != null) {
+            heartbeatManager.close();
+            heartbeatManager = null;
+            suspended = false;
+            snapshots = Map.of();
+            selfPreservationOn = false;
+        }
+    }
+
+    private Optional<Member> leader(Leadership leadership) {
+        return leadership.leader().filter(leader -> !leader.id().equals(ports.self()));
+    }
+
+    /** If the route view has changed since the last tick, forgets brokers that have gone and returns the new list. */
+    private Optional<BrokerDirectory.Snapshot> refreshBrokers() {
+        if (ports.directory().at().equals(followed)) {
+            return Optional.empty();
+        }
+        BrokerDirectory.Snapshot snapshot = ports.directory().take();
+        followed = snapshot.at();
+        Map<BrokerKey, BrokerDirectory.Registered> registered = new HashMap<>();
+        snapshot.brokers().forEach(each -> registered.put(each.broker(), each));
+        buffer.keepOnly(registered.keySet());
+        suspects.keepOnly(registered.keySet());
+        disconnects.keepOnly(registered, snapshot.at());
+        channels.keepOnly(registered, snapshot.at());
+        reachability.follow(registered, ports.clock().nanoTime());
+        return Optional.of(snapshot);
+    }
+
+    /** Passes disconnects to the heartbeat manager on the leader, and reports them at once on a follower. */
+    private void flushDisconnects() {
+        Leadership leadership = ports.leadership().current();
+        List<Disconnect> own = disconnects.unreported(leadership.term());
+        if (leadership.isLeader()) {
+            startLeading(leadership.term()); // the manager of an earlier term would lose them
+            own.forEach(heartbeatManager::onDisconnect);
+            disconnects.markReported(own, leadership.term(), ports.clock().nanoTime());
+            for (ReportedDisconnect each = reportedDisconnects.poll();
+                    each != null;
+                    each = reportedDisconnects.poll()) {
+                heartbeatManager.onDisconnect(each.disconnect());
+            }
+        } else if (!own.isEmpty()) {
+            leader(leadership).ifPresent(to -> report(to, leadership.term()));
+        }
+    }
+
+    private void report(Member leader, Term term) {
+        if (!reporting.compareAndSet(false, true)) {
+            return;
+        }
+        long now = ports.clock().nanoTime();
+        List<Disconnect> gone = disconnects.unreported(term);
+        List<HeartbeatReport.Disconnected> disconnected = gone.stream()
+                .map(each -> new HeartbeatReport.Disconnected(
+                        each.broker(), each.epoch(), TimeUnit.NANOSECONDS.toMillis(now - each.atNanos())))
+                .toList();
+        List<LastContact> drained = buffer.drain();
+        drained.forEach(contact -> reachability.onContact(contact, false, now));
+        List<HeartbeatReport.Contact> heard = drained.stream()
+                .map(contact -> new HeartbeatReport.Contact(contact.broker(), contact.epoch(), contact.ageMillis(now)))
+                .toList();
+        boolean handedOver = false;
+        try {
+            ports.forwarder()
+                    .report(leader, new HeartbeatReport(ports.self(), heard, disconnected), limits.reportTimeout())
+                    .whenComplete((reply, fault) -> {
+                        if (fault != null) {
+                            LOG.error(
+                                    "sending a heartbeat report failed with an unexpected exception; it will be sent again",
+                                    fault);
+                        }
+                        reported(drained, gone, term, fault == null ? reply : HeartbeatReportResult.NOT_ACCEPTED);
+                    });
+            handedOver = true;
+        } finally {
+            if (!handedOver) {
+                // Otherwise this node would never report again.
+                reported(drained, gone, term, HeartbeatReportResult.NOT_ACCEPTED);
+            }
+        }
+    }
+
+    /** @param term the term that this node follows; a deposed leader may still respond with an older one */
+    private void reported(List<LastContact> drained, List<Disconnect> gone, Term term, HeartbeatReportResult reply) {
+        if (reply.accepted()) {
+            disconnects.markReported(gone, reply.term(), ports.clock().nanoTime());
+        } else {
+            buffer.requeue(drained);
+            ports.metrics().reportFailed();
+        }
+        reporting.set(false);
+        if (reply.accepted() && reply.term().compareTo(term) >= 0) {
+            scheduleDisconnectFlush(); // more may have come while this report was in flight
+        }
+    }
+
+    private Outcome notLeader() {
+        return new Outcome.NotLeader(ports.leadership()
+                .current()
+                .leader()
+                .map(leader -> leader.id().value())
+                .orElse(""));
+    }
+}

@@ -1,0 +1,49 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+import io.github.raftns.rpc.model.Epoch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Holds what the leader knew of one registration at its last tick, for operators. One is made for every broker at each
+ * tick, so the text is built only on request. Immutable.
+ *
+ * @param deadlineNanos when its lease runs out, on this node's clock
+ * @param eviction the cause of the eviction in flight
+ * @param unanswered consecutive probes without an answer
+ */
+record LivenessSnapshot(
+        Epoch epoch,
+        long deadlineNanos,
+        ProbePath path,
+        Optional<EvictionCause> eviction,
+        boolean disconnected,
+        boolean addressTaken,
+        int unanswered,
+        boolean refusing,
+        boolean contacted,
+        boolean spared) {
+    /** What is wrong with the broker; empty if nothing. This text is a value in the JSON of {@code ns brokers}. */
+    String notes() {
+        List<String> notes = new ArrayList<>();
+        eviction.ifPresent(cause -> notes.add("verdict " + cause.name().toLowerCase(Locale.ROOT)));
+        if (disconnected) {
+            notes.add("channel closed");
+        }
+        if (addressTaken) {
+            notes.add("address taken by another broker");
+        }
+        if (unanswered > 0) {
+            notes.add((refusing ? "refuses, " : "silent, ") + unanswered + " probes");
+        }
+        if (!contacted) {
+            notes.add("unconfirmed");
+        }
+        if (spared) {
+            notes.add("spared by the guard");
+        }
+        return String.join("; ", notes);
+    }
+}

@@ -1,0 +1,165 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.broker.probe.Prober;
+import io.github.raftns.rpc.model.Epoch;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Probes silent brokers on the leader, on the path on which they have answered before. A healthy broker is probed only
+ * where it logs nothing.
+ *
+ * <pre>
+ * broker                                  probed
+ * heartbeat or answer within probeAfter   not at all
+ * silent for longer, on a usable path     once; an answer gives it that time again
+ * the same, but it logs each probe        only if it has no channel and no contact in this term
+ * did not answer                          every second
+ * fenced                                  every second, proven or not
+ * disconnected                            every tick, at its address, proven or not; an answer clears it
+ * </pre>
+ *
+ * <p>If another process may answer at the broker's address, its channels take the place of the address.
+ *
+ * <p>Liveness thread only; results come back to it as tasks.
+ */
+final class ProbeScheduler {
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+
+    /** A little less than the timeout, so that the next probe is due when one times out. */
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(900);
+
+    /** Unused probe connections are closed within twice this time. A broker closes them after 120 s, with a warning. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(50);
+
+    /** Receives the result of each conclusive probe. */
+    interface Results {
+        void onResult(BrokerHeartbeatState state, ProbePath path, ProbeResult result);
+    }
+
+    private final Prober prober;
+    private final BrokerChannels channels;
+    private final ReachabilityTracker reachability;
+    private final LivenessLimits limits;
+    private final Executor owner;
+    private final Results results;
+    private final Map<BrokerHeartbeatState, Long> lastDialled = new HashMap<>();
+    private int ticksSinceCleanup;
+
+    ProbeScheduler(
+            Prober prober,
+            BrokerChannels channels,
+            ReachabilityTracker reachability,
+            LivenessLimits limits,
+            Executor owner,
+            Results results) {
+        this.prober = prober;
+        this.channels = channels;
+        this.reachability = reachability;
+        this.limits = limits;
+        this.owner = owner;
+        this.results = results;
+    }
+
+    void tick(Collection<BrokerHeartbeatState> all, long nowNanos) {
+        all.forEach(state -> probeIfDue(state, nowNanos));
+        ticksSinceCleanup++;
+        if (ticksSinceCleanup * limits.tick().toNanos() > IDLE_TIMEOUT.toNanos()) {
+            closeIdleConnections(all, nowNanos);
+        }
+    }
+
+    /** Probes the broker if that is due. */
+    void probeIfDue(BrokerHeartbeatState state, long nowNanos) {
+        if (!state.probeInFlight() && isDue(state, nowNanos)) {
+            probe(state, nowNanos);
+        }
+    }
+
+    /** Probes the broker regardless of the interval, unless a probe is in flight. */
+    void probeNow(BrokerHeartbeatState state, long nowNanos) {
+        if (!state.probeInFlight()) {
+            probe(state, nowNanos);
+        }
+    }
+
+    private boolean isDue(BrokerHeartbeatState state, long nowNanos) {
+        if (state.disconnected()) {
+            return state.sinceProbed(nowNanos) >= limits.tick().toNanos(); // a refusal comes at once
+        }
+        boolean fenced = state.registered().fenced();
+        boolean silent = state.silence(nowNanos) >= limits.probeAfter().toNanos();
+        return (fenced || (silent && isWorthProbing(state))) && state.sinceProbed(nowNanos) >= RETRY_INTERVAL.toNanos();
+    }
+
+    /** An address may refuse, which can lead to a removal. A silent channel can only lead to a fence. */
+    private boolean isWorthProbing(BrokerHeartbeatState state) {
+        BrokerDirectory.Registered registered = state.registered();
+        return switch (reachability.path(registered)) {
+            case NONE, SHARED -> false;
+            case ADDRESS -> !state.addressInDoubt();
+                // It may have died while all nodes were down. Its first answer ends these probes.
+            case LOGGED -> !state.addressInDoubt()
+                    && !state.contacted()
+                    && channels.open(registered.broker(), registered.epoch()) == 0;
+            case CHANNEL -> limits.fences();
+        };
+    }
+
+    private void probe(BrokerHeartbeatState state, long nowNanos) {
+        state.onProbeSent(nowNanos);
+        Epoch epoch = state.registered().epoch();
+        if (!state.disconnected() && reachability.path(state.registered()) == ProbePath.CHANNEL) {
+            probeOnChannels(state, () -> channels.askUnlogged(state.broker(), epoch, PROBE_TIMEOUT));
+        } else if (state.addressInDoubt()) {
+            probeOnChannels(state, () -> channels.ask(state.broker(), epoch, PROBE_TIMEOUT));
+        } else {
+            dial(state, nowNanos);
+        }
+    }
+
+    private void dial(BrokerHeartbeatState state, long nowNanos) {
+        lastDialled.put(state, nowNanos);
+        GuardedCall.make(
+                () -> prober.ask(state.registered().address(), PROBE_TIMEOUT),
+                ProbeResult.UNREACHABLE,
+                owner,
+                result -> {
+                    if (result == ProbeResult.INCONCLUSIVE) {
+                        state.onProbeInconclusive();
+                    } else {
+                        results.onResult(state, ProbePath.ADDRESS, reachability.interpret(state.registered(), result));
+                    }
+                });
+    }
+
+    private void probeOnChannels(BrokerHeartbeatState state, Supplier<CompletionStage<ChannelProbe.Result>> probe) {
+        GuardedCall.make(probe, ChannelProbe.Result.UNKNOWN, owner, result -> {
+            switch (result) {
+                case ANSWERED -> results.onResult(state, ProbePath.CHANNEL, ProbeResult.ANSWERED);
+                case SILENT -> results.onResult(state, ProbePath.CHANNEL, ProbeResult.SILENT);
+                case UNKNOWN -> state.onProbeInconclusive();
+            }
+        });
+    }
+
+    private void closeIdleConnections(Collection<BrokerHeartbeatState> all, long nowNanos) {
+        ticksSinceCleanup = 0;
+        Set<BrokerHeartbeatState> here = Set.copyOf(all);
+        lastDialled
+                .entrySet()
+                .removeIf(entry ->
+                        !here.contains(entry.getKey()) || nowNanos - entry.getValue() > IDLE_TIMEOUT.toNanos());
+        prober.keepOnly(lastDialled.keySet().stream()
+                .map(state -> state.registered().address())
+                .collect(Collectors.toSet()));
+    }
+}

@@ -1,0 +1,109 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.UnfenceBroker;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Term;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Proposes {@link UnfenceBroker} for fenced brokers that turn out to be alive. At most one proposal is in flight for a
+ * broker, and later callers share its outcome. Proposals are tracked here and not in {@link BrokerHeartbeatState},
+ * because one may start before the leader tracks the registration, or end after that.
+ *
+ * <p>Liveness thread only.
+ */
+final class Unfencer {
+    private final Term term;
+    private final LivenessService.Ports ports;
+    private final LivenessLimits limits;
+    private final BrokerStateTable brokers;
+    private final TransitionLog transitions;
+    private final Executor owner;
+    private final BiConsumer<BrokerHeartbeatState, BrokerDirectory.Registered> update;
+    private final Map<BrokerKey, List<Consumer<Outcome>>> inFlight = new HashMap<>();
+
+    /** @param update receives the current version of a tracked registration whenever this class has read it */
+    Unfencer(
+            Term term,
+            LivenessService.Ports ports,
+            LivenessLimits limits,
+            BrokerStateTable brokers,
+            TransitionLog transitions,
+            Executor owner,
+            BiConsumer<BrokerHeartbeatState, BrokerDirectory.Registered> update) {
+        this.term = term;
+        this.ports = ports;
+        this.limits = limits;
+        this.brokers = brokers;
+        this.transitions = transitions;
+        this.owner = owner;
+        this.update = update;
+    }
+
+    boolean isInFlight(BrokerKey broker) {
+        return inFlight.containsKey(broker);
+    }
+
+    /** Unfences a fenced broker that has sent a heartbeat or answered a probe since it fell silent. */
+    void unfenceIfAlive(BrokerHeartbeatState state) {
+        if (!state.registered().fenced() || !state.contacted()) {
+            return;
+        }
+        Duration silenceMin = limits.fences() ? limits.fenceAfter().minus(limits.queryTimeout()) : limits.probeAfter();
+        if (state.silence(brokers.now()) < silenceMin.toNanos()) {
+            // The fence may have been lifted since the last tick.
+            refresh(state)
+                    .filter(BrokerDirectory.Registered::fenced)
+                    .ifPresent(fenced -> unfence(fenced, outcome -> {}));
+        }
+    }
+
+    /** @param next receives the outcome of the proposal */
+    void unfence(BrokerDirectory.Registered registered, Consumer<Outcome> next) {
+        List<Consumer<Outcome>> waiting = inFlight.get(registered.broker());
+        if (waiting != null) {
+            waiting.add(next);
+            return;
+        }
+        inFlight.put(registered.broker(), new ArrayList<>(List.of(next)));
+        Origin origin = Origin.decidedBy(ports.self(), ports.wallClock().millis(), "it answers again");
+        GuardedCall.make(
+                () -> ports.proposer()
+                        .propose(new UnfenceBroker(registered.broker(), registered.epoch(), term), origin, term),
+                new Outcome.Unknown("a fault while proposing"),
+                owner,
+                outcome -> onOutcome(registered, outcome));
+    }
+
+    private void onOutcome(BrokerDirectory.Registered registered, Outcome outcome) {
+        if (outcome.isSuccess()) {
+            BrokerHeartbeatState state = brokers.get(registered.broker(), registered.epoch());
+            if (state != null) {
+                state.onUnfenceApplied();
+                refresh(state);
+            }
+        } else {
+            transitions.unfenceFailed(registered, outcome);
+        }
+        inFlight.remove(registered.broker()).forEach(next -> next.accept(outcome));
+    }
+
+    /** Updates the state from the current view. Returns the registration, or empty if it has gone. */
+    private Optional<BrokerDirectory.Registered> refresh(BrokerHeartbeatState state) {
+        Optional<BrokerDirectory.Registered> current = ports.directory()
+                .find(state.broker())
+                .filter(found -> found.epoch().equals(state.registered().epoch()));
+        current.ifPresent(found -> update.accept(state, found));
+        return current;
+    }
+}

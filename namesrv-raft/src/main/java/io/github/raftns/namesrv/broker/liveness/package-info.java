@@ -1,0 +1,33 @@
+/**
+ * This package decides which registered brokers are alive, and removes or fences those that are not. Heartbeats, leases
+ * and probe results stay in memory; only removals, fences and unfences enter the Raft log. See docs/design/liveness.md.
+ *
+ * <p>A heartbeat meets these classes in this order:
+ *
+ * <pre>
+ * LivenessService              every node: receives heartbeats and disconnects, reports them to the leader
+ *   ContactBuffer              the latest heartbeat of each broker
+ *   ReachabilityTracker        which brokers answer this node's probes
+ *   SharedAddresses            the addresses at which an answer may come from another broker
+ *   RegisteredConnections      the connections on which each broker has registered
+ *   LivenessQueryResponder     answers the leader's queries
+ *   BrokerHeartbeatManager     the leader, for one term
+ *     LeaseTable               how long each broker may stay silent
+ *     BrokerHeartbeatState     everything else that is known of one broker
+ *     ProbeScheduler           probes silent brokers
+ *     EvictionPolicy           decides which removal or fence is due
+ *     SelfPreservation         holds evictions back when too many are due at once
+ *     EvictionCoordinator      queries all members, confirms leadership, proposes
+ *     Unfencer                 unfences brokers that are alive again
+ *     RenewalConfirmer         tells nodes whether a suspect renewal is valid
+ *     FormerProcessQuery       asks all members whether a broker's former process is still connected
+ *     TransitionLog            log events and metrics
+ * </pre>
+ *
+ * <p>A channel is a connection on which a broker's registration was acknowledged. An eviction is a removal or a fence.
+ *
+ * <p>One timer thread, the liveness thread ({@code owner} in the code), owns the state. Event loops and the threads of
+ * the Raft port reach it through thread-safe buffers and tasks. The package may depend on {@code command},
+ * {@code leadership}, {@code metrics}, {@code probe}, {@code read}, {@code rpc.model} and {@code rpc.time}.
+ */
+package io.github.raftns.namesrv.broker.liveness;

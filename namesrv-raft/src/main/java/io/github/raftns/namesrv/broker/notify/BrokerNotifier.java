@@ -1,0 +1,124 @@
+package io.github.raftns.namesrv.broker.notify;
+
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.metrics.NoticeResult;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.client.RpcClient;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.time.DaemonThreads;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends {@code NOTIFY_MIN_BROKER_ID_CHANGE} (code 905) to brokers. Only the leader sends, after the change is applied
+ * and published, and without delaying the apply thread. At most one node leads when it applies an entry, so no broker
+ * is notified twice. An entry applied during a change of leader may go unannounced, as any oneway request may be lost.
+ * A broker that relies on it also polls its group every second ({@code GET_BROKER_MEMBER_GROUP}, code 901, or
+ * {@code GET_ROUTEINFO_BY_TOPIC}, code 105).
+ *
+ * <p>{@link #applied} is called on the apply thread; sending starts on a thread of its own.
+ */
+public final class BrokerNotifier implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerNotifier.class);
+
+    private final LeadershipWatch leadership;
+    private final MonotonicClock clock;
+    private final NodeMetrics metrics;
+    private final NoticeLimits limits;
+    private final NotifierConnections connections;
+    private final ThreadPoolExecutor thread;
+    private final AtomicInteger unsent = new AtomicInteger();
+
+    /** @param client is closed by its owner */
+    public BrokerNotifier(
+            LeadershipWatch leadership,
+            RpcClient client,
+            MonotonicClock clock,
+            NodeMetrics metrics,
+            NoticeLimits limits) {
+        this.leadership = leadership;
+        this.clock = clock;
+        this.metrics = metrics;
+        this.limits = limits;
+        this.connections = new NotifierConnections(client, clock, limits.addressesMax());
+        this.thread = new ThreadPoolExecutor(
+                1,
+                1,
+                0,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(limits.unsentMax()),
+                DaemonThreads.named("raftns-notify"));
+    }
+
+    /**
+     * Apply thread: returns at once, whatever became of it.
+     *
+     * @param before the view that the changes were made to
+     * @param changes of whole entries, in order
+     */
+    public void applied(RouteView before, List<RouteChange> changes) {
+        if (!leadership.current().isLeader()) {
+            return;
+        }
+        List<MinimumIdChange> found = MinimumIdRule.changes(before, changes);
+        if (found.isEmpty()) {
+            return;
+        }
+        long deadline = clock.nanoTime() + limits.ageMax().toNanos();
+        for (MinimumIdChange change : found) {
+            int recipients = change.recipients().size();
+            if (unsent.addAndGet(recipients) > limits.unsentMax() || !handedOver(change, deadline)) {
+                unsent.addAndGet(-recipients);
+                metrics.notices(NoticeResult.DROPPED, recipients);
+            }
+        }
+    }
+
+    private boolean handedOver(MinimumIdChange change, long deadline) {
+        try {
+            thread.execute(() -> send(change, deadline));
+            return true;
+        } catch (RejectedExecutionException fullOrClosed) {
+            return false;
+        }
+    }
+
+    /** On the thread of its own. */
+    private void send(MinimumIdChange change, long deadline) {
+        LOG.info(
+                "event=min-broker-id-changed broker={} id={} address={} offline={} told={}",
+                change.broker(),
+                change.minimum(),
+                change.address(),
+                change.offline() == null ? "none" : change.offline(),
+                change.recipients());
+        for (BrokerAddress recipient : change.recipients()) {
+            connections.send(recipient, change.request(), deadline).whenComplete((result, fault) -> {
+                unsent.decrementAndGet();
+                metrics.notices(fault == null ? result : NoticeResult.FAILED, 1);
+                if (fault != null) {
+                    LOG.warn(
+                            "event=notice-failed broker={} recipient={} reason=\"{}\"",
+                            change.broker(),
+                            recipient,
+                            fault.getMessage());
+                }
+            });
+        }
+    }
+
+    /** Stops sending; returns at once. */
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

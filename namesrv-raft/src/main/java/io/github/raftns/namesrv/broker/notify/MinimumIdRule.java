@@ -1,0 +1,155 @@
+package io.github.raftns.namesrv.broker.notify;
+
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.model.ActingMaster;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerName;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Works out which brokers to notify of a batch of route changes. It is a pure function of the changes and the state
+ * before them, and applies stock's rules to one log entry after the other:
+ *
+ * <pre>
+ * what an entry does to a group          notified            with                only if
+ * ------------------------------------   -----------------   -----------------   ---------------------------------
+ * a member joins whose id is smaller     all the others;     its haBrokerAddr,   -
+ *   than all before; in an empty group   itself when it is   if it gave one
+ *   smaller than 0                       alone
+ * the member of the smallest id leaves   all that are left   offlineBrokerAddr   members are left, and the group
+ *   (unregisters or expires)                                                     has the acting master enabled
+ * a member changes its id or address     as if it joined, if that rule applies
+ * a member is fenced                     as if it left
+ * a member is unfenced                   as if it joined
+ * a fenced member leaves                 nobody
+ * </pre>
+ *
+ * <p>The member with the smallest id decides whether its group has the acting master enabled.
+ *
+ * <p>Entry boundaries are found from the changes: an entry after which the group still exists begins with the group's
+ * row. After any other entry there is nobody to notify.
+ */
+final class MinimumIdRule {
+    private final RouteView before;
+    private final Map<BrokerName, Members> groups = new LinkedHashMap<>();
+    private final List<MinimumIdChange> found = new ArrayList<>();
+    private boolean enabled;
+
+    private MinimumIdRule(RouteView before) {
+        this.before = before;
+        this.enabled = before.configuration().settings().isOn(ClusterSetting.NOTIFY_MIN_BROKER_ID_CHANGED);
+    }
+
+    /**
+     * Takes time for each change, and for each member of a group whose members change.
+     *
+     * @param before the state that the changes were made to
+     * @param changes of whole entries, in order
+     * @return for each group in the order of the entries
+     */
+    static List<MinimumIdChange> changes(RouteView before, List<RouteChange> changes) {
+        MinimumIdRule rule = new MinimumIdRule(before);
+        changes.forEach(rule::take);
+        rule.groups.values().forEach(rule::endEntry);
+        return rule.found;
+    }
+
+    private void take(RouteChange change) {
+        if (change instanceof RouteChange.SettingPut put) {
+            if (put.setting() == ClusterSetting.NOTIFY_MIN_BROKER_ID_CHANGED) {
+                groups.values().forEach(this::endEntry); // earlier entries fall under the earlier setting
+                enabled = put.on();
+            }
+        } else if (change instanceof RouteChange.GroupPut put) {
+            Members known = groups.get(put.group().name());
+            if (known != null) {
+                endEntry(known);
+            }
+        } else if (change instanceof RouteChange.MemberPut put) {
+            Members group = members(put.member().key().name());
+            if (put.member().isFenced()) {
+                leave(group, put.member().key().id());
+            } else {
+                come(group, put.member());
+            }
+        } else if (change instanceof RouteChange.MemberRemoved removed) {
+            leave(members(removed.key().name()), removed.key().id());
+        }
+    }
+
+    private Members members(BrokerName name) {
+        return groups.computeIfAbsent(name, any -> new Members(any, before.group(any)));
+    }
+
+    private void come(Members group, MemberRecord member) {
+        BrokerId smallest = group.smallestBefore;
+        group.now.put(member.key().id(), member);
+        group.left = null; // it has only changed its id
+        if (enabled && member.key().id().compareTo(smallest) < 0) {
+            List<BrokerAddress> others = new ArrayList<>();
+            group.now.forEach((id, other) -> {
+                if (group.now.size() == 1 || !id.equals(member.key().id())) {
+                    others.add(other.address());
+                }
+            });
+            found.add(group.change(null, member.haServerAddress(), others));
+        }
+    }
+
+    private static void leave(Members group, BrokerId id) {
+        group.left = group.now.remove(id);
+    }
+
+    private void endEntry(Members group) {
+        MemberRecord left = group.left;
+        if (enabled
+                && left != null
+                && left.key().id().equals(group.smallestBefore)
+                && !group.now.isEmpty()
+                && group.speaker().actingMaster() == ActingMaster.ENABLED) {
+            List<BrokerAddress> rest =
+                    group.now.values().stream().map(MemberRecord::address).toList();
+            found.add(group.change(left.address(), null, rest));
+        }
+        group.beginEntry();
+    }
+
+    /** The live members of one group while entries pass. */
+    private static final class Members {
+        private final BrokerName name;
+        private final SortedMap<BrokerId, MemberRecord> now = new TreeMap<>();
+        private BrokerId smallestBefore; // this entry
+        private MemberRecord left; // in this entry, without another one having come; null when none has
+
+        Members(BrokerName name, GroupView before) {
+            this.name = name;
+            now.putAll(before == null ? Collections.emptySortedMap() : before.members());
+            now.values().removeIf(MemberRecord::isFenced);
+            beginEntry();
+        }
+
+        void beginEntry() {
+            smallestBefore = now.isEmpty() ? BrokerId.MASTER : now.firstKey(); // stock counts an empty group as 0
+            left = null;
+        }
+
+        MemberRecord speaker() {
+            return now.get(now.firstKey());
+        }
+
+        MinimumIdChange change(BrokerAddress offline, String haServer, List<BrokerAddress> recipients) {
+            return new MinimumIdChange(name, now.firstKey(), speaker().address(), offline, haServer, recipients);
+        }
+    }
+}

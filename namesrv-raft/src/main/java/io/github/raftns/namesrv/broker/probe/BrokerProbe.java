@@ -1,0 +1,86 @@
+package io.github.raftns.namesrv.broker.probe;
+
+import io.github.raftns.rpc.client.RpcClient;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.time.Timers;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+
+/**
+ * Probes brokers at their listening addresses, over one reused connection to each. Any thread; results complete on
+ * event loops and the timer thread.
+ */
+public final class BrokerProbe implements Prober, AutoCloseable {
+    private final Ports ports;
+    private final Duration redialAfter;
+    private final ConcurrentMap<BrokerAddress, ProbeConnection> connections = new ConcurrentHashMap<>();
+    private volatile boolean closed;
+
+    /** @param client borrowed; its limits are those of the connections */
+    record Ports(RpcClient client, MonotonicClock clock, Timers timers) {}
+
+    /**
+     * @param client borrowed, and best not shared: its limits are those of the connections
+     * @param redialAfter a silent connection older than this is replaced at the next probe, and its successor only
+     *     after twice the time
+     */
+    public BrokerProbe(RpcClient client, MonotonicClock clock, Timers timers, Duration redialAfter) {
+        this.ports = new Ports(client, clock, timers);
+        this.redialAfter = redialAfter;
+    }
+
+    /**
+     * Probes over the existing connection or a new one. Concurrent probes of one address complete in any order, and
+     * share one connection attempt.
+     */
+    @Override
+    public CompletionStage<ProbeResult> ask(BrokerAddress address, Duration timeout) {
+        HostPort target;
+        try {
+            target = HostPort.parse(address.value());
+        } catch (IllegalArgumentException notAnAddress) {
+            return CompletableFuture.completedStage(ProbeResult.UNREACHABLE);
+        }
+        ProbeConnection connection =
+                connections.computeIfAbsent(address, unused -> new ProbeConnection(ports, target, redialAfter));
+        if (closed) {
+            disconnect(address);
+        }
+        return connection.ask(timeout);
+    }
+
+    @Override
+    public void keepOnly(Set<BrokerAddress> addresses) {
+        for (BrokerAddress address : connections.keySet()) {
+            if (!addresses.contains(address)) {
+                disconnect(address);
+            }
+        }
+    }
+
+    /** Addresses with an open connection. */
+    public int size() {
+        return (int)
+                connections.values().stream().filter(ProbeConnection::isOpen).count();
+    }
+
+    /** Closes all connections; later probes return {@code UNREACHABLE}. */
+    @Override
+    public void close() {
+        closed = true;
+        keepOnly(Set.of());
+    }
+
+    private void disconnect(BrokerAddress address) {
+        ProbeConnection connection = connections.remove(address);
+        if (connection != null) {
+            connection.close();
+        }
+    }
+}

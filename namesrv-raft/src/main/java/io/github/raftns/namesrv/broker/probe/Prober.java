@@ -1,0 +1,20 @@
+package io.github.raftns.namesrv.broker.probe;
+
+import io.github.raftns.rpc.model.BrokerAddress;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/** Probes whether a broker answers at its listening address. Any thread; never blocks. */
+public interface Prober {
+    /**
+     * Asks once.
+     *
+     * @param timeout for connecting and answering together
+     * @return never completes exceptionally
+     */
+    CompletionStage<ProbeResult> ask(BrokerAddress address, Duration timeout);
+
+    /** Closes the connections to all other addresses. */
+    void keepOnly(Set<BrokerAddress> addresses);
+}

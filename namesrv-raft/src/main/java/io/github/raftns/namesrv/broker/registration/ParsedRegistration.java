@@ -1,0 +1,76 @@
+package io.github.raftns.namesrv.broker.registration;
+
+import io.github.raftns.namesrv.broker.controller.RegistrationDifference;
+import io.github.raftns.namesrv.state.command.Arrival;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.codec.BodyException;
+import io.github.raftns.rpc.codec.RegistrationBody;
+import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
+import io.github.raftns.rpc.codec.SkippedTopic;
+import io.github.raftns.rpc.message.RegisterBrokerRequest;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.TopicTable;
+import java.util.List;
+
+/**
+ * Holds a registration whose body has been parsed, and compares it with route views.
+ *
+ * @param skipped the topics in the body that cannot be stored
+ */
+record ParsedRegistration(PendingRegistration pending, Registration registration, List<SkippedTopic> skipped) {
+    /** Parses the body. From then on the permit covers only the packed table, which is several times smaller. */
+    static ParsedRegistration parse(PendingRegistration pending, RegistrationBodyDecoder decoder) throws BodyException {
+        RegisterBrokerRequest request = pending.request();
+        RegistrationBody body = decoder.decode(
+                pending.takeBody(),
+                request.compressed(),
+                pending.context().header().version(),
+                request.bodyCrc32(),
+                pending.permit()::grow);
+        TopicTable table = ChunkMappings.attach(
+                pending.context().refreshView(), request.broker().name(), body);
+        pending.permit().shrinkTo(table.topics().bytes());
+        Registration registration = new Registration(
+                request.broker(),
+                request.haServerAddress(),
+                request.heartbeatTimeoutMillis(),
+                request.actingMaster(),
+                request.zone(),
+                table);
+        return new ParsedRegistration(pending, registration, body.skipped());
+    }
+
+    /** Returns what the registration would change in this view. */
+    RegistrationDifference differenceFrom(RouteView view) {
+        return RegistrationDifference.between(view, registration, endedDeletions(view));
+    }
+
+    /** Returns whether the view has a later table of the broker, so that this one is no guide to its topics. */
+    boolean isOlderThan(RouteView view) {
+        MemberRecord member = view.member(registration.broker().key());
+        return member != null
+                && member.dataVersion().counter()
+                        > registration.table().version().counter();
+    }
+
+    /** Returns the arrival of the registration, for a request that this node sends to the leader now. */
+    Arrival arrival(RouteView view) {
+        Arrival arrival = pending.arrival();
+        return new Arrival(
+                arrival.newConnection(),
+                arrival.nativeBroker(),
+                endedDeletions(view),
+                OvertakenRegistrations.sentAfter(pending),
+                arrival.requester());
+    }
+
+    private LogIndex endedDeletions(RouteView view) {
+        Arrival arrival = pending.arrival();
+        return arrival.endedDeletions().equals(LogIndex.NONE)
+                        || DeletionHolds.settlesDeletions(view, registration, arrival.nativeBroker())
+                ? arrival.endedDeletions()
+                : LogIndex.NONE;
+    }
+}

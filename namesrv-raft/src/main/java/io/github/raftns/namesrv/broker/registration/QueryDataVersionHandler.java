@@ -1,0 +1,123 @@
+package io.github.raftns.namesrv.broker.registration;
+
+import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
+import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.rpc.codec.DataVersionBody;
+import io.github.raftns.rpc.message.QueryDataVersionRequest;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.LogIndex;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Handles {@code QUERY_DATA_VERSION} (code 322), with which a broker asks whether it must register again. The request
+ * counts as a heartbeat of an existing registration, and never creates one. A fenced broker is told to register, as
+ * stock RocketMQ tells a removed one, and that lifts the fence. So is a broker whose table is needed, after the hold
+ * of a deletion ({@link DeletionHolds}) or for {@link OmittedTopics} or {@link MissedTopics}.
+ *
+ * <p>Where {@link LeaseRenewals} requires it, "unchanged" is first confirmed by the leader. If the leader refuses or
+ * does not reply in time, the reply is "changed" and not an error: a stock broker takes any error code for "unchanged"
+ * ({@code BrokerOuterAPI.needRegister} reads only {@code SUCCESS} replies), whereas the registration that follows can
+ * wait for a leader. A refused oneway request, which serves as a heartbeat, closes its connection as in {@link
+ * HeartbeatHandler}. A native broker that names its epoch gets the real cause: the epoch is gone, or no leader replied
+ * in time.
+ */
+public final class QueryDataVersionHandler {
+    private final BrokerActivity liveness;
+    private final LeaseRenewals renewals;
+    private final DeletionHolds deletions;
+    private final OmittedTopics omittedTopics;
+
+    public QueryDataVersionHandler(
+            BrokerActivity liveness, LeaseRenewals renewals, DeletionHolds deletions, OmittedTopics omittedTopics) {
+        this.liveness = liveness;
+        this.renewals = renewals;
+        this.deletions = deletions;
+        this.omittedTopics = omittedTopics;
+    }
+
+    /** Call it on the connection's event loop. */
+    public void handle(RequestContext context, QueryDataVersionRequest request) {
+        renewals.inOrder(
+                context,
+                BrokerSender.of(request.broker()),
+                registered(context, request).orElse(null),
+                waited -> query(context, request, waited));
+    }
+
+    private void query(RequestContext context, QueryDataVersionRequest request, boolean waited) {
+        Optional<MemberRecord> member = registered(context, request);
+        if (member.isEmpty() && context.namedEpoch() != null) {
+            context.reply(NativeHeartbeats.unknownEpoch(context.namedEpoch()));
+            return;
+        }
+        boolean needsConfirmation =
+                member.isPresent() && (waited || renewals.needsConfirmation(context.connection(), member.get()));
+        member.ifPresent(found -> liveness.recordHeartbeat(found.key(), found.epoch()));
+        Optional<MemberRecord> live = member.filter(found -> !found.isFenced());
+        if (!needsConfirmation || isChanged(context, live, request)) {
+            context.reply(answer(context, live, isChanged(context, live, request)));
+            return;
+        }
+        context.releaseView();
+        renewals.confirm(context, member.get()).thenAccept(outcome -> {
+            context.refreshView();
+            if (outcome instanceof Outcome.Refused && context.header().oneway()) {
+                context.closeInstead();
+            } else if (outcome.isSuccess()) {
+                // The leader has confirmed the process, and the version is the registered one.
+                renewals.acknowledgeRegistration(
+                        context.peer(), member.get().identity(), member.get().epoch());
+                Optional<MemberRecord> now = registered(context, request).filter(found -> !found.isFenced());
+                context.reply(answer(context, now, isChanged(context, now, request)));
+            } else if (context.namedEpoch() == null) {
+                context.reply(answer(context, Optional.empty(), true));
+            } else {
+                context.reply(
+                        outcome instanceof Outcome.Refused
+                                ? NativeHeartbeats.unknownEpoch(context.namedEpoch())
+                                : context.failure(outcome));
+            }
+        });
+    }
+
+    private static Optional<MemberRecord> registered(RequestContext context, QueryDataVersionRequest request) {
+        return Optional.ofNullable(context.view()
+                        .memberByAddress(
+                                request.broker().name(), request.broker().address()))
+                .filter(found -> found.cluster().equals(request.broker().cluster()))
+                .filter(context::matchesEpochOf);
+    }
+
+    private boolean isChanged(RequestContext context, Optional<MemberRecord> live, QueryDataVersionRequest request) {
+        return live.filter(found -> found.dataVersion().equals(request.version()))
+                .map(found -> !context.header().oneway() && needsTable(context, found))
+                .orElse(true);
+    }
+
+    /** Returns whether only the broker's table can show which topics it has. */
+    private boolean needsTable(RequestContext context, MemberRecord member) {
+        return !deletions
+                        .ended(context.view(), member.identity(), member.actingMaster())
+                        .equals(LogIndex.NONE)
+                || (!context.header().marked()
+                        && context.connection().missedTopics().of(member.identity()))
+                || omittedTopics.awaitsTable(context.view(), member, context.header());
+    }
+
+    private static Response answer(RequestContext context, Optional<MemberRecord> live, boolean changed) {
+        TreeMap<String, String> fields = new TreeMap<>();
+        fields.put("changed", Boolean.toString(changed));
+        if (context.header().marked()) {
+            live.ifPresent(
+                    found -> NativeHeartbeats.suggestInterval(context.view(), found.heartbeatTimeoutMillis(), fields));
+        }
+        return Response.ok(
+                fields,
+                live.map(found -> DataVersionBody.encode(found.dataVersion())).orElse(EncodedBody.EMPTY));
+    }
+}

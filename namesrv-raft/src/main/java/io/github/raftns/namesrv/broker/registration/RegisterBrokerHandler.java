@@ -1,0 +1,233 @@
+package io.github.raftns.namesrv.broker.registration;
+
+import io.github.raftns.namesrv.broker.controller.RegistrationDifference;
+import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
+import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.request.OutcomeReply;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.request.RequestContextFactory;
+import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.admission.GrowingPermit;
+import io.github.raftns.namesrv.state.command.Arrival;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.SentAfter;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.codec.RegistrationFingerprint;
+import io.github.raftns.rpc.message.RegisterBrokerRequest;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Handles {@code REGISTER_BROKER} (code 103), with which a broker reports its address and its topics. A stock broker
+ * repeats the request to every node about every 30 s, usually unchanged. Such a <em>renewal</em> only counts as a
+ * heartbeat; only changes are written to the Raft log.
+ *
+ * <pre>
+ * step, and where it runs             reply if it ends here                             result metric
+ * 1. this class, on the event loop
+ *      fingerprint is cached -------> success, without parsing                          RENEWAL_RECOGNISED
+ *      no admission permit ---------> SYSTEM_BUSY                                       FAILED
+ *    TableOffers, on a follower: offer a new broker's table by its fingerprint
+ *      the leader has stored it ----> success, without parsing                          RENEWAL_RECOGNISED
+ * 2. RegistrationProcessor, on a worker: parse, and diff against the route view
+ *      no memory for the table -----> SYSTEM_BUSY                                       FAILED
+ *      malformed body --------------> SYSTEM_ERROR                                      REFUSED
+ *      no difference ---------------> success, and the fingerprint is cached            RENEWAL_PARSED
+ *      only the data version grew --> success, if that keeps happening                  RENEWAL_PARSED
+ *      whole table omits topics ----> success, after they are deleted                   RENEWAL_PARSED
+ * 3. RegistrationSubmitter, then WriteSubmitter, then the leader
+ *      applied on this node --------> success                                           CHANGED
+ *      refused, or timed out -------> see OutcomeReply                                  REFUSED, FAILED
+ * </pre>
+ *
+ * <p>A renewal that {@link LeaseRenewals} does not let this node acknowledge goes to the leader like a change, with its
+ * body, so that a broker which has been removed is registered again at once. Nothing overtakes an earlier request
+ * of the same broker, not even a renewal: see {@link BrokerRequestQueues}.
+ *
+ * <p>A native broker (one that uses the raftns client) may name the epoch of its registration. The request is then a
+ * partial update of that registration, and never creates a new one.
+ *
+ * <p>Success is only reported once this node has applied the registration. See {@link RegistrationProcessor}, {@link
+ * RegistrationSubmitter} and {@link RegistrationReplies} for the later steps, and docs/design/write-path.md.
+ */
+public final class RegisterBrokerHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(RegisterBrokerHandler.class);
+
+    private final RequestContextFactory contexts;
+    private final AdmissionController admission;
+    private final BrokerActivity liveness;
+    private final LeaseRenewals renewals;
+    private final BrokerRequestQueues queues;
+    private final StaleRequestGuard staleRequests;
+    private final DeletionHolds deletions;
+    private final OmittedTopics omittedTopics;
+    private final FingerprintCache fingerprints;
+    private final MonotonicClock clock;
+    private final TableOffers offers;
+    private final RegistrationReplies replies;
+
+    public RegisterBrokerHandler(
+            RequestContextFactory contexts,
+            AdmissionController admission,
+            BrokerActivity liveness,
+            LeaseRenewals renewals,
+            BrokerRequestQueues queues,
+            StaleRequestGuard staleRequests,
+            DeletionHolds deletions,
+            OmittedTopics omittedTopics,
+            FingerprintCache fingerprints,
+            MonotonicClock clock,
+            TableOffers offers,
+            RegistrationReplies replies) {
+        this.contexts = contexts;
+        this.admission = admission;
+        this.liveness = liveness;
+        this.renewals = renewals;
+        this.queues = queues;
+        this.staleRequests = staleRequests;
+        this.deletions = deletions;
+        this.omittedTopics = omittedTopics;
+        this.fingerprints = fingerprints;
+        this.clock = clock;
+        this.offers = offers;
+        this.replies = replies;
+    }
+
+    /** Starts a registration. Call it on the connection's event loop, while the request's body is still valid. */
+    public void handle(RequestContext context, RegisterBrokerRequest request) {
+        RegistrationFingerprint fingerprint =
+                RegistrationFingerprint.of(request, context.header().version());
+        BrokerIdentity broker = request.broker();
+        BrokerSender sender = BrokerSender.of(broker);
+        boolean needsConfirmation = needsConfirmation(context, context.view(), broker);
+        MemberRecord member = registered(context.view(), broker);
+        if (member != null && context.matchesEpochOf(member)) {
+            liveness.recordHeartbeat(member.key(), member.epoch()); // now, because the reply may take long
+        }
+        LogIndex endedDeletions = deletions.ended(context.view(), broker, request.actingMaster());
+        boolean unchanged = !needsConfirmation
+                && queues.isEmpty(sender)
+                && isUnchanged(context.view(), broker.key(), fingerprint, endedDeletions);
+        if (unchanged && !omittedTopics.needsParsing(context.view(), broker, fingerprint)) {
+            replies.recognised(context, request);
+            return;
+        }
+        int bytes = request.body().remaining();
+        Optional<GrowingPermit> permit =
+                queues.isFull(sender) ? Optional.empty() : admission.registration(bytes, member != null);
+        if (permit.isEmpty() && unchanged) {
+            omittedTopics.forget(broker); // a later round can find them
+            replies.recognised(context, request);
+            return;
+        }
+        if (permit.isEmpty()) {
+            refuse(context, broker);
+            return;
+        }
+        SentAfter sentAfter =
+                new SentAfter(context.view().at().index(), context.connection().sentAfter());
+        context.releaseView();
+        // Copy the body: the receive buffer is reused once this method returns.
+        AtomicReference<ByteBuffer> body = new AtomicReference<>(
+                ByteBuffer.allocate(bytes).put(request.body().duplicate()).flip());
+        GrowingPermit granted = permit.get();
+        // From here on other threads use the context.
+        queues.add(sender, context.peer(), entry -> {
+            boolean newConnection =
+                    !liveness.hasRegisteredOn(broker, context.peer().connectionId());
+            String requester = context.access().caller().isEmpty() ? "" : context.requester();
+            Arrival arrival =
+                    new Arrival(newConnection, context.header().marked(), endedDeletions, sentAfter, requester);
+            boolean confirm =
+                    needsConfirmation || (entry.waited() && needsConfirmation(context, contexts.currentView(), broker));
+            atHeadOfQueue(
+                    new PendingRegistration(context, request, body, fingerprint, confirm, arrival, granted, entry));
+        });
+    }
+
+    /** Answers {@code SYSTEM_BUSY} to a registration that is not queued, and leaves a note of the gap in its place. */
+    private void refuse(RequestContext context, BrokerIdentity broker) {
+        if (OmittedTopics.applies(context.view(), broker)) {
+            queues.afterLast(BrokerSender.of(broker), () -> omittedTopics.forget(broker));
+        }
+        replies.fail(context, broker, OutcomeReply.overloaded());
+    }
+
+    /** Runs on the connection's event loop. The requests ahead may have changed what this one means. */
+    private void atHeadOfQueue(PendingRegistration pending) {
+        RequestContext context = pending.context();
+        BrokerIdentity broker = pending.broker();
+        RouteView view = contexts.currentView();
+        if (!pending.needsConfirmation()
+                && isUnchanged(
+                        view,
+                        broker.key(),
+                        pending.fingerprint(),
+                        pending.arrival().endedDeletions())
+                && !omittedTopics.needsParsing(view, broker, pending.fingerprint())) {
+            context.refreshView();
+            replies.recognised(context, pending.request());
+            finish(pending, null);
+        } else if (pending.entry().waited() && clock.nanoTime() - pending.deadlineNanos() >= 0) {
+            giveUp(pending, OutcomeReply.overloaded());
+        } else {
+            staleRequests.check(
+                    context, () -> start(pending), () -> giveUp(pending, StaleRequestGuard.staleReply(context)));
+        }
+    }
+
+    private void giveUp(PendingRegistration pending, Response response) {
+        replies.fail(pending.context(), pending.broker(), response);
+        finish(pending, null);
+    }
+
+    /** Runs on the connection's event loop. */
+    private void start(PendingRegistration pending) {
+        // Inside a stage, so that an exception also lets the next request start.
+        CompletableFuture.completedStage(pending)
+                .thenCompose(offers::process)
+                .whenComplete((done, fault) -> finish(pending, fault));
+    }
+
+    private void finish(PendingRegistration pending, Throwable fault) {
+        RequestContext context = pending.context();
+        BrokerIdentity broker = pending.broker();
+        pending.permit().close();
+        context.peer().execute(pending.entry()::leave); // behind the task that records the acknowledgement
+        if (fault != null) {
+            LOG.error("event=registration-failed broker={}", broker, fault);
+            replies.fail(context, broker, context.failure(new Outcome.Unknown("fault: " + fault)));
+        }
+    }
+
+    /** Returns whether the leader must confirm this registration even if it changes nothing. */
+    private boolean needsConfirmation(RequestContext context, RouteView view, BrokerIdentity broker) {
+        MemberRecord member = registered(view, broker);
+        return member == null
+                ? context.namedEpoch() != null || renewals.allNeedConfirmation()
+                : !context.matchesEpochOf(member) || renewals.needsConfirmation(context.connection(), member);
+    }
+
+    /** Returns the broker's record, or null if it is not registered at this address. */
+    private static MemberRecord registered(RouteView view, BrokerIdentity broker) {
+        MemberRecord member = view.member(broker.key());
+        return member != null && member.identity().equals(broker) ? member : null;
+    }
+
+    private boolean isUnchanged(
+            RouteView view, BrokerKey key, RegistrationFingerprint fingerprint, LogIndex endedDeletions) {
+        return endedDeletions.equals(LogIndex.NONE)
+                && view.member(key) != null
+                && fingerprints.isUnchanged(key, RegistrationDifference.revision(view, key.name()), fingerprint);
+    }
+}

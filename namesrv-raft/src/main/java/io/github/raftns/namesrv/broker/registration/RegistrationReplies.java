@@ -1,0 +1,173 @@
+package io.github.raftns.namesrv.broker.registration;
+
+import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.metrics.RegistrationResult;
+import io.github.raftns.namesrv.request.BrokerConnection;
+import io.github.raftns.namesrv.request.OutcomeReply;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.view.Configuration;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.codec.BodyException;
+import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.RegisterBrokerRequest;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.LogIndex;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Builds and sends the replies to {@code REGISTER_BROKER} (code 103), and counts each result in the metrics. A success
+ * also counts as a heartbeat, and the connection remembers the acknowledged epoch. Thread-safe.
+ */
+public final class RegistrationReplies {
+    private final BrokerActivity liveness;
+    private final NodeMetrics metrics;
+    private final LeaseRenewals renewals;
+    private final OmittedTopics omittedTopics;
+
+    public RegistrationReplies(
+            BrokerActivity liveness, NodeMetrics metrics, LeaseRenewals renewals, OmittedTopics omittedTopics) {
+        this.liveness = liveness;
+        this.metrics = metrics;
+        this.renewals = renewals;
+        this.omittedTopics = omittedTopics;
+    }
+
+    /** Acknowledges a repeat that was recognised by its fingerprint, without parsing. Runs on the event loop. */
+    void recognised(RequestContext context, RegisterBrokerRequest request) {
+        metrics.registration(RegistrationResult.RENEWAL_RECOGNISED);
+        context.connection().missedTopics().onTable(request.broker());
+        succeed(context, request.broker(), context.view().at().index());
+    }
+
+    /** Acknowledges a registration that was parsed and found to be applied already, as of the given index. */
+    private void unchanged(RequestContext context, BrokerIdentity broker, LogIndex index) {
+        metrics.registration(RegistrationResult.RENEWAL_PARSED);
+        succeed(context, broker, index);
+    }
+
+    /** Replies with the outcome of a comparison or a write. */
+    void answer(RequestContext context, BrokerIdentity broker, Outcome outcome) {
+        context.refreshView();
+        if (outcome instanceof Outcome.Applied applied) {
+            metrics.registration(RegistrationResult.CHANGED);
+            succeed(context, broker, applied.index());
+        } else if (outcome instanceof Outcome.Unchanged unchanged) {
+            unchanged(context, broker, unchanged.index());
+        } else if (outcome instanceof Outcome.Refused refused) {
+            metrics.registration(RegistrationResult.REFUSED);
+            noteFailure(context, broker);
+            context.reply(
+                    refused.reason() == Refusal.STALE_EPOCH && context.namedEpoch() != null
+                            ? NativeHeartbeats.unknownEpoch(context.namedEpoch())
+                            : context.failure(outcome));
+        } else {
+            if (outcome instanceof Outcome.Unknown) {
+                // It may have been applied under an epoch unknown here, so an unregister must look the epoch up.
+                context.peer().execute(() -> context.connection().forget(broker));
+            }
+            fail(context, broker, context.failure(outcome));
+        }
+    }
+
+    void fail(RequestContext context, BrokerIdentity broker, Response response) {
+        metrics.registration(RegistrationResult.FAILED);
+        noteFailure(context, broker);
+        context.reply(response);
+    }
+
+    /** The topics of a failed registration are unknown: they must be asked for, and must not count as omitted. */
+    private void noteFailure(RequestContext context, BrokerIdentity broker) {
+        omittedTopics.forget(broker);
+        BrokerConnection connection = context.connection();
+        context.peer().execute(() -> connection.missedTopics().onFailure(broker));
+    }
+
+    /** Replies to a body that could not be parsed. A shortage of memory that may pass is answered as overload. */
+    void rejectBody(PendingRegistration pending, BodyException unreadable) {
+        if (unreadable.kind() == BodyException.Kind.NO_MEMORY
+                && !pending.permit().isTooLarge()) {
+            fail(pending.context(), pending.broker(), OutcomeReply.overloaded());
+            return;
+        }
+        metrics.registration(RegistrationResult.REFUSED);
+        noteFailure(pending.context(), pending.broker());
+        pending.context().reply(unreadable(unreadable));
+    }
+
+    private static Response unreadable(BodyException unreadable) {
+        return switch (unreadable.kind()) {
+                // the same remark and empty fields as stock RocketMQ
+            case CHECKSUM -> new Response(
+                    ResponseCode.SYSTEM_ERROR, "crc32 not match", new TreeMap<>(), EncodedBody.EMPTY);
+            case NO_MEMORY -> Response.error(
+                    ResponseCode.SYSTEM_ERROR,
+                    "refused, it is too large: its topic table takes more memory than this node gives to all"
+                            + " registrations together");
+            case MALFORMED, TOO_LARGE -> Response.error(
+                    ResponseCode.SYSTEM_ERROR, "Failed to decode RegisterBrokerBody, " + unreadable.getMessage());
+        };
+    }
+
+    /**
+     * @param index a log index at which the registration is known to be applied; a member with a later epoch is another
+     *     registration, which is not acknowledged here
+     */
+    private void succeed(RequestContext context, BrokerIdentity broker, LogIndex index) {
+        Optional<MemberRecord> registered = Optional.ofNullable(context.view().member(broker.key()))
+                .filter(member -> member.identity().equals(broker))
+                .filter(member -> !member.epoch().beganAfter(index));
+        Optional<Epoch> epoch = registered.map(MemberRecord::epoch);
+        epoch.ifPresent(found -> liveness.recordHeartbeatAt(broker.key(), found, context.receivedNanos()));
+        SortedMap<String, String> fields = masterFields(context.view(), broker);
+        if (context.header().marked()) {
+            registered.ifPresent(member -> {
+                fields.put(Marker.EPOCH, member.epoch().toString());
+                NativeHeartbeats.suggestInterval(context.view(), member.heartbeatTimeoutMillis(), fields);
+            });
+        }
+        Response response = Response.ok(fields, orderConfiguration(context.view()));
+        context.peer().execute(() -> {
+            epoch.ifPresent(found -> renewals.acknowledgeRegistration(context.peer(), broker, found));
+            context.reply(response);
+        });
+    }
+
+    /** Returns the reply's body, from which a broker learns which of its topics are ordered. */
+    private static EncodedBody orderConfiguration(RouteView view) {
+        Configuration configuration = view.configuration();
+        if (!configuration.settings().isOn(ClusterSetting.RETURN_ORDER_TOPIC_CONFIG_TO_BROKER)) {
+            return EncodedBody.EMPTY;
+        }
+        EncodedBody table = configuration.table(KvNamespace.ORDER_TOPIC_CONFIG);
+        return table == null ? EncodedBody.EMPTY : table;
+    }
+
+    /** Returns the master's addresses for a slave, if the master is registered in the same cluster and not fenced. */
+    private static SortedMap<String, String> masterFields(RouteView view, BrokerIdentity broker) {
+        SortedMap<String, String> fields = new TreeMap<>();
+        if (!broker.id().isMaster()) {
+            MemberRecord master = view.member(new BrokerKey(broker.name(), BrokerId.MASTER));
+            if (master != null && !master.isFenced() && master.cluster().equals(broker.cluster())) {
+                fields.put("masterAddr", master.address().value());
+                if (master.haServerAddress() != null) {
+                    fields.put("haServerAddr", master.haServerAddress());
+                }
+            }
+        }
+        return fields;
+    }
+}

@@ -1,0 +1,148 @@
+package io.github.raftns.namesrv.broker.registration;
+
+import io.github.raftns.namesrv.broker.controller.RegistrationDifference;
+import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.state.command.Arrival;
+import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.TopicSet;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Submits a changed registration to the leader through the {@link WriteSubmitter}. A broker with thousands of topics
+ * usually changes one at a time and reports its whole table to every node, so only the difference is sent at first.
+ *
+ * <pre>
+ * the difference ---> the leader's outcome
+ *       |
+ *       '--> the state has changed, or it is a new process ---> catch up and compare again
+ *                                                                 |--> nothing is left: Unchanged
+ *                                                                 '--> the whole table ---> the leader's outcome
+ * </pre>
+ *
+ * <p>Thread-safe.
+ */
+public final class RegistrationSubmitter {
+    /** The least time that a late registration still gets, since its broker would repeat it only after 30 s. */
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
+
+    /** How long a native broker waits for this node to catch up. It then retries by itself, perhaps elsewhere. */
+    private static final Duration NATIVE_CATCH_UP_TIMEOUT = Duration.ofSeconds(1);
+
+    /** The packed topics of one registration. A log entry has room for these and a mebibyte more. */
+    static final int TOPIC_BYTES_MAX = 15 << 20;
+
+    private final RouteViewHolder views;
+    private final WriteSubmitter submitter;
+    private final LeaseRenewals renewals;
+    private final MonotonicClock clock;
+
+    public RegistrationSubmitter(
+            RouteViewHolder views, WriteSubmitter submitter, LeaseRenewals renewals, MonotonicClock clock) {
+        this.views = views;
+        this.submitter = submitter;
+        this.renewals = renewals;
+        this.clock = clock;
+    }
+
+    /**
+     * Submits the registration. The stage completes by {@link PendingRegistration#deadlineNanos}, unless that is less
+     * than a second away. It fails only on an internal error.
+     *
+     * @param difference from this node's view
+     */
+    CompletionStage<Outcome> submit(ParsedRegistration parsed, RegistrationDifference difference) {
+        PendingRegistration pending = parsed.pending();
+        RequestContext context = pending.context();
+        TopicSet topics = parsed.registration().table().topics();
+        if (topics.bytes() > TOPIC_BYTES_MAX) {
+            return CompletableFuture.completedStage(new Outcome.Refused(
+                    Refusal.TOO_LARGE,
+                    "the " + topics.size() + " topics of " + pending.broker().key() + " take " + topics.bytes()
+                            + " bytes, and one registration may have " + TOPIC_BYTES_MAX
+                            + "; set enableSplitRegistration on the broker, or delete topics"));
+        }
+        if (context.shouldTryAnotherNode()) {
+            return CompletableFuture.completedStage(new Outcome.NotLeader(""));
+        }
+        long now = clock.nanoTime();
+        long deadline = now + Math.max(pending.deadlineNanos() - now, MIN_TIMEOUT.toNanos());
+        return send(parsed, firstRequest(parsed, difference), deadline);
+    }
+
+    private ControllerRequest firstRequest(ParsedRegistration parsed, RegistrationDifference difference) {
+        Epoch updated = parsed.pending().context().namedEpoch();
+        Arrival arrival = parsed.arrival(views.view());
+        if (updated != null) {
+            return new ControllerRequest.Update(parsed.registration(), updated, arrival);
+        }
+        return difference.refusal().isPresent() || difference.base().epoch().equals(Epoch.NONE)
+                ? new ControllerRequest.Register(parsed.registration(), null, arrival)
+                : new ControllerRequest.Register(difference.of(parsed.registration()), difference.base(), arrival);
+    }
+
+    private CompletionStage<Outcome> send(ParsedRegistration parsed, ControllerRequest request, long deadline) {
+        return submitter
+                .submit(request, timeLeft(deadline), parsed.pending()::isWanted)
+                .thenCompose(outcome -> {
+                    if (OvertakenRegistrations.isOvertaken(outcome)) {
+                        return sendAgainIfStillRunning(parsed, outcome, deadline);
+                    }
+                    return needsWholeTable(request, outcome)
+                            ? catchUp(deadline).thenCompose(caughtUp -> sendWhole(parsed, caughtUp, deadline))
+                            : CompletableFuture.completedStage(outcome);
+                });
+    }
+
+    private static boolean needsWholeTable(ControllerRequest request, Outcome outcome) {
+        return request instanceof ControllerRequest.Register sent
+                && sent.base() != null
+                && outcome instanceof Outcome.Refused refused
+                && (refused.reason() == Refusal.BASE_MOVED || refused.reason() == Refusal.BODY_REQUIRED);
+    }
+
+    private CompletionStage<Outcome> sendAgainIfStillRunning(
+            ParsedRegistration parsed, Outcome refusal, long deadline) {
+        PendingRegistration pending = parsed.pending();
+        if (!pending.isWanted()) {
+            return CompletableFuture.completedStage(refusal);
+        }
+        boolean nativeBroker = pending.arrival().nativeBroker();
+        return catchUp(nativeBroker ? clock.nanoTime() + NATIVE_CATCH_UP_TIMEOUT.toNanos() : deadline)
+                .thenCompose(caughtUp -> caughtUp
+                        ? OvertakenRegistrations.probeAfter(views.view().at().index(), pending.context())
+                        : CompletableFuture.completedStage(false))
+                .thenCompose(answered -> answered && !nativeBroker && pending.isWanted()
+                        ? sendWhole(parsed, true, deadline)
+                        : CompletableFuture.completedStage(refusal));
+    }
+
+    /** Another node has usually brought the same change. If this node is behind, the leader finds that out. */
+    private CompletionStage<Outcome> sendWhole(ParsedRegistration parsed, boolean caughtUp, long deadline) {
+        RouteView view = views.view();
+        return caughtUp && parsed.differenceFrom(view).isEmpty() && renewals.canAnswerLocally(parsed.pending(), view)
+                ? CompletableFuture.completedStage(
+                        new Outcome.Unchanged(view.at().index()))
+                : send(
+                        parsed,
+                        new ControllerRequest.Register(parsed.registration(), null, parsed.arrival(view)),
+                        deadline);
+    }
+
+    /** Returns whether this node has applied, in time, all that was committed before the call. */
+    private CompletionStage<Boolean> catchUp(long deadline) {
+        return submitter.catchUp(timeLeft(deadline)).handle((caughtUp, late) -> late == null);
+    }
+
+    private Duration timeLeft(long deadline) {
+        return Duration.ofNanos(Math.max(1, deadline - clock.nanoTime()));
+    }
+}

@@ -1,0 +1,125 @@
+package io.github.raftns.namesrv.broker.registration;
+
+import io.github.raftns.namesrv.broker.controller.PendingTables;
+import io.github.raftns.namesrv.broker.controller.RegistrationDifference;
+import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Spares followers the parsing and forwarding of a new broker's table, which the leader gets from the broker too. A
+ * follower offers the fingerprint, and the leader answers once it has stored its own copy. Whatever is not settled that
+ * way goes to the {@link RegistrationProcessor}, and {@link PendingTables} lets offers wait for it.
+ *
+ * <p>Small tables are not offered, as they cost less than the extra request. Nor are those of native brokers, which
+ * talk to one node, or of brokers before 5.0, which would time out before a failed offer had ended. Thread-safe.
+ */
+public final class TableOffers {
+    /** The dependencies of the offers. */
+    public record Ports(
+            RouteViewHolder views,
+            LeadershipWatch leadership,
+            WriteSubmitter submitter,
+            PendingTables pendingTables,
+            FingerprintCache fingerprints,
+            SkippedTopics skippedTopics,
+            OmittedTopics omittedTopics,
+            RegistrationProcessor processor,
+            RegistrationReplies replies,
+            MonotonicClock clock) {}
+
+    private final Ports ports;
+    private final int bodyBytesMin;
+
+    public TableOffers(Ports ports, int bodyBytesMin) {
+        this.ports = ports;
+        this.bodyBytesMin = bodyBytesMin;
+    }
+
+    /** Settles a registration by an offer or has it parsed. Unless the stage fails, the request has been answered. */
+    CompletionStage<Void> process(PendingRegistration pending) {
+        BrokerKey broker = pending.broker().key();
+        if (!pending.hasLongTimeout()
+                || pending.body().get().remaining() < bodyBytesMin
+                || !pending.arrival().endedDeletions().equals(LogIndex.NONE)
+                || ports.views().view().member(broker) != null) {
+            return ports.processor().process(pending);
+        }
+        ControllerRequest.Offer offer = new ControllerRequest.Offer(
+                broker, pending.fingerprint().high(), pending.fingerprint().low());
+        if (isLeader()) {
+            return parseForFollowers(pending, offer);
+        }
+        Duration timeLeft = Duration.ofNanos(
+                Math.max(1, pending.deadlineNanos() - ports.clock().nanoTime()));
+        return ports.submitter()
+                .submit(offer, timeLeft, () -> pending.isWanted() && !isLeader())
+                .thenComposeAsync(
+                        outcome -> onOutcome(pending, offer, outcome),
+                        pending.context().peer()::execute);
+    }
+
+    private CompletionStage<Void> parseForFollowers(PendingRegistration pending, ControllerRequest.Offer offer) {
+        ports.pendingTables().begin(offer);
+        return CompletableFuture.completedStage(pending)
+                .thenCompose(ports.processor()::process)
+                .whenComplete((answered, fault) -> ports.pendingTables().end(offer, storedAt(pending)));
+    }
+
+    /** A table with skipped topics is left to each node, so that each can name them. */
+    private Optional<LogIndex> storedAt(PendingRegistration pending) {
+        RouteView view = ports.views().view();
+        BrokerKey broker = pending.broker().key();
+        LogIndex revision = RegistrationDifference.revision(view, broker.name());
+        boolean stored = ports.fingerprints().isUnchanged(broker, revision, pending.fingerprint())
+                && ports.skippedTopics().of(view.member(broker)).isEmpty();
+        return stored ? Optional.of(view.at().index()) : Optional.empty();
+    }
+
+    /** Runs on the connection's event loop. After a success this node has applied the index of the outcome. */
+    private CompletionStage<Void> onOutcome(
+            PendingRegistration pending, ControllerRequest.Offer offer, Outcome outcome) {
+        if (outcome instanceof Outcome.Unchanged stored && isSettled(pending, stored.index())) {
+            ports.replies().recognised(pending.context(), pending.request());
+        } else if (outcome.isSuccess() || outcome instanceof Outcome.Refused || canStillBeSent(pending)) {
+            return isLeader()
+                    ? parseForFollowers(pending, offer)
+                    : ports.processor().process(pending);
+        } else {
+            ports.replies().answer(pending.context(), pending.broker(), outcome);
+        }
+        return CompletableFuture.completedStage(null);
+    }
+
+    private boolean canStillBeSent(PendingRegistration pending) {
+        return ports.leadership().current().leader().isPresent()
+                && ports.clock().nanoTime() - pending.deadlineNanos() < 0;
+    }
+
+    private boolean isLeader() {
+        return ports.leadership().current().isLeader();
+    }
+
+    /** Caches the fingerprint unless the broker name has changed since the index, and returns whether that is all. */
+    private boolean isSettled(PendingRegistration pending, LogIndex storedAt) {
+        RouteView view = pending.context().refreshView();
+        BrokerIdentity broker = pending.broker();
+        LogIndex revision = RegistrationDifference.revision(view, broker.name());
+        if (view.member(broker.key()) == null || revision.compareTo(storedAt) > 0) {
+            return false;
+        }
+        ports.fingerprints().remember(broker.key(), revision, pending.fingerprint());
+        return !ports.omittedTopics().needsParsing(view, broker, pending.fingerprint());
+    }
+}

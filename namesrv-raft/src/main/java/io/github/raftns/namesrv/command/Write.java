@@ -1,4 +1,0 @@
-package io.github.raftns.namesrv.command;
-
-/** Marks the commands that a client can wrap in a {@link SequencedWrite} to have them applied exactly once. */
-public sealed interface Write extends Command permits PutKv, DeleteKv, PutTopic, DeleteTopic, ChangePermission {}

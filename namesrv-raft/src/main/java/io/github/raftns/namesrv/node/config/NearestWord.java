@@ -1,0 +1,30 @@
+package io.github.raftns.namesrv.node.config;
+
+import io.github.raftns.rpc.model.NearNames;
+import io.github.raftns.rpc.model.Printable;
+import java.util.Collection;
+import java.util.Optional;
+
+/** Suggests the known key or variable that a mistyped one most likely stands for. */
+final class NearestWord {
+    private NearestWord() {}
+
+    /** Prefers a word whose first part was left out, such as {@code raft.dataDir} for {@code dataDir}. */
+    static Optional<String> of(String typed, Collection<String> words) {
+        return words.stream()
+                .filter(word -> word.endsWith("." + typed) || word.endsWith("_" + typed))
+                .findFirst()
+                .or(() -> NearNames.of(typed, words.stream(), 1).stream().findFirst());
+    }
+
+    /** Returns the suggestion to append to an "unknown key" message, or an empty string when there is none. */
+    static String hint(Optional<String> nearest) {
+        return nearest.map(word -> "; the nearest known one is " + word).orElse("");
+    }
+
+    /** Returns the warning about an assignment to an unknown key. It does not show the value, which may be a secret. */
+    static String unknownKey(Assignment assignment, Collection<String> keys) {
+        return assignment.origin() + ": unknown key " + Printable.excerpt(assignment.key()) + " is ignored"
+                + hint(of(assignment.key(), keys));
+    }
+}

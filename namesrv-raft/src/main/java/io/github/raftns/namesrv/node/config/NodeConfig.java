@@ -1,0 +1,83 @@
+package io.github.raftns.namesrv.node.config;
+
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.rpc.tls.TlsSettings;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * Holds the validated configuration of one node.
+ *
+ * @param clusterId empty for a cluster of one that has no id yet: its data directory gets one at the first start
+ * @param self one of {@code members}
+ * @param members the nodes of {@code raft.peers}: the founders of a new cluster, and later only where to look for it
+ * @param bindAddress where the remoting and HTTP ports listen
+ * @param formerReading what raftns 0.1 would have taken from the same configuration
+ * @param httpPort 0 means none
+ * @param maxStaleness after this long without a leader, the node stops answering "no such topic"
+ * @param serveStaleFor how old the last leader contact may be for a node to start serving without a leader
+ * @param frameBytesMax the largest remoting frame
+ * @param inflatedBytesMax the largest compressed registration body after decompression
+ * @param tableBytesMax the quota on the replicated state while this node leads
+ * @param tls the TLS settings of the remoting port
+ * @param log empty if the node logs to standard output
+ * @param clusterSettings those that are set explicitly; they are the initial values of a new cluster
+ * @param values every key with its effective value, for printing
+ * @param warnings what the operator should know about the configuration, one line each
+ */
+public record NodeConfig(
+        Optional<UUID> clusterId,
+        Member self,
+        List<Member> members,
+        String bindAddress,
+        Path dataDirectory,
+        FormerReading formerReading,
+        int httpPort,
+        Duration idleClose,
+        Duration electionTimeout,
+        Duration snapshotInterval,
+        Duration maxStaleness,
+        Duration serveStaleFor,
+        int frameBytesMax,
+        int inflatedBytesMax,
+        long tableBytesMax,
+        LifecycleConfig lifecycle,
+        SocketConfig sockets,
+        HealthConfig health,
+        LivenessConfig liveness,
+        TlsSettings tls,
+        SecurityConfig security,
+        Optional<LogConfig> log,
+        SortedMap<ClusterSetting, Boolean> clusterSettings,
+        ChangeRules changeRules,
+        EffectiveValues values,
+        List<String> warnings) {
+    public NodeConfig {
+        members = Collections.unmodifiableList(members);
+        clusterSettings = Collections.unmodifiableSortedMap(new TreeMap<>(clusterSettings));
+        warnings = Collections.unmodifiableList(warnings);
+    }
+
+    /** Returns the values that {@code mqnamesrv -p} prints and {@code GET_NAMESRV_CONFIG} (code 319) starts from. */
+    public SortedMap<String, String> effective() {
+        return values.withoutTls();
+    }
+
+    /** If the configuration asks for stock's embedded controller, returns one line that says what is lost and what to do. */
+    public Optional<String> missingController() {
+        if (!Boolean.parseBoolean(effective().get(Settings.ENABLE_CONTROLLER))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                Settings.ENABLE_CONTROLLER + "=true, but raftns runs no controller, so brokers that rely on it"
+                        + " get no new master when theirs fails; run RocketMQ's mqcontroller as described in"
+                        + " docs/operations/migration.md, then remove the key and restart this node");
+    }
+}

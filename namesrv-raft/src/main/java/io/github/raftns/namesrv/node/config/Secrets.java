@@ -1,0 +1,20 @@
+package io.github.raftns.namesrv.node.config;
+
+import java.util.Locale;
+
+/** Masks secrets in messages, in the output of {@code -p} and in the reply to {@code GET_NAMESRV_CONFIG} (code 319). */
+final class Secrets {
+    static final String MASK = "******";
+
+    private Secrets() {}
+
+    static boolean isSecret(String key) {
+        String lower = key.toLowerCase(Locale.ROOT);
+        return lower.contains("password") || lower.contains("secret");
+    }
+
+    /** The value as it may be shown. */
+    static String masked(String key, String value) {
+        return isSecret(key) ? MASK : value;
+    }
+}

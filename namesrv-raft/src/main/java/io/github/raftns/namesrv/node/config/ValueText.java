@@ -1,0 +1,143 @@
+package io.github.raftns.namesrv.node.config;
+
+import io.github.raftns.rpc.model.ListText;
+import io.github.raftns.rpc.model.Printable;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Turns a value as somebody wrote it into the text that was meant, whichever source it comes from. It removes quotes,
+ * replaces {@code ${NAME}} and a path's {@code ~}, and gives a list its usual separator. As in a shell, nothing is
+ * replaced between single quotes.
+ */
+final class ValueText {
+    /** For a character class: white space, no-break and zero-width spaces, the byte-order mark and DOS's Ctrl-Z. */
+    static final String SPACES = "\\s\\h\\u200b\\ufeff\\x1a";
+
+    private static final Pattern LEADING_SPACES = Pattern.compile("^[" + SPACES + "]+");
+    private static final Pattern TRAILING_SPACES = Pattern.compile("(?<![" + SPACES + "])[" + SPACES + "]++\\z");
+
+    private static final String OPENING_QUOTES = "\"'\u201c\u2018";
+    private static final String CLOSING_QUOTES = "\"'\u201d\u2019";
+
+    /** Matches every opening of a reference. The groups are the name and the default of a well-formed one. */
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{(?:([\\w.]+)(?::-([^{}]*))?})?");
+
+    private static final Pattern BARE_REFERENCE = Pattern.compile("^\\$([A-Za-z_]\\w*)");
+    private static final Pattern SYNTAX = Pattern.compile("^[" + OPENING_QUOTES + "]|\\s#|\\$\\{");
+
+    private final ProcessInputs inputs;
+
+    ValueText(ProcessInputs inputs) {
+        this.inputs = inputs;
+    }
+
+    /**
+     * Returns the text that was meant, which is empty if there is no value.
+     *
+     * @throws ConfigFault that names the key, the value and the cause
+     */
+    String meant(Setting<?> setting, String written) throws ConfigFault {
+        if (Secrets.isSecret(setting.key())) {
+            return written.trim(); // any character may be part of a password
+        }
+        String text = strip(written);
+        try {
+            return meant(setting.syntax(), text);
+        } catch (IllegalArgumentException unclear) {
+            if (setting.scope() == Scope.NONE) {
+                return text; // a stock file may have ${ROCKETMQ_HOME} in a value that is never used
+            }
+            throw new ConfigFault(setting.key() + "=" + Printable.excerpt(text) + " " + unclear.getMessage(), unclear);
+        }
+    }
+
+    /** Returns whether a text seems to have quotes, a comment or a reference. */
+    static boolean hasSyntax(String text) {
+        return SYNTAX.matcher(text).find();
+    }
+
+    static String strip(String text) {
+        return TRAILING_SPACES.matcher(stripLeading(text)).replaceFirst("");
+    }
+
+    static String stripLeading(String text) {
+        return LEADING_SPACES.matcher(text).replaceFirst("");
+    }
+
+    private String meant(Setting.Syntax syntax, String text) {
+        boolean literal = text.startsWith("'");
+        return switch (syntax) {
+            case PLAIN -> literal ? unquoted(text) : expanded(unquoted(text));
+            case PATH -> literal ? unquoted(text) : path(unquoted(text));
+            case COMMA_LIST -> list(text, ",");
+            case SEMICOLON_LIST -> list(text, ";");
+        };
+    }
+
+    /** A text that has separators but no item is left for the key's parser to refuse. */
+    private String list(String text, String separator) {
+        String items = String.join(separator, ListText.items(expanded(text)));
+        return items.isEmpty() && (text.contains(",") || text.contains(";")) ? text : items;
+    }
+
+    /** @throws IllegalArgumentException when a quote is not closed at the end */
+    static String unquoted(String text) {
+        int quote = text.isEmpty() ? -1 : OPENING_QUOTES.indexOf(text.charAt(0));
+        if (quote < 0) {
+            return text;
+        }
+        if (text.indexOf(CLOSING_QUOTES.charAt(quote), 1) != text.length() - 1) {
+            throw new IllegalArgumentException(
+                    "has a quote that is not closed at the end of the value; quote the whole value or none of it");
+        }
+        return strip(text.substring(1, text.length() - 1));
+    }
+
+    private String path(String text) {
+        String path = expanded(BARE_REFERENCE.matcher(text).replaceFirst("\\${$1}"));
+        if (!path.startsWith("~")) {
+            return path;
+        }
+        if (!path.equals("~") && !path.startsWith("~/")) {
+            throw new IllegalArgumentException("begins with ~, which is understood only as ~/; write the full path");
+        }
+        Path home = inputs.home();
+        if (!home.isAbsolute()) { // the JVM has "?" for a user id without an account, as containers use them
+            return lookUp("HOME")
+                            .orElseThrow(() -> new IllegalArgumentException(
+                                    "begins with ~, but this user has no home directory; write the full path"))
+                    + path.substring(1);
+        }
+        return home + path.substring(1);
+    }
+
+    private String expanded(String text) {
+        return REFERENCE.matcher(text).replaceAll(reference -> {
+            String name = reference.group(1);
+            if (name == null) {
+                throw new IllegalArgumentException("has a ${ that is neither ${NAME} nor ${NAME:-default};"
+                        + " correct it, or put the value in single quotes to keep it as it is");
+            }
+            return Matcher.quoteReplacement(
+                    lookUp(name)
+                            .or(() -> Optional.ofNullable(reference.group(2)))
+                            .orElseThrow(
+                                    () -> new IllegalArgumentException(
+                                            "refers to " + name + ", but no environment"
+                                                    + " variable or system property of that name has a value; set it, or write the value out")));
+        });
+    }
+
+    private Optional<String> lookUp(String name) {
+        return Stream.of(inputs.system().getProperty(name), inputs.environment().get(name))
+                .filter(Objects::nonNull)
+                .map(ValueText::strip)
+                .filter(value -> !value.isEmpty())
+                .findFirst();
+    }
+}

@@ -1,0 +1,87 @@
+package io.github.raftns.namesrv.replication.forwarding;
+
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.replication.leadership.ControllerApi;
+import io.github.raftns.namesrv.replication.leadership.Forwarder;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
+import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
+import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.time.Timers;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Submits a write to the controller on the leader: by a direct call if this node is the leader, otherwise over one
+ * network hop. It reports success only once this node has applied the write, so a client that reads from the node it
+ * wrote to sees its own write.
+ *
+ * <p>A write that certainly did not reach a leader is retried at each leader change and at a short interval, until its
+ * timeout or until it has waited too long for a leader. A write with an unknown outcome is retried only if {@link RetryPolicy} allows it; such a write also stops
+ * waiting for a hung leader once another is elected.
+ *
+ * <p>Every stage completes within its timeout, and never exceptionally. Thread-safe; never blocks.
+ */
+public final class WriteSubmitter {
+    /**
+     * The dependencies of the submitter.
+     *
+     * @param retryThread runs the retries, each of which may encode a whole topic table; it rejects nothing
+     */
+    public record Ports(
+            NodeId self,
+            LeadershipWatch leadership,
+            ControllerApi controller,
+            Forwarder forwarder,
+            ReadBarrier barrier,
+            MonotonicClock clock,
+            Timers timers,
+            Executor retryThread,
+            NodeMetrics metrics) {}
+
+    private final Ports ports;
+    private final SubmitLimits limits;
+    private final RetryScheduler retries;
+
+    public WriteSubmitter(Ports ports, SubmitLimits limits) {
+        this.ports = ports;
+        this.limits = limits;
+        this.retries =
+                new RetryScheduler(ports.timers(), ports.retryThread(), limits.retryInterval(), () -> ports.leadership()
+                        .current()
+                        .leader()
+                        .isPresent());
+        ports.leadership()
+                .onChange(leadership -> leadership.leader().ifPresent(leader -> retries.onLeaderChange(leadership)));
+    }
+
+    /** @param timeout how long the sender can wait */
+    public CompletionStage<Outcome> submit(ControllerRequest request, Duration timeout) {
+        return submit(request, timeout, () -> true);
+    }
+
+    /**
+     * @param timeout how long the sender can wait
+     * @param wanted whether the write may still take effect; a write that nobody waits for any more is not retried
+     */
+    public CompletionStage<Outcome> submit(ControllerRequest request, Duration timeout, BooleanSupplier wanted) {
+        return new PendingWrite(ports, limits, retries, request, timeout, wanted).start();
+    }
+
+    /**
+     * Completes once this node has applied everything that was committed at the time of the call, or exceptionally
+     * after the timeout.
+     */
+    public CompletionStage<Void> catchUp(Duration timeout) {
+        return ports.barrier().await(ReadPolicy.LINEARIZABLE, timeout);
+    }
+
+    public SubmitLimits limits() {
+        return limits;
+    }
+}

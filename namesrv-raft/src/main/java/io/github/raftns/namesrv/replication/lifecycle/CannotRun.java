@@ -1,0 +1,14 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+/** Says in one line why this node must end instead of running, and what the operator should do. */
+public final class CannotRun extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    public CannotRun(String reason) {
+        super(reason);
+    }
+
+    public CannotRun(String reason, Throwable cause) {
+        super(reason, cause);
+    }
+}

@@ -1,0 +1,228 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+import io.github.raftns.namesrv.state.cluster.Bootstrap;
+import io.github.raftns.namesrv.state.cluster.ClusterMember;
+import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.MemberRole;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/**
+ * Lets nodes that have no history agree on the one that founds it: at a first start, a restore or a migration.
+ *
+ * <p>The founder is the node that names a backup, else the one with the newest log, else the one with the lowest id. It
+ * stores a promise to itself, the others copy that promise when they see it in its report, and it founds once enough
+ * reports show it. A node holds one promise at a time, and withdraws it only after its founder has.
+ */
+final class FoundingRules {
+    /**
+     * Longer than the interval at which the members of an existing cluster greet each other. That is half a second, plus
+     * a second by default while any host is silent, as this node's host may have been until now.
+     */
+    private static final Duration LISTEN_BEFORE_FOUNDING = Duration.ofSeconds(2);
+
+    private static final Comparator<NodeReport> BEST_FOUNDER_FIRST = Comparator.comparing(
+                    (NodeReport report) -> report.backup().isEmpty())
+            .thenComparing(NodeReport::lastLog, Comparator.reverseOrder())
+            .thenComparing(NodeReport::id);
+
+    private final LifecycleSettings settings;
+    private final BackupSource backups;
+    private final Supplier<UUID> ids;
+    private final MonotonicClock clock;
+    private OptionalLong listeningSinceNanos = OptionalLong.empty();
+    private Optional<BackupSummary> backup = Optional.empty();
+
+    FoundingRules(LifecycleSettings settings, BackupSource backups, Supplier<UUID> ids, MonotonicClock clock) {
+        this.settings = settings;
+        this.backups = backups;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    /** Returns the value of {@link NodeReport#backup} for an empty node. */
+    Optional<String> backupChecksum() {
+        return backups.isConfigured()
+                ? backup.map(BackupSummary::checksum).or(() -> Optional.of(""))
+                : Optional.empty();
+    }
+
+    /** Chooses the step of an empty node that has heard only empty nodes. */
+    Step start(Survey survey) throws CannotRun {
+        if (settings.bootstrap() == Bootstrap.NEVER) {
+            return new Step.Wait("the data directory is empty, no cluster answers, and raft.bootstrap=never forbids"
+                    + " founding one" + otherClusters(survey));
+        }
+        if (listeningSinceNanos.isEmpty()) {
+            listeningSinceNanos = OptionalLong.of(clock.nanoTime());
+        }
+        verifyBackup();
+        Optional<String> obstacle = disagreement(survey);
+        if (obstacle.isPresent()) {
+            return new Step.Wait(obstacle.get());
+        }
+        boolean restores = survey.all().anyMatch(report -> report.backup().isPresent());
+        boolean byMajority = settings.bootstrap() == Bootstrap.MAJORITY && !restores;
+        List<Member> members = settings.listed();
+        Step step = agree(
+                survey,
+                members,
+                byMajority ? members.size() / 2 + 1 : members.size(),
+                restores
+                        ? "a restore needs every node in raft.peers"
+                        : "a first start needs " + (byMajority ? "a majority of" : "every node in") + " raft.peers");
+        return step instanceof Step.Found && isStillListening()
+                ? new Step.Wait("listening for an existing cluster before founding a new one")
+                : step;
+    }
+
+    /** Chooses the step of a node on a format 1 directory. */
+    Step migrate(Survey survey) {
+        int voters = survey.self().disk().formatOneVoters();
+        if (voters > 1 && voters != settings.listed().size()) {
+            return new Step.Refuse(
+                    "the data directory belongs to a cluster of " + voters + " nodes, but raft.peers lists "
+                            + settings.listed().size() + "; upgrade with the raft.peers that the cluster had");
+        }
+        List<Member> members = voters == 1 ? List.of(settings.self()) : settings.listed();
+        return agree(
+                survey,
+                members,
+                members.size() / 2 + 1,
+                "the migration from format 1 needs a majority of the nodes with their data and this release"
+                        + " (if that data is gone for good, run \"ns recover\")");
+    }
+
+    private void verifyBackup() throws CannotRun {
+        if (!backups.isConfigured() || backup.isPresent()) {
+            return;
+        }
+        BackupSummary verified = backups.verify();
+        if (verified.featureLevel() > settings.supportedLevel()) {
+            throw new CannotRun("raft.restoreFrom: the backup has feature level " + verified.featureLevel()
+                    + ", but release " + settings.version() + " supports only level " + settings.supportedLevel()
+                    + "; restore it with a newer release");
+        }
+        backup = Optional.of(verified);
+    }
+
+    private static Optional<String> disagreement(Survey survey) {
+        NodeReport self = survey.self();
+        for (NodeReport other : survey.others()) {
+            if (!other.listed().equals(self.listed())) {
+                return Optional.of("raft.peers lists " + self.listed() + " here but " + other.listed() + " on node "
+                        + other.id() + "; a first start needs the same list on all nodes");
+            }
+        }
+        if (survey.all().map(NodeReport::id).distinct().count() < survey.all().count()) {
+            return Optional.of("two nodes have the same raft.nodeId; give each its own");
+        }
+        List<NodeReport> restoring =
+                survey.all().filter(report -> report.backup().isPresent()).toList();
+        if (restoring.stream().anyMatch(report -> report.backup().get().isEmpty())) {
+            return Optional.of("the backup that raft.restoreFrom names is being verified");
+        }
+        if (restoring.stream().map(NodeReport::backup).distinct().count() > 1) {
+            return Optional.of("raft.restoreFrom names different backups on the nodes "
+                    + restoring.stream().map(NodeReport::id).toList() + "; name one backup, or name it on one node");
+        }
+        return Optional.empty();
+    }
+
+    /** The listed nodes may be the wiped first nodes of a cluster that has grown since, whose other members greet them. */
+    private boolean isStillListening() {
+        return clock.nanoTime() - listeningSinceNanos.orElseThrow() < LISTEN_BEFORE_FOUNDING.toNanos();
+    }
+
+    private Step agree(Survey survey, List<Member> members, int needed, String rule) {
+        NodeReport self = survey.self();
+        Optional<Promise> promise = self.disk().promise();
+        if (promise.isPresent() && !promise.get().founder().equals(self.id())) {
+            return keepOrWithdraw(survey, promise.get());
+        }
+        List<NodeReport> present = members.stream()
+                .flatMap(member -> survey.of(member.id()).stream())
+                .filter(report -> report.is(self.disk().condition()))
+                .sorted(BEST_FOUNDER_FIRST)
+                .toList();
+        if (present.size() < needed) {
+            List<Member> missing = members.stream()
+                    .filter(member ->
+                            present.stream().noneMatch(report -> report.id().equals(member.id())))
+                    .toList();
+            return new Step.Wait("waiting for the nodes " + missing + ": " + rule + otherClusters(survey));
+        }
+        NodeReport founder = present.get(0);
+        if (!founder.id().equals(self.id())) {
+            return follow(founder, promise);
+        }
+        if (promise.isEmpty()) {
+            return new Step.StorePromise(Optional.of(new Promise(self.id(), ids.get())));
+        }
+        List<NodeReport> promised = present.stream()
+                .filter(report -> report.disk().promise().equals(promise))
+                .toList();
+        return promised.size() < needed
+                ? new Step.Wait("founding the cluster: waiting for the other nodes to agree")
+                : new Step.Found(founding(self, promise.get().historyId(), members, promised));
+    }
+
+    private static Step keepOrWithdraw(Survey survey, Promise promise) {
+        boolean withdrawn = survey.of(promise.founder())
+                .filter(founder -> !founder.disk().promise().equals(Optional.of(promise)))
+                .isPresent();
+        return withdrawn ? new Step.StorePromise(Optional.empty()) : waitForFounder(promise.founder());
+    }
+
+    private static Step follow(NodeReport founder, Optional<Promise> promiseToSelf) {
+        if (promiseToSelf.isPresent()) {
+            return new Step.StorePromise(Optional.empty());
+        }
+        Optional<Promise> offered =
+                founder.disk().promise().filter(promise -> promise.founder().equals(founder.id()));
+        return offered.isPresent() ? new Step.StorePromise(offered) : waitForFounder(founder.id());
+    }
+
+    private static Step waitForFounder(NodeId founder) {
+        return new Step.Wait("waiting for node " + founder + " to found the cluster");
+    }
+
+    private Founding founding(NodeReport self, UUID historyId, List<Member> members, List<NodeReport> promised) {
+        History history = History.first(historyId);
+        Founding.Source source = Founding.Source.NOTHING;
+        int level = promised.stream().mapToInt(NodeReport::supportedLevel).min().orElseThrow();
+        if (self.is(DiskState.Condition.FORMAT_ONE)) {
+            history = self.disk().history().orElseThrow().successor(historyId);
+            source = Founding.Source.OWN_DIRECTORY;
+            level = Membership.FIRST_FEATURE_LEVEL;
+        } else if (backup.isPresent()) {
+            history = History.restored(historyId, backup.get().historyId());
+            source = Founding.Source.BACKUP;
+            level = backup.get().featureLevel();
+        }
+        return new Founding(
+                self.clusterId().orElseGet(ids),
+                history,
+                source,
+                members.stream()
+                        .map(member -> ClusterMember.expected(member, MemberRole.VOTER))
+                        .toList(),
+                level,
+                members.size() == 1);
+    }
+
+    private static String otherClusters(Survey survey) {
+        return survey.otherClusters().isEmpty()
+                ? ""
+                : "; the nodes at " + survey.otherClusters() + " have another raft.clusterId";
+    }
+}

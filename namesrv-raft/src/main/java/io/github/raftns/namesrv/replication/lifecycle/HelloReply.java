@@ -1,0 +1,11 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+import io.github.raftns.namesrv.state.command.StateDigest;
+import java.util.Optional;
+
+/**
+ * Answers a {@link Hello}.
+ *
+ * @param digest of the state at the index asked for, if the node knows it
+ */
+public record HelloReply(NodeReport report, Optional<StateDigest> digest) {}

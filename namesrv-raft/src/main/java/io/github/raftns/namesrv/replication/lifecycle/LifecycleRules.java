@@ -1,0 +1,205 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+import io.github.raftns.namesrv.state.cluster.ClusterMember;
+import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.state.cluster.Peer;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Chooses a node's next step from the condition of its directory and what the other nodes report.
+ *
+ * <p>Only an intact directory ever runs a replica. An empty or damaged one joins as a new incarnation, and only when it
+ * hears a leader that has it as a member. Nodes that have no history to join go on to the {@link FoundingRules}.
+ */
+final class LifecycleRules {
+    private static final String RECOVER = "Start the missing members. If their data is gone for good, run"
+            + " \"ns recover\", or restore a backup into empty directories with raft.restoreFrom";
+
+    private final FoundingRules founding;
+
+    /** The nodes whose last report showed a used directory. Their silence does not make a first start of this one. */
+    private final SortedSet<NodeId> used = new TreeSet<>();
+
+    LifecycleRules(FoundingRules founding) {
+        this.founding = founding;
+    }
+
+    /** @throws CannotRun when a cluster is to be restored from a backup that is unusable */
+    Step next(Survey survey) throws CannotRun {
+        Optional<Step> replaced = joinSuccessor(survey);
+        if (replaced.isPresent()) {
+            return replaced.get();
+        }
+        return switch (survey.self().disk().condition()) {
+            case INTACT -> forIntact(survey);
+            case DAMAGED -> forDamaged(survey);
+            case EMPTY -> forEmpty(survey);
+            case FORMAT_ONE -> joinOtherHistory(survey).orElseGet(() -> founding.migrate(survey));
+        };
+    }
+
+    /**
+     * A history that a recovery or a migration has replaced must end, even if it has a leader again: otherwise two
+     * histories would accept writes.
+     */
+    private static Optional<Step> joinSuccessor(Survey survey) {
+        return survey.self().disk().history().flatMap(own -> survey.currentHistories().stream()
+                .filter(history -> history.replaces(own))
+                .flatMap(history -> survey.others().stream().filter(other -> other.isIn(history) && other.holdsData()))
+                .findFirst()
+                .map(member -> join(survey, member, "history " + own.id() + " has been replaced")));
+    }
+
+    private static Step forIntact(Survey survey) {
+        NodeReport self = survey.self();
+        Optional<NodeReport> leader = survey.ownLeader();
+        Membership newest = survey.newestMembership(self.disk().history().orElseThrow());
+        if (newest.featureLevel() > self.supportedLevel()) {
+            return tooOld(self, newest);
+        }
+        if (leader.filter(found -> found.membership().established()).isEmpty()) {
+            Optional<Step> other = joinOtherHistory(survey);
+            if (other.isPresent()) {
+                return other.get();
+            }
+        }
+        return leader.filter(found -> found.membership().revision() == newest.revision())
+                .map(found -> underLeader(survey, found))
+                .orElseGet(Step.Run::new);
+    }
+
+    private static Step underLeader(Survey survey, NodeReport leader) {
+        NodeReport self = survey.self();
+        Peer peer = self.peer().orElseThrow();
+        Optional<ClusterMember> row = leader.membership().member(self.id());
+        if (row.isEmpty()) {
+            return new Step.Refuse("node " + self.id() + " has been removed from the cluster. To bring it back, run \""
+                    + addCommand(self) + "\" and start it again");
+        }
+        if (leader.membership().admits(peer)) {
+            return row.get().awaitsPromotion() ? new Step.RenewIncarnation() : new Step.Run();
+        }
+        boolean wasReplaced =
+                self.membership().admits(peer) && !leader.configuration().contains(peer);
+        return wasReplaced ? join(survey, leader, "another directory has replaced this one") : new Step.Run();
+    }
+
+    /**
+     * Leaves a history that can have no quorum, since a majority of its voters is in another one. A directory that has
+     * received nothing from its history has no reason to stay either.
+     */
+    private static Optional<Step> joinOtherHistory(Survey survey) {
+        NodeReport self = survey.self();
+        History own = self.disk().history().orElseThrow();
+        List<NodeId> voters = self.membership().equals(Membership.NONE)
+                ? self.listed()
+                : self.membership().voters().stream().map(ClusterMember::id).toList();
+        for (NodeReport leader : survey.leaders()) {
+            History other = leader.disk().history().orElseThrow();
+            long moved = voters.stream()
+                    .filter(id ->
+                            survey.of(id).filter(report -> report.isIn(other)).isPresent())
+                    .count();
+            boolean mayLeave = moved > voters.size() / 2 || (self.is(DiskState.Condition.INTACT) && !self.holdsData());
+            if (mayLeave
+                    && !leader.isIn(own)
+                    && leader.membership().member(self.id()).isPresent()) {
+                return Optional.of(join(survey, leader, "the other members are in history " + other.id()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The damaged files may hold the last copy of a write, so they stay in place unless a quorum does without them. */
+    private static Step forDamaged(Survey survey) {
+        DiskState disk = survey.self().disk();
+        String damage = "the data directory is damaged: " + disk.damage();
+        Optional<NodeReport> leader = survey.ownLeader()
+                .or(() ->
+                        survey.self().holdsData() && disk.history().isPresent() ? Optional.empty() : onlyLeader(survey))
+                .filter(found -> hasQuorum(survey, found));
+        if (leader.isPresent()) {
+            return joinIfMember(survey, leader.get(), damage);
+        }
+        return disk.history()
+                .flatMap(own -> joinOtherHistory(survey))
+                .orElseGet(
+                        () -> new Step.Wait(damage + "; and there is no healthy majority to heal it from. " + RECOVER));
+    }
+
+    private Step forEmpty(Survey survey) throws CannotRun {
+        survey.others().forEach(other -> used.remove(other.id()));
+        survey.others().stream()
+                .filter(other -> !other.is(DiskState.Condition.EMPTY))
+                .forEach(other -> used.add(other.id()));
+        Optional<NodeReport> leader = onlyLeader(survey);
+        if (leader.isPresent()) {
+            Step step = joinIfMember(survey, leader.get(), "the data directory is empty");
+            return step instanceof Step.Join && !hasQuorum(survey, leader.get())
+                    ? new Step.Wait("the data directory is empty; waiting to hear a majority of the voters of node "
+                            + leader.get().id() + "'s cluster")
+                    : step;
+        }
+        if (used.isEmpty()) {
+            return founding.start(survey);
+        }
+        Optional<NodeReport> founder = survey.others().stream()
+                .filter(other -> other.peer().filter(other.membership()::admits).isPresent()
+                        && other.membership().revision() == 1
+                        && !other.leads())
+                .findFirst();
+        if (founder.isPresent()) {
+            return new Step.Wait(
+                    "waiting for node " + founder.get().id() + " to start the cluster that it has founded");
+        }
+        if (!survey.leaders().isEmpty()) {
+            return new Step.Wait("the data directory is empty, and the nodes " + used
+                    + " form more than one cluster with the same raft.clusterId. Stop all but one of these clusters");
+        }
+        return new Step.Wait("the data directory is empty, and the nodes " + used
+                + " belong to a cluster that has no leader now. " + RECOVER);
+    }
+
+    /** A leader goes on reporting that it leads for a moment after it has lost its majority. */
+    private static boolean hasQuorum(Survey survey, NodeReport leader) {
+        return leader.configuration()
+                .isQuorum(survey.intactPeers(leader.disk().history().orElseThrow()));
+    }
+
+    private static Optional<NodeReport> onlyLeader(Survey survey) {
+        List<NodeReport> leaders = survey.leaders();
+        return leaders.size() == 1 ? Optional.of(leaders.get(0)) : Optional.empty();
+    }
+
+    private static Step joinIfMember(Survey survey, NodeReport leader, String why) {
+        NodeReport self = survey.self();
+        boolean isMember = leader.membership()
+                .member(self.id())
+                .filter(row -> !row.leaving())
+                .isPresent();
+        return isMember
+                ? join(survey, leader, why)
+                : new Step.Wait(why + ", and node " + self.id() + " is not a member of the cluster that node "
+                        + leader.id() + " leads. To admit it, run \"" + addCommand(self) + "\"");
+    }
+
+    private static Step join(Survey survey, NodeReport member, String why) {
+        return member.membership().featureLevel() > survey.self().supportedLevel()
+                ? tooOld(survey.self(), member.membership())
+                : new Step.Join(member, why);
+    }
+
+    private static Step tooOld(NodeReport self, Membership membership) {
+        return new Step.Refuse("the cluster runs at feature level " + membership.featureLevel() + ", but release "
+                + self.version() + " supports only level " + self.supportedLevel() + "; upgrade this node");
+    }
+
+    private static String addCommand(NodeReport self) {
+        return "ns member add " + self.node();
+    }
+}

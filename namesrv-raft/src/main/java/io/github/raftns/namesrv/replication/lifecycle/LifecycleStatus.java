@@ -1,0 +1,120 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+import io.github.raftns.namesrv.state.cluster.ClusterMember;
+import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.state.cluster.Peer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Says how this node stands in its cluster after a round.
+ *
+ * @param waitingFor why it is not an active member under its announced address; empty if it is one
+ * @param leaderReachable whether any leader answered, this node included; if so, this node must not serve stale state
+ * @param waitsForOthers whether only other nodes or the operator can bring it further
+ * @param alarms what makes {@code ns status} fail, one line each
+ * @param warnings what the operator should look at although the node is well, one line each
+ */
+public record LifecycleStatus(
+        String waitingFor,
+        boolean leaderReachable,
+        boolean waitsForOthers,
+        List<String> alarms,
+        List<String> warnings) {
+    public LifecycleStatus {
+        alarms = List.copyOf(alarms);
+        warnings = List.copyOf(warnings);
+    }
+
+    /** Returns the status of a node that is busy with its directory and has not asked the others since. */
+    public static LifecycleStatus busy(String with) {
+        return new LifecycleStatus(with, true, false, List.of(), List.of());
+    }
+
+    public boolean isActiveMember() {
+        return waitingFor.isEmpty();
+    }
+
+    /** Returns the status of a node whose replica runs. */
+    static LifecycleStatus running(Survey survey, List<Member> listed, List<String> digestAlarms) {
+        History own = survey.self().disk().history().orElseThrow();
+        List<String> alarms = new ArrayList<>(digestAlarms);
+        survey.leaders().stream()
+                .filter(leader -> !leader.isIn(own))
+                .forEach(leader -> alarms.add("node " + leader.id() + " leads another history of this cluster, "
+                        + leader.disk().history().orElseThrow().id()
+                        + "; stop the nodes of the wrong one and move their data directories away"));
+        boolean waitsForOthers = survey.ownLeader().isEmpty()
+                || survey.others().stream()
+                        .anyMatch(other -> other.id().equals(survey.self().id()));
+        return new LifecycleStatus(
+                whyNotActive(survey), !survey.leaders().isEmpty(), waitsForOthers, alarms, warnings(survey, listed));
+    }
+
+    private static String whyNotActive(Survey survey) {
+        NodeReport self = survey.self();
+        Peer peer = self.peer().orElseThrow();
+        Membership membership = self.membership();
+        Optional<Peer> rival = survey.newestMembership(self.disk().history().orElseThrow())
+                .member(self.id())
+                .flatMap(ClusterMember::peer)
+                .filter(admitted -> !admitted.equals(peer));
+        if (membership.member(self.id()).filter(ClusterMember::leaving).isPresent()
+                && !self.configuration().contains(peer)) {
+            return "this node is being removed";
+        }
+        Optional<NodeReport> rivalProcess = rival.flatMap(survey::of);
+        if (rivalProcess.isPresent()) {
+            return "another process runs as node " + self.id() + " at "
+                    + rivalProcess.get().node().raft() + "; stop one of the two";
+        }
+        if (rival.isPresent()
+                || !membership.admits(peer)
+                || !self.configuration().contains(peer)) {
+            return survey.ownLeader()
+                    .map(leader -> "waiting for leader " + leader.id() + " to admit this data directory")
+                    .orElse("this data directory has not been admitted yet, and there is no leader. Start the missing"
+                            + " members, or run \"ns recover\" if their data is gone for good");
+        }
+        if (!membership.established()) {
+            return "waiting for a majority of the voters to join the new cluster";
+        }
+        return membership.member(self.id()).orElseThrow().addresses().equals(self.node())
+                ? ""
+                : "waiting for a leader to record this node's new address";
+    }
+
+    private static List<String> warnings(Survey survey, List<Member> listed) {
+        Membership membership = survey.self().membership();
+        if (!membership.established()) {
+            return List.of();
+        }
+        List<String> warnings = new ArrayList<>();
+        List<Member> members =
+                membership.members().stream().map(ClusterMember::addresses).toList();
+        if (!Set.copyOf(listed).equals(Set.copyOf(members))) {
+            warnings.add(
+                    "raft.peers differs from the cluster's members, which decide. Use \"ns member\" to change them,"
+                            + " or set raft.peers="
+                            + members.stream().map(Member::toString).collect(Collectors.joining(",")));
+        }
+        List<NodeId> absent = membership.members().stream()
+                .filter(row -> row.admission().isEmpty() && survey.of(row.id()).isEmpty())
+                .map(ClusterMember::id)
+                .toList();
+        if (!absent.isEmpty()) {
+            warnings.add("the members " + absent + " have not joined and do not count; start or remove them");
+        }
+        int supported = survey.levelSupportedBy(membership);
+        if (supported > membership.featureLevel()) {
+            warnings.add("all members support feature level " + supported + "; run \"ns upgrade finalize\" to use it");
+        }
+        return warnings;
+    }
+}

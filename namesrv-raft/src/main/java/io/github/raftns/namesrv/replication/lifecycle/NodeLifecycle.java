@@ -1,0 +1,361 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+import io.github.raftns.namesrv.state.cluster.ClusterMember;
+import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.state.cluster.Peer;
+import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.time.Timers;
+import io.github.raftns.rpc.wire.AdminReply;
+import io.github.raftns.rpc.wire.AdminRequest;
+import io.github.raftns.rpc.wire.AdminResult;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a node from whatever its data directory holds to a running member of its cluster, and keeps it one. It works in
+ * rounds, one at a time: ask all known nodes, then take the one step that the answers call for. The first round comes
+ * before the replica starts, so a directory that the cluster has left behind learns of that before it votes.
+ *
+ * <p>Rounds run on the thread of {@code timers}, under this object's lock. The public methods may be called on any
+ * thread, and only {@link #close} waits for a round.
+ */
+public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycle.class);
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+    /** The pause between rounds while something is changing. */
+    private static final Duration SHORT_INTERVAL = Duration.ofMillis(30);
+
+    private static final int CALLS_QUEUED_MAX = 64;
+
+    /**
+     * The components that it uses.
+     *
+     * @param timers a thread that may be blocked for as long as it takes to load or copy the state
+     * @param ids gives random ids for histories and clusters
+     */
+    public record Ports(
+            NodeStorage storage,
+            BackupSource backups,
+            PeerCalls calls,
+            NodeHost host,
+            Timers timers,
+            MonotonicClock clock,
+            Supplier<UUID> ids) {}
+
+    private final LifecycleSettings settings;
+    private final Ports ports;
+    private final RoundScheduler rounds;
+    private final Surveyor surveyor;
+    private final FoundingRules founding;
+    private final LifecycleRules rules;
+    private final ElectionCheck elections;
+    private final AdminCommands commands;
+    private final BlockingQueue<AdminCommands.Call> queuedCalls = new ArrayBlockingQueue<>(CALLS_QUEUED_MAX);
+    private volatile Optional<Running> running = Optional.empty();
+    private volatile Optional<NodeReport> report = Optional.empty();
+    private volatile LifecycleStatus status = LifecycleStatus.busy("checking the data directory");
+    private volatile boolean closed;
+    private long digestIndex; // the applied index of the round before, which the others have most likely reached
+
+    private record Running(Replica replica, MembershipController controller, DigestCheck digests) {}
+
+    public NodeLifecycle(LifecycleSettings settings, Ports ports) {
+        this.settings = settings;
+        this.ports = ports;
+        this.rounds = new RoundScheduler(ports.timers(), INTERVAL, SHORT_INTERVAL, () -> guarded(this::beginRound));
+        this.surveyor = new Surveyor(settings, ports.calls());
+        this.founding = new FoundingRules(settings, ports.backups(), ports.ids(), ports.clock());
+        this.rules = new LifecycleRules(founding);
+        this.elections = new ElectionCheck(settings.electionTimeout(), ports.clock());
+        this.commands = new AdminCommands(settings, ports.calls(), ports.ids());
+    }
+
+    /** Returns at once; the directory is inspected on the lifecycle's thread. */
+    public void start() {
+        ports.timers()
+                .after(
+                        Duration.ZERO,
+                        () -> guarded(() -> {
+                            inspect();
+                            beginRound();
+                        }));
+    }
+
+    public LifecycleStatus status() {
+        return status;
+    }
+
+    /** Returns the members in the newest membership that this node has or has been told of, whether they have joined or not. */
+    public List<Member> knownMembers() {
+        return Stream.concat(report.stream(), surveyor.last().stream().flatMap(survey -> survey.others().stream()))
+                .map(NodeReport::membership)
+                .max(Comparator.comparingLong(Membership::revision))
+                .orElse(Membership.NONE)
+                .members()
+                .stream()
+                .map(ClusterMember::addresses)
+                .toList();
+    }
+
+    /** Asks for the next round soon, because the leader or the membership has changed. */
+    public void wake() {
+        rounds.wake();
+    }
+
+    /** Carries out a membership, recovery or upgrade command of an authorized operator. */
+    public CompletionStage<AdminReply> administer(AdminRequest request) {
+        return enqueue(request, true);
+    }
+
+    @Override
+    public CompletionStage<AdminReply> administerHere(AdminRequest request) {
+        return enqueue(request, false);
+    }
+
+    private CompletionStage<AdminReply> enqueue(AdminRequest request, boolean mayForward) {
+        AdminCommands.Call call = new AdminCommands.Call(request, mayForward, new CompletableFuture<>());
+        // The leader runs a round of its own, and beside a node that hangs each round takes a whole timeout.
+        if (!closed
+                && surveyor.last()
+                        .filter(survey -> commands.forwardToLeader(call, survey))
+                        .isPresent()) {
+            return call.reply();
+        }
+        if (closed || !queuedCalls.offer(call)) {
+            return AdminReplies.now(
+                    AdminResult.UNAVAILABLE, "node " + settings.self().id() + " is stopping or busy");
+        }
+        wake();
+        return call.reply();
+    }
+
+    @Override
+    public Optional<HelloReply> hello(Hello hello) {
+        return report.map(own -> {
+            if (surveyor.greeted(own, hello.sender())) {
+                wake();
+            }
+            // A replica that started after this report was made must not answer for the history that the report names.
+            Optional<StateDigest> digest = running.filter(now -> own.raft().isPresent())
+                    .flatMap(now -> now.replica().digestAt(hello.digestIndex()));
+            return new HelloReply(own, digest);
+        });
+    }
+
+    /** Ends the rounds, and waits for the one in progress. A running replica is left to its host to stop. */
+    @Override
+    public void close() {
+        closed = true;
+        synchronized (this) {
+            report = Optional.empty();
+        }
+    }
+
+    private interface Work {
+        void run() throws CannotRun;
+    }
+
+    @SuppressWarnings("IllegalCatch") // top of the lifecycle's thread: a step that failed halfway ends the node
+    private synchronized void guarded(Work work) {
+        if (closed) {
+            return;
+        }
+        try {
+            work.run();
+        } catch (CannotRun refused) {
+            closed = true;
+            ports.host().refuse(refused);
+        } catch (RuntimeException | Error failure) {
+            closed = true;
+            ports.host().fail(failure);
+        }
+    }
+
+    private void beginRound() {
+        List<AdminCommands.Call> calls = new ArrayList<>();
+        queuedCalls.drainTo(calls);
+        NodeReport own = publishReport();
+        Hello hello = new Hello(own, digestIndex);
+        digestIndex = own.raft().map(RaftStatus::appliedIndex).orElse(0L);
+        surveyor.ask(hello).thenAccept(replies -> ports.timers()
+                .after(Duration.ZERO, () -> guarded(() -> endRound(hello, replies, calls))));
+    }
+
+    private void endRound(Hello hello, Map<HostPort, HelloReply> replies, List<AdminCommands.Call> calls)
+            throws CannotRun {
+        Survey survey = surveyor.conclude(publishReport(), replies);
+        Optional<String> diverged = running.flatMap(now -> now.digests()
+                .compare(
+                        survey.self(),
+                        hello.digestIndex(),
+                        now.replica().digestAt(hello.digestIndex()),
+                        replies.values()));
+        Optional<Founding> recovery = Optional.empty();
+        for (AdminCommands.Call call : calls) {
+            Optional<Founding> ordered = commands.execute(call, survey, running.map(Running::replica));
+            recovery = recovery.or(() -> ordered);
+        }
+        if (recovery.isPresent()) {
+            take(new Step.Found(recovery.get()), survey);
+        } else if (diverged.isPresent()) {
+            ports.storage().markDamaged(diverged.get());
+            stopReplica();
+        } else {
+            take(rules.next(survey), survey);
+        }
+        NodeReport now = publishReport();
+        if (Surveyor.differ(hello.sender(), now)) {
+            wake();
+        }
+        rounds.ended();
+    }
+
+    private void take(Step step, Survey survey) throws CannotRun {
+        if (step instanceof Step.Run) {
+            run(survey);
+            return;
+        }
+        stopReplica();
+        if (step instanceof Step.Wait wait) {
+            publish(new LifecycleStatus(wait.why(), !survey.leaders().isEmpty(), true, List.of(), List.of()));
+        } else if (step instanceof Step.StorePromise store) {
+            ports.storage().promise(store.promise());
+        } else if (step instanceof Step.Found found) {
+            found(found.founding());
+        } else if (step instanceof Step.Join join) {
+            History history = join.member().disk().history().orElseThrow();
+            LOG.info(
+                    "event=joining node={} history={} reason=\"{}\"",
+                    settings.self().id(),
+                    history.id(),
+                    quotable(join.why()));
+            ports.storage().join(join.member().clusterId().orElseThrow(), history);
+        } else if (step instanceof Step.RenewIncarnation) {
+            LOG.info("event=promoting node={}", settings.self().id());
+            ports.storage().renewIncarnation();
+        } else if (step instanceof Step.Refuse refuse) {
+            if (survey.self().is(DiskState.Condition.INTACT)) {
+                ports.storage().forgetLeaderContact();
+            }
+            throw new CannotRun(refuse.why());
+        }
+    }
+
+    private void found(Founding next) {
+        status = LifecycleStatus.busy("founding history " + next.history().id());
+        LOG.info(
+                "event=founding node={} history={} source={}",
+                settings.self().id(),
+                next.history().id(),
+                next.source().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        ports.storage().found(next);
+    }
+
+    private void run(Survey survey) throws CannotRun {
+        boolean starts = running.isEmpty();
+        if (starts) {
+            status = LifecycleStatus.busy("loading the state");
+            Replica replica = ports.host().start(ports.storage().state());
+            running = Optional.of(new Running(
+                    replica,
+                    new MembershipController(replica, settings.electionTimeout(), ports.clock(), this::wake),
+                    new DigestCheck()));
+        }
+        Running now = running.orElseThrow();
+        History history = survey.self().disk().history().orElseThrow();
+        Map<Peer, Member> peers = new LinkedHashMap<>();
+        survey.others().stream().filter(other -> other.isIn(history)).forEach(other -> other.peer()
+                .ifPresent(peer -> peers.put(peer, other.node())));
+        now.replica().announce(peers);
+        if (!starts) { // only a round that began with the replica running may let it serve
+            now.controller().reconcile(survey);
+            if (elections.mustStand(survey)) {
+                LOG.info(
+                        "event=election-without-pre-vote node={}",
+                        settings.self().id());
+                now.replica().standForElection();
+            }
+            publish(LifecycleStatus.running(
+                    survey, settings.listed(), now.digests().alarms()));
+            now.replica().update(status);
+        }
+    }
+
+    private void stopReplica() {
+        if (running.isEmpty()) {
+            return;
+        }
+        Replica replica = running.get().replica();
+        running = Optional.empty();
+        digestIndex = 0;
+        status = LifecycleStatus.busy("restarting the Raft node");
+        // Keep answering: a recovery that took this node for lost meanwhile could choose a second source.
+        report = report.map(last -> last.stopped(ports.storage().state(), status.waitingFor()));
+        replica.stop();
+        inspect();
+    }
+
+    private void inspect() {
+        ports.storage().inspect();
+        DiskState disk = ports.storage().state();
+        if (disk.condition() == DiskState.Condition.DAMAGED) {
+            LOG.error("event=damaged node={} reason=\"{}\"", settings.self().id(), quotable(disk.damage()));
+        }
+    }
+
+    private NodeReport publishReport() {
+        DiskState disk = ports.storage().state();
+        NodeReport own = new NodeReport(
+                disk.clusterId().or(settings::clusterId),
+                settings.self(),
+                settings.version(),
+                settings.supportedLevel(),
+                settings.listed().stream().map(Member::id).sorted().toList(),
+                disk.condition() == DiskState.Condition.EMPTY ? founding.backupChecksum() : Optional.empty(),
+                disk,
+                running.map(now -> now.replica().status()),
+                status.waitingFor());
+        report = Optional.of(own);
+        return own;
+    }
+
+    /** Logs each line once, when it appears. */
+    private void publish(LifecycleStatus next) {
+        NodeId id = settings.self().id();
+        if (!next.isActiveMember() && !next.waitingFor().equals(status.waitingFor())) {
+            LOG.info("event=waiting node={} reason=\"{}\"", id, quotable(next.waitingFor()));
+        }
+        next.alarms().stream()
+                .filter(alarm -> !status.alarms().contains(alarm))
+                .forEach(alarm -> LOG.error("event=alarm node={} reason=\"{}\"", id, quotable(alarm)));
+        next.warnings().stream()
+                .filter(warning -> !status.warnings().contains(warning))
+                .forEach(warning -> LOG.warn("event=membership-warning node={} reason=\"{}\"", id, quotable(warning)));
+        status = next;
+    }
+
+    /** A log event puts its reason in double quotes, so the text must not hold any. */
+    private static String quotable(String text) {
+        return text.replace('"', '\'');
+    }
+}

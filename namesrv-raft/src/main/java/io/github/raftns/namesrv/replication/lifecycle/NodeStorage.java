@@ -1,0 +1,38 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+import io.github.raftns.namesrv.state.cluster.History;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Reads and replaces the content of this node's data directory. Every change is on disk when its method returns, and a
+ * crash in the middle leaves the former content or the new one. Former content is set aside, never deleted.
+ *
+ * <p>One thread calls it. Only {@link #state} and {@link #markDamaged} may be called while a replica runs on the
+ * directory. A method that cannot write throws an unchecked exception.
+ */
+public interface NodeStorage {
+    /** Returns what the directory held when it was last inspected or changed. Does no I/O. */
+    DiskState state();
+
+    /** Reads and verifies the directory again, after a replica that ran on it has stopped. */
+    void inspect();
+
+    /** Stores the promise of an empty or format 1 directory, or with an empty argument withdraws it. */
+    void promise(Optional<Promise> promise);
+
+    /** Sets the content aside, and becomes a new incarnation in this history that has no state or configuration yet. */
+    void join(UUID clusterId, History history);
+
+    /** Sets the content aside, and becomes a new incarnation that is the only voter of a new history. */
+    void found(Founding founding);
+
+    /** Keeps the log and the state under a new incarnation, which has not voted yet. */
+    void renewIncarnation();
+
+    /** Records that the content must not be used again, so that every later inspection finds it damaged. */
+    void markDamaged(String reason);
+
+    /** Forgets the last contact with a leader, so that the node does not serve this state without one. */
+    void forgetLeaderContact();
+}

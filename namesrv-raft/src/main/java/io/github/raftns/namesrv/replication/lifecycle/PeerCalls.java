@@ -1,0 +1,14 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.wire.AdminReply;
+import io.github.raftns.rpc.wire.AdminRequest;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** Calls other nodes at their Raft addresses. Never blocks; every call completes, with empty if there is no answer. */
+public interface PeerCalls {
+    CompletionStage<Optional<HelloReply>> hello(HostPort address, Hello hello);
+
+    CompletionStage<Optional<AdminReply>> administer(HostPort address, AdminRequest request);
+}

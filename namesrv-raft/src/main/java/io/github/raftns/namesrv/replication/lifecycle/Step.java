@@ -1,0 +1,26 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+import java.util.Optional;
+
+/** Says what a node does after a round. Every step but {@link Run} first stops a running replica. */
+sealed interface Step {
+    /** Starts the replica, or leaves it running. */
+    record Run() implements Step {}
+
+    /** Changes nothing until the next round. */
+    record Wait(String why) implements Step {}
+
+    /** Stores a promise to a founder, or withdraws the one stored. */
+    record StorePromise(Optional<Promise> promise) implements Step {}
+
+    record Found(Founding founding) implements Step {}
+
+    /** Sets the directory's content aside and joins the history of {@code member} as a new incarnation. */
+    record Join(NodeReport member, String why) implements Step {}
+
+    /** Takes a new incarnation with the data kept, because JRaft cannot turn a learner into a voter. */
+    record RenewIncarnation() implements Step {}
+
+    /** Ends the node, which must not serve its state again. */
+    record Refuse(String why) implements Step {}
+}

@@ -1,0 +1,132 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.rpc.model.HostPort;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Sends one {@link Hello} to every address at which a node of the cluster may be, and collects the answers. The
+ * addresses come from {@code raft.peers}, from the newest membership heard of, and from the nodes that have greeted
+ * this one or answered it lately. So a node that has moved is found as long as it can reach one other.
+ *
+ * <p>{@link #greeted} and {@link #last} may be called on any thread, the rest only on the lifecycle's.
+ */
+final class Surveyor {
+    /** More than any cluster has nodes; it bounds the memory that misdirected greetings take. */
+    private static final int GREETINGS_MAX = 64;
+
+    private final LifecycleSettings settings;
+    private final PeerCalls calls;
+    private final Set<HostPort> greetings = ConcurrentHashMap.newKeySet();
+    private volatile Survey last; // null before the first round has ended
+
+    Surveyor(LifecycleSettings settings, PeerCalls calls) {
+        this.settings = settings;
+        this.calls = calls;
+    }
+
+    /** Notes a greeting, and returns whether it tells something that the last survey did not. */
+    boolean greeted(NodeReport self, NodeReport sender) {
+        if (!isSameCluster(self, sender) || greetings.size() >= GREETINGS_MAX) {
+            return false;
+        }
+        boolean first = greetings.add(sender.node().raft());
+        Survey survey = last;
+        if (survey == null) {
+            return true;
+        }
+        return survey.others().stream()
+                .filter(known -> known.node().equals(sender.node()))
+                .findFirst()
+                .map(known -> differ(known, sender))
+                // A node that can call but cannot be called would otherwise start rounds without a pause.
+                .orElse(first);
+    }
+
+    /** Returns whether a node has changed in a way that others may have to act on. */
+    static boolean differ(NodeReport before, NodeReport now) {
+        return !before.disk().equals(now.disk())
+                || !before.backup().equals(now.backup())
+                || before.raft().isPresent() != now.raft().isPresent()
+                || before.leads() != now.leads();
+    }
+
+    /** Completes, on any thread, once every address has answered or timed out. */
+    CompletionStage<Map<HostPort, HelloReply>> ask(Hello hello) {
+        Map<HostPort, HelloReply> replies = new ConcurrentHashMap<>();
+        CompletableFuture<?>[] pending = addresses(hello.sender()).stream()
+                .map(address -> calls.hello(address, hello)
+                        .thenAccept(reply -> reply.ifPresent(answer -> replies.put(address, answer)))
+                        .toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new);
+        return CompletableFuture.allOf(pending).thenApply(done -> replies);
+    }
+
+    private SortedSet<HostPort> addresses(NodeReport self) {
+        SortedSet<HostPort> addresses = new TreeSet<>(Comparator.comparing(HostPort::toString));
+        settings.listed().forEach(member -> addresses.add(member.raft()));
+        List<NodeReport> answered = last == null ? List.of() : last.others();
+        answered.forEach(report -> addresses.add(report.node().raft()));
+        Stream.concat(Stream.of(self), answered.stream())
+                .map(NodeReport::membership)
+                .max(Comparator.comparingLong(Membership::revision))
+                .orElseThrow()
+                .members()
+                .forEach(member -> addresses.add(member.addresses().raft()));
+        for (HostPort greeting : List.copyOf(greetings)) {
+            addresses.add(greeting);
+            greetings.remove(greeting);
+        }
+        addresses.remove(self.node().raft());
+        return addresses;
+    }
+
+    Optional<Survey> last() {
+        return Optional.ofNullable(last);
+    }
+
+    /** Turns the answers of a round into its survey. */
+    Survey conclude(NodeReport self, Map<HostPort, HelloReply> replies) {
+        SortedMap<String, NodeReport> others = new TreeMap<>(); // one node may answer under several names
+        List<HostPort> otherClusters = new ArrayList<>();
+        replies.forEach((address, reply) -> {
+            NodeReport report = reply.report();
+            if (!isSameCluster(self, report)) {
+                otherClusters.add(address);
+            } else if (!report.node().equals(self.node())) {
+                others.put(report.id() + " " + report.node().raft(), report);
+            }
+        });
+        otherClusters.sort(Comparator.comparing(HostPort::toString));
+        last = new Survey(self, List.copyOf(others.values()), otherClusters);
+        return last;
+    }
+
+    /** A node without a cluster id belongs to any cluster that expects a node of its id. */
+    private static boolean isSameCluster(NodeReport one, NodeReport other) {
+        if (one.clusterId().isPresent() && other.clusterId().isPresent()) {
+            return one.clusterId().equals(other.clusterId());
+        }
+        return one.clusterId().isEmpty() ? expects(other, one.id()) : expects(one, other.id());
+    }
+
+    private static boolean expects(NodeReport report, NodeId id) {
+        return report.clusterId().isPresent()
+                && (report.listed().contains(id)
+                        || report.membership().member(id).isPresent());
+    }
+}

@@ -1,0 +1,26 @@
+package io.github.raftns.namesrv.request.access;
+
+import java.util.Optional;
+
+/**
+ * Says who has sent a request, and whether it is served.
+ *
+ * @param caller such as {@code key ops} or {@code anonymous}; empty while the mode is {@code off}
+ * @param verified whether the caller has proven an identity of the policy
+ * @param mayOperate whether an operator's request of this caller would be served too
+ * @param refusal why the request must not be served, for its sender
+ */
+public record Decision(String caller, boolean verified, boolean mayOperate, Optional<String> refusal) {
+    /** The decision on every request while the mode is {@code off}. */
+    public static final Decision UNCHECKED = new Decision("", false, true, Optional.empty());
+
+    /** Returns whether the caller is verified and has the privilege that was asked for. */
+    public boolean isProven() {
+        return verified && refusal.isEmpty();
+    }
+
+    /** Returns the caller and its address, as events and the log name them. */
+    public String requesterAt(String address) {
+        return caller.isEmpty() ? address : caller + " at " + address;
+    }
+}

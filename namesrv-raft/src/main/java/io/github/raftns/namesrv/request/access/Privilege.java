@@ -1,0 +1,82 @@
+package io.github.raftns.namesrv.request.access;
+
+import io.github.raftns.rpc.message.RequestCode;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** Groups the requests by the roles that may send them. */
+public enum Privilege {
+    READ("reader", Role.READER, Role.BROKER, Role.OPERATOR),
+    REGISTER("broker", Role.BROKER),
+    /** Both brokers and {@code mqadmin} announce single topics. */
+    REGISTER_TOPIC("broker or operator", Role.BROKER, Role.OPERATOR),
+    OPERATE("operator", Role.OPERATOR),
+    ADMINISTER("admin");
+
+    private final String neededRole;
+
+    @SuppressWarnings("ImmutableEnumChecker") // never changed or handed out
+    private final Set<Role> roles;
+
+    Privilege(String neededRole, Role... besideAdmin) {
+        this.neededRole = neededRole;
+        this.roles = EnumSet.of(Role.ADMIN, besideAdmin);
+    }
+
+    public boolean isGrantedTo(Role role) {
+        return roles.contains(role);
+    }
+
+    /** Returns the least role that has it, for messages. */
+    String neededRole() {
+        return neededRole;
+    }
+
+    /**
+     * Returns what a request needs. A code that is not listed here needs {@code admin}, so a new request is closed until
+     * it is. A test fails for every constant of {@link RequestCode} that has no place in its table of roles.
+     */
+    public static Privilege of(int code) {
+        return switch (code) {
+            case RequestCode.LOOKUP_ROUTE,
+                    RequestCode.GET_KV,
+                    RequestCode.CLUSTER_INFO,
+                    RequestCode.ALL_TOPICS,
+                    RequestCode.LIST_KV,
+                    RequestCode.CLUSTER_TOPICS,
+                    RequestCode.SYSTEM_TOPICS,
+                    RequestCode.UNIT_TOPICS,
+                    RequestCode.UNIT_SUBSCRIBED_TOPICS,
+                    RequestCode.UNIT_SUBSCRIBED_NOT_UNIT_TOPICS,
+                    RequestCode.MEMBER_GROUP,
+                    RequestCode.NODE_STATUS,
+                    RequestCode.KV_NAMESPACES,
+                    RequestCode.LOOKUP_TOPICS,
+                    RequestCode.WATCH,
+                    RequestCode.END_WATCH -> READ;
+            case RequestCode.REGISTER_BROKER,
+                    RequestCode.UNREGISTER_BROKER,
+                    RequestCode.QUERY_DATA_VERSION,
+                    RequestCode.HEARTBEAT -> REGISTER;
+            case RequestCode.REGISTER_TOPIC -> REGISTER_TOPIC;
+            case RequestCode.PUT_KV,
+                    RequestCode.DELETE_KV,
+                    RequestCode.WIPE_WRITE_PERMISSION,
+                    RequestCode.ADD_WRITE_PERMISSION,
+                    RequestCode.DELETE_TOPIC,
+                    RequestCode.READ_CONFIG,
+                    RequestCode.DIGEST_AT,
+                    RequestCode.BROKER_TABLE,
+                    RequestCode.MARK_STATE,
+                    RequestCode.RECOUNT,
+                    RequestCode.RECOUNT_BUCKET,
+                    RequestCode.OPEN_SESSION,
+                    RequestCode.CLOSE_SESSION,
+                    RequestCode.EXPLAIN_TOPIC,
+                    RequestCode.LIST_EVENTS,
+                    RequestCode.LIST_CLIENTS,
+                    RequestCode.DRAIN_BROKER -> OPERATE;
+            default -> ADMINISTER;
+        };
+    }
+}

@@ -1,0 +1,21 @@
+package io.github.raftns.namesrv.request.access;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Holds what a caller has shown to prove who it is.
+ *
+ * @param certificateNames of a certificate that TLS has verified
+ * @param encrypted whether the request has travelled under TLS all the way
+ */
+public record Proof(List<String> certificateNames, Optional<Key> key, boolean encrypted) {
+    /**
+     * Holds the claim to an access key.
+     *
+     * @param madeWith tells whether the signature or password fits a secret
+     * @param current false for a signature whose time is too far from this node's
+     */
+    public record Key(String accessKey, Predicate<String> madeWith, boolean current) {}
+}

@@ -1,0 +1,101 @@
+package io.github.raftns.namesrv.request.access;
+
+import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts refusals, and logs them at a bounded rate. Within a minute, each caller gets one line for each kind of request,
+ * and all callers together get {@link #LINES_MAX}. The lines of the last two minutes are kept for {@code ns status}, since
+ * brokers repeat their requests every 30 s. Thread-safe.
+ */
+public final class RefusalLog {
+    static final int LINES_MAX = 100;
+    static final Duration WINDOW = Duration.ofMinutes(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(RefusalLog.class);
+    private static final int SHOWN_MAX = 5;
+
+    /** Says what became of the request. */
+    public enum Result {
+        REFUSED,
+        /** It was served, because the mode is {@code audit}. */
+        AUDITED
+    }
+
+    private record Kind(Result result, String caller, String request) {}
+
+    private final MonotonicClock clock;
+
+    // guarded by this
+    private final Map<Result, Long> counts = new EnumMap<>(Result.class);
+    private Map<Kind, String> present = new LinkedHashMap<>();
+    private Map<Kind, String> former = Map.of();
+    private long windowBegunNanos;
+    private long unlogged;
+
+    public RefusalLog(MonotonicClock clock) {
+        this.clock = clock;
+        windowBegunNanos = clock.nanoTime();
+    }
+
+    /** @param caller with its host but without a port, so that new connections do not count as new callers */
+    public void record(Result result, String caller, String request, String reason) {
+        Kind kind = new Kind(result, caller, request);
+        synchronized (this) {
+            counts.merge(result, 1L, Long::sum);
+            if (present.size() >= LINES_MAX || present.putIfAbsent(kind, reason) != null) {
+                unlogged++;
+                return;
+            }
+        }
+        LOG.warn(
+                "event={} caller={} request={} reason={}",
+                result == Result.REFUSED ? "access-refused" : "access-audited",
+                Printable.quoted(caller),
+                Printable.quoted(request),
+                Printable.quoted(reason));
+    }
+
+    public synchronized long count(Result result) {
+        return counts.getOrDefault(result, 0L);
+    }
+
+    /** Begins the next window if it is due, and logs how many refusals got no line. Call it every second or so. */
+    public synchronized void tick() {
+        if (clock.nanoTime() - windowBegunNanos < WINDOW.toNanos()) {
+            return;
+        }
+        if (unlogged > 0) {
+            LOG.warn("event=access-refusals unlogged={} seconds={}", unlogged, WINDOW.toSeconds());
+        }
+        windowBegunNanos = clock.nanoTime();
+        former = present;
+        present = new LinkedHashMap<>();
+        unlogged = 0;
+    }
+
+    /** Returns a few lines about the recent refusals. */
+    public synchronized List<String> recent() {
+        Map<Kind, String> all = new LinkedHashMap<>(present);
+        former.forEach(all::putIfAbsent);
+        List<String> lines = all.entrySet().stream()
+                .limit(SHOWN_MAX)
+                .map(entry -> (entry.getKey().result() == Result.REFUSED ? "refused " : "would refuse ")
+                        + entry.getKey().request() + " from " + entry.getKey().caller() + ": " + entry.getValue())
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (all.size() > SHOWN_MAX) {
+            lines.add(
+                    "the node's log has " + (all.size() - SHOWN_MAX) + " more recent refusals; look for event=access-");
+        }
+        return lines;
+    }
+}

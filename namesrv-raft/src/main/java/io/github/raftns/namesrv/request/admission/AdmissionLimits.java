@@ -1,0 +1,66 @@
+package io.github.raftns.namesrv.request.admission;
+
+/**
+ * Holds the limits on what may be in flight at once on one node.
+ *
+ * @param registrations unanswered {@code REGISTER_BROKER} requests (code 103) that are not known to be unchanged
+ * @param registrationBytes their memory: the bodies as received, and the tables decoded from them
+ * @param controls unregister requests and admin writes
+ * @param listings replies that list the state and that a worker must encode; low, as they delay the registrations
+ *     behind them
+ * @param natives native requests
+ * @param reads native reads that wait until this node is fresh enough for them
+ */
+public record AdmissionLimits(
+        int registrations, long registrationBytes, int controls, int listings, int natives, int reads) {
+
+    public static final AdmissionLimits DEFAULT = new AdmissionLimits(4_096, 256L << 20, 4_096, 32, 256, 4_096);
+
+    /**
+     * Registrations may take this part of the heap. Of 4 GB that is room for the 510 MB that wait for a worker when 300
+     * brokers with 10,000 topics start at once. A rejected broker would try again only after 30 s.
+     */
+    private static final int HEAP_SHARE = 5;
+
+    private static final long REGISTRATION_BYTES_MIN = 8L << 20;
+
+    /** Registrations of brokers that are in the table already may take this part more, both of slots and of bytes. */
+    private static final int RESERVE_SHARE = 8;
+
+    /** What else waits may hold this part of what registrations may. */
+    private static final int HELD_SHARE = 8;
+
+    /** One thousand topics to look up, at the least. */
+    private static final long HELD_BYTES_MIN = 2L << 20;
+
+    /** @param heapBytes what the heap may grow to */
+    public static AdmissionLimits forHeap(long heapBytes) {
+        return new AdmissionLimits(
+                DEFAULT.registrations,
+                Math.max(REGISTRATION_BYTES_MIN, heapBytes / HEAP_SHARE),
+                DEFAULT.controls,
+                DEFAULT.listings,
+                DEFAULT.natives,
+                DEFAULT.reads);
+    }
+
+    public AdmissionLimits {
+        if (registrations < 1 || registrationBytes < 1 || controls < 1 || listings < 1 || natives < 1 || reads < 1) {
+
+            throw new IllegalArgumentException("every limit must be at least 1");
+        }
+    }
+
+    int reservedRegistrations() {
+        return registrations / RESERVE_SHARE;
+    }
+
+    /** Returns the bytes that waiting native reads may hold. Admin writes may hold as many again. */
+    long heldBytes() {
+        return Math.max(HELD_BYTES_MIN, registrationBytes / HELD_SHARE);
+    }
+
+    long reservedRegistrationBytes() {
+        return registrationBytes / RESERVE_SHARE;
+    }
+}

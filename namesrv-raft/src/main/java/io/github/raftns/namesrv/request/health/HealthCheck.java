@@ -1,0 +1,25 @@
+package io.github.raftns.namesrv.request.health;
+
+import io.github.raftns.namesrv.metrics.StallDetector;
+import io.github.raftns.namesrv.metrics.WatchedSection;
+import java.util.concurrent.Executor;
+
+/** Checks whether a part that the node cannot work without makes progress. */
+public interface HealthCheck {
+    /**
+     * Called only by the watchdog's thread, once for each round of checks; never blocks.
+     *
+     * @return true if the part had work at the last check, still has, and has made no progress since
+     */
+    boolean isStalled();
+
+    /** Checks work that must finish. An idle section is not stalled. */
+    static HealthCheck of(WatchedSection section) {
+        return new StallDetector(section)::isStalled;
+    }
+
+    /** A thread that must take the task it is given, whatever else it does. One that has ended is not stuck. */
+    static HealthCheck echo(Executor thread) {
+        return new ExecutorHealthCheck(thread);
+    }
+}

@@ -1,0 +1,112 @@
+package io.github.raftns.namesrv.request.health;
+
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.replication.leadership.LeaderAge;
+import io.github.raftns.namesrv.request.BrokerConnection;
+import io.github.raftns.rpc.server.Peer;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Closes the connections of clients, once and after pending replies, when this node has lost contact with the leader.
+ * Closing an idle connection moves a stock client to another node at no cost, while an open one keeps it here, with
+ * routes that grow stale. A client that reconnects is served and stays, since this node may be the only one left.
+ *
+ * <pre>
+ * connected --- no leader for maxStaleness, at two checks in a row --> isolated: client connections are closed, once
+ *     ^                                                                    |
+ *     '--------------------- contact with a leader ------------------------'
+ * </pre>
+ *
+ * <p>Connections of brokers are spared, since brokers talk to every node anyway. The second check keeps a node that
+ * only paused from closing connections just before its leader reaches it again.
+ *
+ * <p>{@link #check} runs on one thread; the rest on any.
+ */
+public final class IsolationMonitor {
+    /** How often {@link #check} is to be called. */
+    public static final Duration INTERVAL = Duration.ofMillis(500);
+
+    private static final Logger LOG = LoggerFactory.getLogger(IsolationMonitor.class);
+
+    private final LeaderAge leaderAge;
+    private final long maxStalenessMillis;
+    private final NodeMetrics metrics;
+    private final Set<Peer> open = ConcurrentHashMap.newKeySet();
+    private boolean silentAtLastCheck; // checking thread only
+    private volatile Episode episode; // null while connected; written by the checking thread
+
+    public IsolationMonitor(LeaderAge leaderAge, Duration maxStaleness, NodeMetrics metrics) {
+        this.leaderAge = leaderAge;
+        this.maxStalenessMillis = maxStaleness.toMillis();
+        this.metrics = metrics;
+    }
+
+    public void opened(Peer peer) {
+        open.add(peer);
+    }
+
+    public void closed(Peer peer) {
+        open.remove(peer);
+    }
+
+    /** Whether the last contact with a leader is too long ago, as of now. */
+    public boolean isLeaderSilent() {
+        long age = leaderAge.millis();
+        return age < 0 || age > maxStalenessMillis;
+    }
+
+    public boolean isIsolated() {
+        return episode != null;
+    }
+
+    /** Only while connections are accepted. */
+    public void check() {
+        boolean silent = isLeaderSilent();
+        if (silent && silentAtLastCheck && episode == null) {
+            begin();
+        } else if (!silent && episode != null) {
+            end();
+        }
+        silentAtLastCheck = silent;
+    }
+
+    private void begin() {
+        Episode begun = new Episode();
+        episode = begun;
+        metrics.isolated();
+        LOG.warn(
+                "event=isolated leaderAgeMillis={} connections={} reason=\"clients may find a node that hears a leader\"",
+                leaderAge.millis(),
+                open.size());
+        for (Peer peer : open) {
+            peer.execute(() -> closeUnlessBroker(peer, begun));
+        }
+    }
+
+    /** On the peer's event loop. */
+    private void closeUnlessBroker(Peer peer, Episode begun) {
+        if (BrokerConnection.find(peer) != null) {
+            begun.spared.incrementAndGet();
+        } else {
+            begun.closed.incrementAndGet();
+            metrics.isolationClosed();
+            peer.closeAfterReplies();
+        }
+    }
+
+    private void end() {
+        LOG.info("event=isolation-over closed={} spared={}", episode.closed, episode.spared);
+        episode = null;
+    }
+
+    /** Counted on event loops, and logged when the isolation ends. */
+    private static final class Episode {
+        private final AtomicInteger closed = new AtomicInteger();
+        private final AtomicInteger spared = new AtomicInteger();
+    }
+}

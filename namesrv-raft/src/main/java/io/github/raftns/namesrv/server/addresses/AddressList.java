@@ -1,0 +1,138 @@
+package io.github.raftns.namesrv.server.addresses;
+
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.time.Timers;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lists the members that clients should use. Every member, this one included, is asked for its status each second. A
+ * status is valid for {@link #FRESH}, so a member that hangs, is partitioned or has closed its client port is off the
+ * list within that time. One that only accepts no new connections goes {@link StatusProbe#REDIAL} later.
+ *
+ * <p>If few members look healthy, this node may be the one that is partitioned. So the list is the first of these sets
+ * that holds a majority of the cluster:
+ *
+ * <pre>
+ * 1. members that answer and follow a leader
+ * 2. members that answer (there is no leader, or only some reach it)
+ * 3. all members, which is no worse than a fixed list
+ * </pre>
+ *
+ * <p>Any thread; reading is cheap.
+ */
+public final class AddressList {
+    /** How long a member's status is valid, and how old its last contact with a leader may be. */
+    public static final Duration FRESH = Duration.ofSeconds(3);
+
+    private static final Logger LOG = LoggerFactory.getLogger(AddressList.class);
+    /** How often members are polled. */
+    static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    private final Supplier<List<Member>> members;
+    private final MemberProbe probe;
+    private final MonotonicClock clock;
+    private final Map<NodeId, Sample> samples = new ConcurrentHashMap<>();
+    private String announced; // of the timer thread
+
+    /** @param askedNanos read before the request was sent, so the status is at least that new */
+    private record Sample(MemberStatus status, long askedNanos) {
+        boolean isReady(long now) {
+            return status.ready() && now - askedNanos <= FRESH.toNanos();
+        }
+
+        boolean followsLeader(long now) {
+            return status.leaderAgeMillis() >= 0
+                    && now
+                                    - askedNanos
+                                    + Duration.ofMillis(status.leaderAgeMillis())
+                                            .toNanos()
+                            <= FRESH.toNanos();
+        }
+
+        Sample orNewer(Sample other) {
+            return other.askedNanos - askedNanos > 0 ? other : this;
+        }
+    }
+
+    /** @param members of the cluster as it is now, this node too */
+    public AddressList(Supplier<List<Member>> members, MemberProbe probe, MonotonicClock clock) {
+        this.members = members;
+        this.probe = probe;
+        this.clock = clock;
+    }
+
+    /** Starts polling; the handle stops it. */
+    public Timers.Timer start(Timers timers) {
+        return timers.every(INTERVAL, this::poll);
+    }
+
+    /** The list as stock clients read it, {@code host:port;host:port}, in configuration order; never empty. */
+    public String text() {
+        return text(listed());
+    }
+
+    /** How many members are on the list. */
+    public int size() {
+        return listed().size();
+    }
+
+    private void poll() {
+        for (Member member : members.get()) {
+            long asked = clock.nanoTime();
+            probe.ask(member, TIMEOUT)
+                    .thenAccept(answer -> answer.ifPresent(
+                            sample -> samples.merge(member.id(), new Sample(sample, asked), Sample::orNewer)));
+        }
+        announce();
+    }
+
+    private void announce() {
+        String now = text();
+        if (!now.equals(announced)) {
+            announced = now;
+            LOG.info(
+                    "event=address-list listed={} members={}",
+                    now,
+                    members.get().size());
+        }
+    }
+
+    private List<Member> listed() {
+        long now = clock.nanoTime();
+        List<Member> all = members.get();
+        Map<NodeId, Sample> latest = new HashMap<>(samples); // one snapshot for both filters
+        List<Member> ready = only(all, latest, sample -> sample.isReady(now));
+        List<Member> following = only(ready, latest, sample -> sample.followsLeader(now));
+        if (isMajority(following, all)) {
+            return following;
+        }
+        return isMajority(ready, all) ? ready : all;
+    }
+
+    private static List<Member> only(List<Member> from, Map<NodeId, Sample> latest, Predicate<Sample> test) {
+        return from.stream()
+                .filter(member -> latest.containsKey(member.id()) && test.test(latest.get(member.id())))
+                .toList();
+    }
+
+    private static boolean isMajority(List<Member> some, List<Member> all) {
+        return some.size() > all.size() / 2;
+    }
+
+    private static String text(List<Member> members) {
+        return members.stream().map(member -> member.remoting().toString()).collect(Collectors.joining(";"));
+    }
+}

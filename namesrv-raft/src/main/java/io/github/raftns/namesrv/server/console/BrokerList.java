@@ -1,0 +1,119 @@
+package io.github.raftns.namesrv.server.console;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.namesrv.server.http.RequestFailed;
+import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.inspect.BrokerState;
+import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.wire.BrokerRow;
+import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.WriteMask;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Selects the rows of {@code /api/brokers} from a broker table, and counts the states of all rows. */
+final class BrokerList {
+    private final String search;
+    private final Set<BrokerState> wanted;
+    private final int limit;
+
+    private record Row(String name, Optional<BrokerRow> broker, Optional<WriteMask> mask) {
+        Set<BrokerState> states() {
+            return BrokerState.of(broker, mask);
+        }
+    }
+
+    BrokerList(String search, Set<BrokerState> wanted, int limit) {
+        this.search = search.toLowerCase(Locale.ROOT);
+        this.wanted = wanted;
+        this.limit = limit;
+    }
+
+    void write(JsonGenerator json, BrokerTable table) throws IOException {
+        List<Row> all = rows(table);
+        List<Row> matches = all.stream().filter(this::matches).toList();
+        json.writeNumberField("index", table.getIndex());
+        json.writeNumberField("total", all.size());
+        json.writeObjectFieldStart("counts");
+        for (BrokerState state : BrokerState.values()) {
+            json.writeNumberField(
+                    state.toString(),
+                    all.stream().filter(row -> row.states().contains(state)).count());
+        }
+        json.writeEndObject();
+        json.writeNumberField("matches", matches.size());
+        json.writeArrayFieldStart("rows");
+        for (Row row : matches.subList(0, Math.min(limit, matches.size()))) {
+            write(json, row);
+        }
+        json.writeEndArray();
+    }
+
+    private static List<Row> rows(BrokerTable table) {
+        Map<String, WriteMask> masks =
+                table.getMasksList().stream().collect(Collectors.toMap(WriteMask::getBrokerName, Function.identity()));
+        List<Row> rows = new ArrayList<>();
+        for (BrokerRow broker : table.getBrokersList()) {
+            rows.add(new Row(broker.getName(), Optional.of(broker), Optional.ofNullable(masks.get(broker.getName()))));
+        }
+        rows.forEach(row -> masks.remove(row.name()));
+        masks.forEach((name, mask) -> rows.add(new Row(name, Optional.empty(), Optional.of(mask))));
+        rows.sort(Comparator.comparing(Row::name)); // stable, so the brokers of a name stay in the order of their ids
+        return rows;
+    }
+
+    private boolean matches(Row row) {
+        Stream<String> texts = row.broker()
+                .map(broker -> Stream.of(broker.getName(), broker.getCluster(), broker.getAddress(), broker.getZone()))
+                .orElseGet(() -> Stream.of(row.name()));
+        return !Collections.disjoint(row.states(), wanted)
+                && texts.anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(search));
+    }
+
+    private static void write(JsonGenerator json, Row row) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("name", row.name());
+        json.writeArrayFieldStart("states");
+        for (BrokerState state : row.states()) {
+            json.writeString(state.toString());
+        }
+        json.writeEndArray();
+        if (row.broker().isPresent()) {
+            json.writeFieldName("broker");
+            MessageJson.write(json, row.broker().get());
+        }
+        if (row.mask().isPresent()) {
+            json.writeFieldName("mask");
+            MessageJson.write(json, row.mask().get());
+        }
+        json.writeEndObject();
+    }
+
+    /** Reads the names of states that are separated by commas. No name means all states. */
+    static Set<BrokerState> parseStates(String names) {
+        if (names.isEmpty()) {
+            return EnumSet.allOf(BrokerState.class);
+        }
+        Set<BrokerState> states = EnumSet.noneOf(BrokerState.class);
+        for (String name : names.split(",", -1)) {
+            states.add(Arrays.stream(BrokerState.values())
+                    .filter(state -> state.toString().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> RequestFailed.badRequest("state must be among "
+                            + Arrays.toString(BrokerState.values()) + ", not \"" + Printable.excerpt(name) + "\"")));
+        }
+        return states;
+    }
+}

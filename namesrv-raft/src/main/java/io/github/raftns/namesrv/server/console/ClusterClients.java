@@ -1,0 +1,47 @@
+package io.github.raftns.namesrv.server.console;
+
+import io.github.raftns.namesrv.server.http.RequestFailed;
+import io.github.raftns.namesrv.server.http.Response;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.inspect.ClientLists;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.time.Futures;
+import io.github.raftns.rpc.wire.ClientList;
+import io.github.raftns.rpc.wire.ClientQuery;
+import io.github.raftns.rpc.wire.MissingNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+
+/** Answers {@code /api/clients} with the clients of all members, and names the members that give no list. */
+final class ClusterClients {
+    private ClusterClients() {}
+
+    static CompletionStage<Response> get(MemberRequests members, ClientQuery query, Executor executor) {
+        return members.askAll(RequestCode.LIST_CLIENTS, query.toByteArray())
+                .thenApplyAsync(answers -> response(answers, query.getLimit()), executor);
+    }
+
+    private static Response response(Map<Member, CompletableFuture<Answer>> answers, int limit) {
+        Map<String, ClientList> lists = new LinkedHashMap<>();
+        List<MissingNode> missing = new ArrayList<>();
+        answers.forEach((member, answer) -> {
+            try {
+                lists.put(member.id().value(), answer.join().parse(ClientList.parser()));
+            } catch (CompletionException | RequestFailed failure) {
+                missing.add(MissingNode.newBuilder()
+                        .setNodeId(member.id().value())
+                        .setAddress(member.remoting().toString())
+                        .setProblem(Futures.cause(failure).getMessage())
+                        .build());
+            }
+        });
+        return Response.json(json -> MessageJson.writeFields(json, ClientLists.merge(lists, missing, limit)));
+    }
+}

@@ -1,0 +1,198 @@
+package io.github.raftns.namesrv.server.console;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.github.raftns.namesrv.request.access.Privilege;
+import io.github.raftns.namesrv.server.http.Readiness;
+import io.github.raftns.namesrv.server.http.Request;
+import io.github.raftns.namesrv.server.http.RequestFailed;
+import io.github.raftns.namesrv.server.http.Response;
+import io.github.raftns.namesrv.server.http.Route;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.inspect.EventPages;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.model.Names;
+import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.time.WallClock;
+import io.github.raftns.rpc.wire.AdminReply;
+import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.ClientQuery;
+import io.github.raftns.rpc.wire.EventPage;
+import io.github.raftns.rpc.wire.EventQuery;
+import io.github.raftns.rpc.wire.ExplainRequest;
+import io.github.raftns.rpc.wire.TopicExplanation;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Answers the routes of the web console. None of them changes anything. */
+public final class Console {
+    private static final String WORKER = "console";
+    private static final int ROWS_DEFAULT = 100;
+
+    /** All lists have the limit that the node sets for events. */
+    private static final int ROWS_MAX = EventPages.SIZE_MAX;
+
+    private final Node node;
+    private final ClusterReport cluster;
+
+    /**
+     * What the console reads of its node for as long as the process runs.
+     *
+     * @param listMembers answers as {@code ns member list} is answered, also while the node waits to join
+     * @param replica empty while the node serves no clients
+     */
+    public record Node(
+            Member self,
+            String version,
+            Supplier<Readiness> readiness,
+            Supplier<CompletionStage<AdminReply>> listMembers,
+            Supplier<Optional<Replica>> replica,
+            WallClock wallClock,
+            MonotonicClock clock) {}
+
+    /**
+     * What the console reads of a replica that serves.
+     *
+     * @param lookups counts the route lookups since the replica started
+     * @param registrations counts the registration requests since then
+     */
+    public record Replica(
+            Supplier<RouteView> view, MemberRequests members, LongSupplier lookups, LongSupplier registrations) {}
+
+    private Console(Node node) {
+        this.node = node;
+        cluster = new ClusterReport(node);
+    }
+
+    public static List<Route> routes(Node node) {
+        Console console = new Console(node);
+        return List.of(
+                // The page shows brokers and events, so a browser is asked for the key once, before it loads.
+                local("/", request -> ConsoleFiles.page()).needing(Privilege.of(RequestCode.LIST_EVENTS)),
+                local("/console/*", request -> ConsoleFiles.at(request.path())),
+                local("/api/node", request -> console.describeNode()),
+                Route.get("/api/cluster", WORKER, request -> console.cluster.get(request.executor())),
+                Route.get("/api/brokers", WORKER, console::brokers).needing(Privilege.of(RequestCode.BROKER_TABLE)),
+                Route.get("/api/clients", WORKER, console::clients).needing(Privilege.of(RequestCode.LIST_CLIENTS)),
+                local("/api/topics", console::topics),
+                Route.get("/api/explain", WORKER, console::explain).needing(Privilege.of(RequestCode.EXPLAIN_TOPIC)),
+                Route.get("/api/events", WORKER, console::events).needing(Privilege.of(RequestCode.LIST_EVENTS)));
+    }
+
+    private static Route local(String path, Function<Request, Response> answer) {
+        return Route.get(path, WORKER, request -> CompletableFuture.completedFuture(answer.apply(request)));
+    }
+
+    private Response describeNode() {
+        Optional<Replica> replica = node.replica().get();
+        return Response.json(json -> {
+            json.writeStringField("nodeId", node.self().id().value());
+            json.writeStringField("version", node.version());
+            json.writeNumberField("timeMillis", node.wallClock().millis());
+            node.readiness().get().writeFields(json);
+            json.writeBooleanField("serving", replica.isPresent());
+            if (replica.isPresent()) {
+                RouteView view = replica.get().view().get();
+                json.writeNumberField("brokers", view.brokerCount());
+                json.writeNumberField("topics", view.topicCount());
+                json.writeNumberField("lookups", replica.get().lookups().getAsLong());
+                json.writeNumberField(
+                        "registrations", replica.get().registrations().getAsLong());
+            }
+        });
+    }
+
+    private CompletionStage<Response> brokers(Request request) {
+        BrokerList list =
+                new BrokerList(name(request, "search"), BrokerList.parseStates(request.text("state")), limit(request));
+        return replica()
+                .members()
+                .askLeader(RequestCode.BROKER_TABLE, new byte[0])
+                .thenApplyAsync(
+                        answer -> Response.json(json -> {
+                            answer.writeSource(json);
+                            list.write(json, answer.parse(BrokerTable.parser()));
+                        }),
+                        request.executor());
+    }
+
+    private CompletionStage<Response> clients(Request request) {
+        ClientQuery query = ClientQuery.newBuilder()
+                .setSearch(name(request, "search"))
+                .setLimit(limit(request))
+                .build();
+        return ClusterClients.get(replica().members(), query, request.executor());
+    }
+
+    private Response topics(Request request) {
+        TopicSearch search = new TopicSearch(name(request, "search"), limit(request));
+        RouteView view = replica().view().get();
+        return Response.json(json -> search.write(json, view));
+    }
+
+    private CompletionStage<Response> explain(Request request) {
+        String topic = name(request, "topic");
+        if (topic.isBlank()) {
+            throw RequestFailed.badRequest("topic is missing or blank; ask for /api/explain?topic=NAME");
+        }
+        ExplainRequest question = ExplainRequest.newBuilder()
+                .setTopic(topic)
+                .setZone(name(request, "zone"))
+                .build();
+        return relay(request, RequestCode.EXPLAIN_TOPIC, question, "explanation", TopicExplanation.parser());
+    }
+
+    private CompletionStage<Response> events(Request request) {
+        EventQuery query = EventQuery.newBuilder()
+                .setBroker(name(request, "broker"))
+                .setTopic(name(request, "topic"))
+                .setLimit(limit(request))
+                .setNewest(true)
+                .build();
+        return relay(request, RequestCode.LIST_EVENTS, query, "page", EventPage.parser());
+    }
+
+    /** Sends a native request, and returns its whole reply under the name {@code field}. */
+    private CompletionStage<Response> relay(
+            Request request, int code, Message question, String field, Parser<? extends Message> reply) {
+        return replica()
+                .members()
+                .askLeader(code, question.toByteArray())
+                .thenApplyAsync(
+                        answer -> Response.json(json -> {
+                            answer.writeSource(json);
+                            json.writeFieldName(field);
+                            MessageJson.write(json, answer.parse(reply));
+                        }),
+                        request.executor());
+    }
+
+    private Replica replica() {
+        return node.replica()
+                .get()
+                .orElseThrow(
+                        () -> RequestFailed.unavailable("node " + node.self().id() + " is not serving: "
+                                + node.readiness().get().why()));
+    }
+
+    private static String name(Request request, String parameter) {
+        String name = request.text(parameter);
+        try {
+            Names.checkText(parameter, name);
+        } catch (IllegalArgumentException impossible) {
+            throw RequestFailed.badRequest(impossible.getMessage());
+        }
+        return name;
+    }
+
+    private static int limit(Request request) {
+        return request.number("limit", ROWS_MAX, ROWS_DEFAULT);
+    }
+}

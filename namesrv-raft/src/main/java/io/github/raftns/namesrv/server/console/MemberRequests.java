@@ -1,0 +1,108 @@
+package io.github.raftns.namesrv.server.console;
+
+import io.github.raftns.namesrv.server.http.RequestFailed;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.rpc.client.RpcClient;
+import io.github.raftns.rpc.client.RpcConnection;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.Futures;
+import io.github.raftns.rpc.wire.NodeStatus;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * Sends the console's native requests to the remoting ports of the members, this node included. It keeps one connection
+ * to each, until a request on it fails or the member closes it as idle. Any thread.
+ */
+public final class MemberRequests {
+    /** For connecting, and again for the reply. A page waits this long for a leader that hangs. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private final RpcClient client;
+    private final Member self;
+    private final Supplier<Optional<Member>> leader;
+    private final Supplier<List<Member>> members;
+    private final Map<HostPort, CompletableFuture<RpcConnection>> connections = new ConcurrentHashMap<>();
+
+    /** @param client borrowed; whoever closes it ends the connections */
+    public MemberRequests(
+            RpcClient client, Member self, Supplier<Optional<Member>> leader, Supplier<List<Member>> members) {
+        this.client = client;
+        this.self = self;
+        this.leader = leader;
+        this.members = members;
+    }
+
+    /** Asks the leader, or this node if there is none or it fails. Fails with {@link RequestFailed} if both do. */
+    CompletionStage<Answer> askLeader(int code, byte[] body) {
+        OutgoingRequest request = OutgoingRequest.of(code, Collections.emptySortedMap(), EncodedBody.owning(body));
+        Optional<Member> known = leader.get();
+        if (known.isEmpty() || known.get().id().equals(self.id())) {
+            return ask(self, known.isPresent(), request);
+        }
+        return ask(known.get(), true, request).exceptionallyCompose(failed -> ask(self, false, request));
+    }
+
+    /** Asks every member, and completes when each has answered or failed. */
+    CompletionStage<Map<Member, CompletableFuture<Answer>>> askAll(int code, byte[] body) {
+        OutgoingRequest request = OutgoingRequest.of(code, Collections.emptySortedMap(), EncodedBody.owning(body));
+        Map<Member, CompletableFuture<Answer>> asked = new LinkedHashMap<>();
+        members.get().forEach(member -> asked.put(member, ask(member, false, request)));
+        return CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new))
+                .handle((all, keptInItsFuture) -> asked);
+    }
+
+    /** Returns the statuses of the members that answer. */
+    CompletionStage<List<NodeStatus>> statuses() {
+        List<CompletableFuture<Optional<NodeStatus>>> asked =
+                members.get().stream().map(this::status).toList();
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+                .thenApply(all ->
+                        asked.stream().flatMap(status -> status.join().stream()).toList());
+    }
+
+    /** Empty also if another node answers at that address. */
+    private CompletableFuture<Optional<NodeStatus>> status(Member member) {
+        return ask(member, false, OutgoingRequest.of(RequestCode.NODE_STATUS, Collections.emptySortedMap()))
+                .thenApply(answer -> Optional.of(answer.parse(NodeStatus.parser()))
+                        .filter(status -> status.getNodeId().equals(member.id().value())))
+                .exceptionally(silent -> Optional.empty());
+    }
+
+    private CompletableFuture<Answer> ask(Member member, boolean isLeader, OutgoingRequest request) {
+        return connection(member.remoting())
+                .thenCompose(connection -> connection.send(request, TIMEOUT).whenComplete((reply, failure) -> {
+                    if (failure != null) {
+                        connection.close();
+                    }
+                }))
+                .handle((reply, failure) -> {
+                    if (failure == null && reply.isSuccess()) {
+                        return new Answer(member, isLeader, reply.body());
+                    }
+                    String why = failure == null
+                            ? "answers with code " + reply.code() + ": " + reply.remark()
+                            : "does not answer: " + Futures.cause(failure).getMessage();
+                    throw RequestFailed.unavailable("node " + member.id() + " at " + member.remoting() + " " + why);
+                });
+    }
+
+    private CompletableFuture<RpcConnection> connection(HostPort address) {
+        connections
+                .values()
+                .removeIf(made -> made.isDone()
+                        && (made.isCompletedExceptionally() || !made.join().isOpen()));
+        return connections.computeIfAbsent(address, absent -> client.connect(address, TIMEOUT));
+    }
+}

@@ -1,0 +1,57 @@
+package io.github.raftns.namesrv.server.console;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.model.TopicName;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/**
+ * Runs one search of {@code /api/topics}. It walks over all topics once and keeps only the best matches: those that
+ * begin with the text come first, and then the others, each by name.
+ */
+final class TopicSearch {
+    private final String search;
+    private final int limit;
+    private final NavigableSet<Match> best = new TreeSet<>(
+            Comparator.comparing((Match match) -> !match.isPrefix()).thenComparing(Match::topic));
+    private int matches;
+
+    private record Match(TopicName topic, boolean isPrefix) {}
+
+    TopicSearch(String search, int limit) {
+        this.search = search.toLowerCase(Locale.ROOT);
+        this.limit = limit;
+    }
+
+    void write(JsonGenerator json, RouteView view) throws IOException {
+        view.forEachTopic(this::consider);
+        json.writeNumberField("index", view.at().index().value());
+        json.writeNumberField("total", view.topicCount());
+        json.writeNumberField("matches", matches);
+        json.writeArrayFieldStart("rows");
+        for (Match match : best) {
+            json.writeStartObject();
+            json.writeStringField("name", match.topic().value());
+            json.writeNumberField("brokerNames", view.brokersOf(match.topic()).size());
+            json.writeBooleanField("hasRoute", view.hasRoute(match.topic()));
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+
+    private void consider(TopicName topic) {
+        int at = topic.value().toLowerCase(Locale.ROOT).indexOf(search);
+        if (at < 0) {
+            return;
+        }
+        matches++;
+        best.add(new Match(topic, at == 0));
+        if (best.size() > limit) {
+            best.pollLast();
+        }
+    }
+}

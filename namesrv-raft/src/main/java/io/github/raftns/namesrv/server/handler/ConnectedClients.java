@@ -1,0 +1,40 @@
+package io.github.raftns.namesrv.server.handler;
+
+import io.github.raftns.namesrv.state.inspect.ClientProfile;
+import io.github.raftns.rpc.message.RequestHeader;
+import io.github.raftns.rpc.server.Peer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Keeps a {@link ClientProfile} for each open connection. Only a connection's event loop writes its entry, and any
+ * thread may read all. A request that shows nothing new costs one read of the map, without a lock or an allocation.
+ */
+final class ConnectedClients {
+    private final Map<Peer, ClientProfile> profiles = new ConcurrentHashMap<>();
+
+    void opened(Peer peer) {
+        profiles.put(peer, ClientProfile.UNUSED);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an unchanged profile is the same object
+    void requestReceived(Peer peer, RequestHeader request) {
+        ClientProfile known = profiles.get(peer);
+        if (known == null) {
+            return; // the connection is not open
+        }
+        ClientProfile next = known.after(peer.announcedHost(), request);
+        if (next != known) {
+            profiles.put(peer, next);
+        }
+    }
+
+    void closed(Peer peer) {
+        profiles.remove(peer);
+    }
+
+    List<ClientProfile> profiles() {
+        return List.copyOf(profiles.values());
+    }
+}

@@ -1,0 +1,62 @@
+package io.github.raftns.namesrv.server.handler;
+
+import io.github.raftns.namesrv.broker.controller.PendingTables;
+import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
+import io.github.raftns.namesrv.broker.registration.DeletionHolds;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.replication.leadership.LeaderAge;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
+import io.github.raftns.namesrv.replication.leadership.StateAudit;
+import io.github.raftns.namesrv.request.ClusterAdministration;
+import io.github.raftns.namesrv.request.NodeInfo;
+import io.github.raftns.namesrv.request.access.AccessControl;
+import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
+import io.github.raftns.namesrv.request.health.IsolationMonitor;
+import io.github.raftns.namesrv.request.health.NodeCondition;
+import io.github.raftns.namesrv.request.health.PauseDetector;
+import io.github.raftns.namesrv.server.watch.WatchManager;
+import io.github.raftns.namesrv.state.command.EventHistory;
+import io.github.raftns.namesrv.state.inspect.RefusedReports;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
+import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
+import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.time.Timers;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * Lists the components of a node from which {@link HandlerWiring} builds the request handlers. No other class reads it.
+ *
+ * @param condition supplies this node's health; must be cheap and callable from any thread
+ * @param events opens the history of events, which the caller closes
+ */
+public record HandlerDependencies(
+        NodeInfo nodeInfo,
+        NodeConfiguration configuration,
+        RouteViewHolder views,
+        LeadershipWatch leadership,
+        LeaderAge leaderAge,
+        Supplier<NodeCondition> condition,
+        AccessControl access,
+        ClusterAdministration admin,
+        WriteSubmitter submitter,
+        PendingTables pendingTables,
+        ReadBarrier readBarrier,
+        BrokerActivity liveness,
+        IsolationMonitor isolation,
+        PauseDetector pauseDetector,
+        EventLoopLagMonitor eventLoopLag,
+        StateAudit audit,
+        Supplier<EventHistory> events,
+        RefusedReports refusedReports,
+        WatchManager watches,
+        DeletionHolds deletions,
+        RegistrationBodyDecoder decoder,
+        AdmissionController admission,
+        MonotonicClock clock,
+        Timers timers,
+        Executor workers,
+        NodeMetrics metrics) {}

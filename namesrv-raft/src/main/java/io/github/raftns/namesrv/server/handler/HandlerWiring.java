@@ -1,0 +1,177 @@
+package io.github.raftns.namesrv.server.handler;
+
+import io.github.raftns.namesrv.broker.registration.BrokerRequestQueues;
+import io.github.raftns.namesrv.broker.registration.FingerprintCache;
+import io.github.raftns.namesrv.broker.registration.HeartbeatHandler;
+import io.github.raftns.namesrv.broker.registration.LeaseRenewals;
+import io.github.raftns.namesrv.broker.registration.OmittedTopics;
+import io.github.raftns.namesrv.broker.registration.QueryDataVersionHandler;
+import io.github.raftns.namesrv.broker.registration.RegisterBrokerHandler;
+import io.github.raftns.namesrv.broker.registration.RegistrationProcessor;
+import io.github.raftns.namesrv.broker.registration.RegistrationReplies;
+import io.github.raftns.namesrv.broker.registration.RegistrationSubmitter;
+import io.github.raftns.namesrv.broker.registration.SkippedTopics;
+import io.github.raftns.namesrv.broker.registration.StaleRequestGuard;
+import io.github.raftns.namesrv.broker.registration.TableOffers;
+import io.github.raftns.namesrv.broker.registration.UnregisterBrokerHandler;
+import io.github.raftns.namesrv.request.HandlerLimits;
+import io.github.raftns.namesrv.request.RequestContextFactory;
+
+/**
+ * Builds the request handlers of a node and the {@link RequestRouter} in front of them. It is the only class that reads
+ * {@link HandlerDependencies}: each handler is given just the components that it uses.
+ */
+public final class HandlerWiring {
+    private final HandlerDependencies node;
+    private final HandlerLimits limits;
+
+    // Shared between handlers.
+    private final RequestContextFactory contexts;
+    private final BrokerRequestQueues brokerQueues = new BrokerRequestQueues();
+    private final SkippedTopics skippedTopics = new SkippedTopics();
+    private final ConnectedClients clients = new ConnectedClients();
+    private final LeaseRenewals renewals;
+    private final OmittedTopics omittedTopics;
+    private final StaleRequestGuard staleRequests;
+    private final WorkerReplies workerReplies;
+    private final AdminWrites adminWrites;
+
+    private HandlerWiring(HandlerDependencies node, HandlerLimits limits) {
+        this.node = node;
+        this.limits = limits;
+        this.contexts = new RequestContextFactory(
+                node.nodeInfo().self().id().value(),
+                node.views(),
+                node.leadership(),
+                node.leaderAge(),
+                node.clock(),
+                new RequestDurations(node.metrics()));
+        this.renewals = new LeaseRenewals(
+                brokerQueues,
+                node.leaderAge(),
+                node.submitter(),
+                node.liveness(),
+                node.clock(),
+                node.metrics(),
+                limits.renewalFreshness());
+        this.omittedTopics = new OmittedTopics(node.views(), node.submitter(), node.workers());
+        this.staleRequests = new StaleRequestGuard(node.pauseDetector(), node.clock());
+        this.workerReplies = new WorkerReplies(node.workers());
+        this.adminWrites = new AdminWrites(node.leadership(), node.submitter(), node.admission());
+    }
+
+    /** Returns a router with its own set of handlers and empty caches. */
+    public static RequestRouter createRouter(HandlerDependencies dependencies, HandlerLimits limits) {
+        return new HandlerWiring(dependencies, limits).router();
+    }
+
+    private RequestRouter router() {
+        return new RequestRouter(
+                node.nodeInfo().history().id().toString(),
+                node.access(),
+                contexts,
+                connectionTracker(),
+                clients,
+                new FreshReads(node.readBarrier(), node.admission()),
+                handlers());
+    }
+
+    private RequestRouter.Handlers handlers() {
+        return new RequestRouter.Handlers(
+                registerBrokerHandler(),
+                new UnregisterBrokerHandler(
+                        node.submitter(), node.admission(), node.clock(), brokerQueues, node.liveness(), staleRequests),
+                new QueryDataVersionHandler(node.liveness(), renewals, node.deletions(), omittedTopics),
+                new HeartbeatHandler(node.liveness(), renewals),
+                new LookupRouteHandler(node.leaderAge(), node.admission(), node.timers(), node.metrics(), limits),
+                new NativeLookups(
+                        node.isolation(),
+                        node.eventLoopLag(),
+                        node.admission(),
+                        node.clock(),
+                        node.metrics(),
+                        workerReplies),
+                new ListingHandler(node.admission(), workerReplies),
+                nativeHandler(),
+                new KvHandler(adminWrites),
+                new PermissionHandler(adminWrites),
+                new TopicHandler(adminWrites),
+                new ConfigHandler(node.configuration(), adminWrites));
+    }
+
+    private RegisterBrokerHandler registerBrokerHandler() {
+        FingerprintCache fingerprints = new FingerprintCache(limits.cachedFingerprints());
+        RegistrationReplies replies = new RegistrationReplies(node.liveness(), node.metrics(), renewals, omittedTopics);
+        RegistrationProcessor processor = new RegistrationProcessor(
+                node.views(),
+                node.workers(),
+                node.decoder(),
+                renewals,
+                fingerprints,
+                new RegistrationSubmitter(node.views(), node.submitter(), renewals, node.clock()),
+                skippedTopics,
+                omittedTopics,
+                replies);
+        TableOffers offers = new TableOffers(
+                new TableOffers.Ports(
+                        node.views(),
+                        node.leadership(),
+                        node.submitter(),
+                        node.pendingTables(),
+                        fingerprints,
+                        skippedTopics,
+                        omittedTopics,
+                        processor,
+                        replies,
+                        node.clock()),
+                limits.offeredBytesMin());
+        return new RegisterBrokerHandler(
+                contexts,
+                node.admission(),
+                node.liveness(),
+                renewals,
+                brokerQueues,
+                staleRequests,
+                node.deletions(),
+                omittedTopics,
+                fingerprints,
+                node.clock(),
+                offers,
+                replies);
+    }
+
+    private NativeHandler nativeHandler() {
+        NativeReplies replies = new NativeReplies(
+                node.nodeInfo(),
+                node.leadership(),
+                node.leaderAge(),
+                node.condition(),
+                node.liveness(),
+                skippedTopics,
+                node.audit());
+        return new NativeHandler(
+                node.admin(),
+                node.leadership(),
+                node.submitter(),
+                node.admission(),
+                limits.sessionIdle(),
+                new SessionShares(node.views(), limits.hostSharePercent()),
+                replies,
+                workerReplies,
+                new WatchHandler(node.watches()),
+                new InspectionHandler(
+                        node.events(), node.refusedReports(), skippedTopics, node.leadership(), clients, workerReplies),
+                new DrainHandler(adminWrites));
+    }
+
+    private ConnectionTracker connectionTracker() {
+        return new ConnectionTracker(
+                node.views(),
+                node.liveness(),
+                node.isolation(),
+                node.pauseDetector(),
+                node.eventLoopLag(),
+                node.watches(),
+                node.clock());
+    }
+}

@@ -1,0 +1,85 @@
+package io.github.raftns.namesrv.server.handler;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import io.github.raftns.namesrv.broker.registration.SkippedTopics;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.request.admission.Permit;
+import io.github.raftns.namesrv.state.command.EventHistory;
+import io.github.raftns.namesrv.state.inspect.ClientSearch;
+import io.github.raftns.namesrv.state.inspect.EventSearch;
+import io.github.raftns.namesrv.state.inspect.RefusedReports;
+import io.github.raftns.namesrv.state.inspect.TopicExplainer;
+import io.github.raftns.namesrv.state.inspect.TopicFacts;
+import io.github.raftns.rpc.message.NativeRequest;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.ClientQuery;
+import io.github.raftns.rpc.wire.EventQuery;
+import io.github.raftns.rpc.wire.ExplainRequest;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Handles {@code EXPLAIN_TOPIC}, {@code LIST_EVENTS} and {@code LIST_CLIENTS} from this node's own state. Called on
+ * event loops; the replies are built on a worker, because they read the store or all connections.
+ */
+final class InspectionHandler {
+    private final Supplier<EventHistory> events;
+    private final RefusedReports refusedReports;
+    private final SkippedTopics skippedTopics;
+    private final LeadershipWatch leadership;
+    private final ConnectedClients clients;
+    private final WorkerReplies workerReplies;
+
+    InspectionHandler(
+            Supplier<EventHistory> events,
+            RefusedReports refusedReports,
+            SkippedTopics skippedTopics,
+            LeadershipWatch leadership,
+            ConnectedClients clients,
+            WorkerReplies workerReplies) {
+        this.events = events;
+        this.refusedReports = refusedReports;
+        this.skippedTopics = skippedTopics;
+        this.leadership = leadership;
+        this.clients = clients;
+        this.workerReplies = workerReplies;
+    }
+
+    void explain(RequestContext context, Permit permit, NativeRequest request) throws InvalidProtocolBufferException {
+        ExplainRequest asked = ExplainRequest.parseFrom(request.body().buffer());
+        TopicName topic = NativeFields.read(asked.getTopic(), TopicName::new);
+        String zone = asked.getZone().isBlank() ? null : asked.getZone();
+        answer(context, permit, history -> TopicExplainer.explain(
+                        new TopicFacts(context.view(), history, topic, zone, refusedReports, skippedTopics::of))
+                .setFromLeader(leadership.current().isLeader())
+                .build());
+    }
+
+    void listEvents(RequestContext context, Permit permit, NativeRequest request)
+            throws InvalidProtocolBufferException {
+        EventSearch search =
+                NativeFields.read(EventQuery.parseFrom(request.body().buffer()), EventSearch::new);
+        answer(context, permit, history -> search.page(context.view(), history));
+    }
+
+    void listClients(RequestContext context, Permit permit, NativeRequest request)
+            throws InvalidProtocolBufferException {
+        ClientSearch search =
+                new ClientSearch(ClientQuery.parseFrom(request.body().buffer()));
+        workerReplies.answer(
+                context,
+                permit,
+                () -> EncodedBody.owning(search.list(clients.profiles()).toByteArray()));
+    }
+
+    private void answer(RequestContext context, Permit permit, Function<EventHistory, MessageLite> work) {
+        workerReplies.answer(context, permit, () -> {
+            try (EventHistory history = events.get()) {
+                return EncodedBody.owning(work.apply(history).toByteArray());
+            }
+        });
+    }
+}

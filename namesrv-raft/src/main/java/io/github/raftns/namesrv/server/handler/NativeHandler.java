@@ -1,0 +1,244 @@
+package io.github.raftns.namesrv.server.handler;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.request.ClusterAdministration;
+import io.github.raftns.namesrv.request.OutcomeReply;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.admission.Permit;
+import io.github.raftns.namesrv.state.command.CloseSession;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.OpenSession;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.rpc.message.NativeRequest;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.SessionId;
+import io.github.raftns.rpc.model.WriteNumber;
+import io.github.raftns.rpc.wire.BucketRequest;
+import io.github.raftns.rpc.wire.DigestRequest;
+import io.github.raftns.rpc.wire.MarkReply;
+import io.github.raftns.rpc.wire.RecountRequest;
+import io.github.raftns.rpc.wire.SessionClose;
+import io.github.raftns.rpc.wire.SessionOpened;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Handles the native requests for node status, state verification, sessions, watches, explanations, events, drains and cluster commands, which only
+ * the raftns client sends. Reads are served locally. Marking the state, and opening or closing a session, go through the Raft log. Status
+ * and digests are answered on the event loop, tables and recounts on a worker.
+ */
+final class NativeHandler {
+    private final ClusterAdministration admin;
+    private final LeadershipWatch leadership;
+    private final WriteSubmitter submitter;
+    private final AdmissionController admission;
+    private final Duration sessionIdle;
+    private final SessionShares sessionShares;
+    private final NativeReplies replies;
+    private final WorkerReplies workerReplies;
+    private final WatchHandler watches;
+    private final InspectionHandler inspection;
+    private final DrainHandler drains;
+
+    /** @param sessionIdle how long a session may stay unused before it can be evicted */
+    NativeHandler(
+            ClusterAdministration admin,
+            LeadershipWatch leadership,
+            WriteSubmitter submitter,
+            AdmissionController admission,
+            Duration sessionIdle,
+            SessionShares sessionShares,
+            NativeReplies replies,
+            WorkerReplies workerReplies,
+            WatchHandler watches,
+            InspectionHandler inspection,
+            DrainHandler drains) {
+        this.admin = admin;
+        this.leadership = leadership;
+        this.submitter = submitter;
+        this.admission = admission;
+        this.sessionIdle = sessionIdle;
+        this.sessionShares = sessionShares;
+        this.replies = replies;
+        this.workerReplies = workerReplies;
+        this.watches = watches;
+        this.inspection = inspection;
+        this.drains = drains;
+    }
+
+    void handle(RequestContext context, NativeRequest request) {
+        if (request.code() == RequestCode.WATCH) {
+            watch(context, request);
+            return;
+        }
+        if (request.code() == RequestCode.NODE_STATUS) {
+            // No permit is needed: an overloaded node must still report its status.
+            context.reply(Response.ok(EncodedBody.owning(
+                    replies.status(context.view(), context.access().mayOperate())
+                            .toByteArray())));
+            return;
+        }
+        Optional<Permit> permit = isRecount(request.code()) ? admission.recount() : admission.nativeRequest();
+        if (permit.isEmpty()) {
+            context.reply(OutcomeReply.overloaded());
+            return;
+        }
+        try {
+            dispatch(context, request, permit.get());
+        } catch (InvalidProtocolBufferException unreadable) {
+            permit.get().close();
+            context.reply(unreadable(request, unreadable));
+        }
+    }
+
+    /**
+     * Starts a watch without a permit: when a node fails, its watchers all arrive at once, and the watch manager has
+     * its own limit.
+     */
+    private void watch(RequestContext context, NativeRequest request) {
+        try {
+            watches.begin(context, request);
+        } catch (InvalidProtocolBufferException unreadable) {
+            context.reply(unreadable(request, unreadable));
+        }
+    }
+
+    private static Response unreadable(NativeRequest request, InvalidProtocolBufferException why) {
+        return Response.error(
+                ResponseCode.SYSTEM_ERROR,
+                "body of request " + request.code() + " is not readable: " + why.getMessage());
+    }
+
+    private static boolean isRecount(int code) {
+        return code == RequestCode.RECOUNT || code == RequestCode.RECOUNT_BUCKET;
+    }
+
+    private void dispatch(RequestContext context, NativeRequest request, Permit permit)
+            throws InvalidProtocolBufferException {
+        switch (request.code()) {
+            case RequestCode.DIGEST_AT -> {
+                DigestRequest asked = DigestRequest.parseFrom(request.body().buffer());
+                inline(context, permit, replies.digestAt(asked.getIndex()));
+            }
+            case RequestCode.BROKER_TABLE -> onWorker(context, permit, () -> replies.brokers(context.view()));
+            case RequestCode.RECOUNT -> {
+                RecountRequest asked = RecountRequest.parseFrom(request.body().buffer());
+                onWorker(context, permit, () -> replies.recount(asked.getIndex()));
+            }
+            case RequestCode.RECOUNT_BUCKET -> {
+                BucketRequest asked = BucketRequest.parseFrom(request.body().buffer());
+                onWorker(context, permit, () -> replies.bucket(asked.getIndex(), asked.getBucket()));
+            }
+            case RequestCode.KV_NAMESPACES -> onWorker(context, permit, () -> replies.kvNamespaces(context.view()));
+            case RequestCode.EXPLAIN_TOPIC -> inspection.explain(context, permit, request);
+            case RequestCode.LIST_EVENTS -> inspection.listEvents(context, permit, request);
+            case RequestCode.LIST_CLIENTS -> inspection.listClients(context, permit, request);
+            case RequestCode.DRAIN_BROKER -> {
+                permit.close(); // the write takes one of its own
+                drains.handle(context, request);
+            }
+            case RequestCode.ADMINISTER_CLUSTER -> administer(context, permit, request);
+            case RequestCode.END_WATCH -> watches.end(context, permit, request);
+            case RequestCode.MARK_STATE -> submit(context, permit, new MarkState(), NativeHandler::markReply);
+            case RequestCode.OPEN_SESSION -> openSession(context, permit);
+            case RequestCode.CLOSE_SESSION -> {
+                SessionId session = NativeFields.read(
+                        SessionClose.parseFrom(request.body().buffer()).getSession(), SessionId::new);
+                submit(context, permit, new CloseSession(session), outcome -> Response.ok());
+            }
+            default -> {
+                permit.close();
+                context.reply(RequestRouter.notSupported(request.code()));
+            }
+        }
+    }
+
+    private void openSession(RequestContext context, Permit permit) {
+        String host = context.peer().host();
+        Optional<Outcome> refusal = sessionShares.refusal(host);
+        if (refusal.isPresent()) {
+            permit.close();
+            context.reply(OutcomeReply.nativeFailure(refusal.get()));
+            return;
+        }
+        submit(context, permit, new OpenSession(), outcome -> {
+            sessionShares.opened(host, new SessionId(index(outcome)));
+            return sessionReply(outcome);
+        });
+    }
+
+    private void administer(RequestContext context, Permit permit, NativeRequest request) {
+        context.releaseView();
+        admin.handle(
+                        request.body().buffer(),
+                        new ClusterAdministration.Sender(
+                                context.access(),
+                                context.peer().host(),
+                                context.peer().remoteAddress(),
+                                context.peer().isLoopback()))
+                .thenAccept(reply -> {
+                    permit.close();
+                    context.reply(Response.ok(EncodedBody.owning(reply)));
+                });
+    }
+
+    private static void inline(RequestContext context, Permit permit, MessageLite reply) {
+        permit.close();
+        context.reply(ok(reply));
+    }
+
+    private void onWorker(RequestContext context, Permit permit, Supplier<MessageLite> work) {
+        workerReplies.answer(
+                context, permit, () -> EncodedBody.owning(work.get().toByteArray()));
+    }
+
+    /** Submits a command to the log. Without a leader it fails at once, since native clients find one themselves. */
+    private void submit(RequestContext context, Permit permit, Command command, Function<Outcome, Response> success) {
+        if (!leadership.current().hasLeader()) {
+            permit.close();
+            context.reply(OutcomeReply.nativeFailure(new Outcome.NotLeader("")));
+            return;
+        }
+        context.releaseView();
+        submitter
+                .submit(
+                        new ControllerRequest.Direct(command),
+                        submitter.limits().nativeTimeout())
+                .whenComplete((outcome, fault) -> {
+                    permit.close();
+                    context.reply(outcome.isSuccess() ? success.apply(outcome) : OutcomeReply.nativeFailure(outcome));
+                });
+    }
+
+    private static Response markReply(Outcome outcome) {
+        return ok(MarkReply.newBuilder().setIndex(index(outcome)).build());
+    }
+
+    private Response sessionReply(Outcome outcome) {
+        return ok(SessionOpened.newBuilder()
+                .setSession(index(outcome))
+                .setWindow(WriteNumber.WINDOW)
+                .setIdleMillis(sessionIdle.toMillis())
+                .build());
+    }
+
+    /** Returns the index of the command's log entry. These commands always create one. */
+    private static long index(Outcome outcome) {
+        return ((Outcome.Applied) outcome).index().value();
+    }
+
+    private static Response ok(MessageLite reply) {
+        return Response.ok(EncodedBody.owning(reply.toByteArray()));
+    }
+}

@@ -1,0 +1,233 @@
+package io.github.raftns.namesrv.server.handler;
+
+import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
+import io.github.raftns.namesrv.broker.liveness.BrokerLiveness;
+import io.github.raftns.namesrv.broker.liveness.ProbePath;
+import io.github.raftns.namesrv.broker.registration.SkippedTopics;
+import io.github.raftns.namesrv.replication.leadership.LeaderAge;
+import io.github.raftns.namesrv.replication.leadership.Leadership;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.replication.leadership.StateAudit;
+import io.github.raftns.namesrv.request.NodeInfo;
+import io.github.raftns.namesrv.request.health.NodeCondition;
+import io.github.raftns.namesrv.state.cluster.ClusterMember;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.MemberRole;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.command.GroupRecord;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.model.ActingMaster;
+import io.github.raftns.rpc.wire.BrokerRow;
+import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.BucketReply;
+import io.github.raftns.rpc.wire.DigestReply;
+import io.github.raftns.rpc.wire.KvNamespaces;
+import io.github.raftns.rpc.wire.NodeMember;
+import io.github.raftns.rpc.wire.NodeStatus;
+import io.github.raftns.rpc.wire.RecountReply;
+import io.github.raftns.rpc.wire.RowDigest;
+import io.github.raftns.rpc.wire.SkippedTopicRow;
+import io.github.raftns.rpc.wire.WriteMask;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/** Builds the protobuf bodies of the replies that {@link NativeHandler} sends. Thread-safe. */
+final class NativeReplies {
+    private final NodeInfo nodeInfo;
+    private final LeadershipWatch leadership;
+    private final LeaderAge leaderAge;
+    private final Supplier<NodeCondition> condition;
+    private final BrokerActivity liveness;
+    private final SkippedTopics skippedTopics;
+    private final StateAudit audit;
+
+    NativeReplies(
+            NodeInfo nodeInfo,
+            LeadershipWatch leadership,
+            LeaderAge leaderAge,
+            Supplier<NodeCondition> condition,
+            BrokerActivity liveness,
+            SkippedTopics skippedTopics,
+            StateAudit audit) {
+        this.nodeInfo = nodeInfo;
+        this.leadership = leadership;
+        this.leaderAge = leaderAge;
+        this.condition = condition;
+        this.liveness = liveness;
+        this.skippedTopics = skippedTopics;
+        this.audit = audit;
+    }
+
+    NodeStatus status(RouteView view, boolean forOperator) {
+        Leadership raft = leadership.current();
+        NodeCondition health = condition.get();
+        NodeStatus.Builder status = NodeStatus.newBuilder()
+                .setClusterId(nodeInfo.history().id().toString())
+                .setConfiguredClusterId(nodeInfo.clusterId())
+                .addAllAncestorIds(nodeInfo.history().ancestors().stream()
+                        .map(UUID::toString)
+                        .toList())
+                .setNodeId(nodeInfo.self().id().value())
+                .setRemotingAddress(nodeInfo.self().remoting().toString())
+                .setRaftAddress(nodeInfo.self().raft().toString())
+                .setRole(raft.role().name())
+                .setTerm(raft.term().number())
+                .setLeaderId(raft.leader().map(leader -> leader.id().value()).orElse(""))
+                .setAppliedIndex(view.at().index().value())
+                .setDigest(view.at().digest().toString())
+                .setLeaderAgeMillis(leaderAge.millis())
+                .setBrokers(view.brokerCount())
+                .setFencedBrokers(fencedBrokers(view))
+                .setTopics(view.topicCount())
+                .setProcessId(nodeInfo.processId())
+                .setVersion(nodeInfo.version())
+                .setReady(health.ready())
+                .addAllTroubles(health.troubles())
+                .addAllWarnings(health.warnings())
+                .setAccessMode(health.security().accessMode())
+                .setAccessPolicyDigest(health.security().accessPolicyDigest())
+                .setRaftTlsMode(health.security().raftTlsMode());
+        List<String> restricted = health.security().operatorWarnings();
+        if (forOperator) {
+            status.addAllWarnings(restricted);
+        } else if (!restricted.isEmpty()) {
+            status.addWarnings(
+                    "there are refusals or faults of the policy, which only an operator's key or certificate shows");
+        }
+        Membership membership = view.configuration().membership();
+        for (ClusterMember row : membership.orElseExpect(nodeInfo.members())) {
+            Member member = row.id().equals(nodeInfo.self().id()) ? nodeInfo.self() : row.addresses();
+            boolean votes = membership.equals(Membership.NONE)
+                    || row.admission()
+                            .filter(admitted -> admitted.role() == MemberRole.VOTER)
+                            .isPresent();
+            status.addMembers(NodeMember.newBuilder()
+                    .setNodeId(member.id().value())
+                    .setRemotingAddress(member.remoting().toString())
+                    .setRaftAddress(member.raft().toString())
+                    .setNonVoter(!votes));
+        }
+        return status.build();
+    }
+
+    private static int fencedBrokers(RouteView view) {
+        return (int) view.groups().stream()
+                .flatMap(group -> group.members().values().stream())
+                .filter(MemberRecord::isFenced)
+                .count();
+    }
+
+    DigestReply digestAt(long index) {
+        StateAudit.Range known = audit.known();
+        DigestReply.Builder reply =
+                DigestReply.newBuilder().setOldestIndex(known.oldest()).setNewestIndex(known.newest());
+        audit.digestAt(index).ifPresent(digest -> reply.setKnown(true).setDigest(digest));
+        return reply.build();
+    }
+
+    BrokerTable brokers(RouteView view) {
+        BrokerTable.Builder table =
+                BrokerTable.newBuilder().setIndex(view.at().index().value());
+        for (GroupView group : view.groups()) {
+            for (MemberRecord member : group.members().values()) {
+                table.addBrokers(broker(group, member));
+            }
+            if (group.isMasked()) {
+                table.addMasks(WriteMask.newBuilder()
+                        .setBrokerName(group.name().value())
+                        .setSinceMillis(group.row().mask().sinceMillis())
+                        .setDrained(group.row().mask().drained()));
+            }
+        }
+        return table.build();
+    }
+
+    KvNamespaces kvNamespaces(RouteView view) {
+        KvNamespaces.Builder reply =
+                KvNamespaces.newBuilder().setIndex(view.at().index().value());
+        view.configuration().namespaces().forEach(namespace -> reply.addNames(namespace.value()));
+        return reply.build();
+    }
+
+    RecountReply recount(long index) {
+        Optional<StateAudit.Recount> recount = audit.recount(index);
+        if (recount.isEmpty()) {
+            return RecountReply.getDefaultInstance();
+        }
+        return RecountReply.newBuilder()
+                .setKnown(true)
+                .setRunningDigest(recount.get().running())
+                .setRowsDigest(recount.get().rows())
+                .setViewDigest(recount.get().view())
+                .addAllRowBuckets(recount.get().rowBuckets())
+                .addAllViewBuckets(recount.get().viewBuckets())
+                .build();
+    }
+
+    BucketReply bucket(long index, int bucket) {
+        Optional<StateAudit.Bucket> found = audit.bucket(index, bucket);
+        if (found.isEmpty()) {
+            return BucketReply.getDefaultInstance();
+        }
+        return BucketReply.newBuilder()
+                .setKnown(true)
+                .addAllRows(rows(found.get().rows()))
+                .addAllViewRows(rows(found.get().viewRows()))
+                .build();
+    }
+
+    private BrokerRow broker(GroupView group, MemberRecord member) {
+        BrokerLiveness lease = liveness.describe(member.key(), member.epoch());
+        GroupRecord.Mask mask = group.row().mask();
+        MemberRecord.Fence fence = member.fence();
+        return BrokerRow.newBuilder()
+                .setCluster(member.cluster().value())
+                .setName(member.key().name().value())
+                .setId(member.key().id().value())
+                .setAddress(member.address().value())
+                .setEpoch(member.epoch().index())
+                .setDataStateVersion(member.dataVersion().stateVersion())
+                .setDataTimestamp(member.dataVersion().timestamp())
+                .setDataCounter(member.dataVersion().counter())
+                .setHaAddress(member.haServerAddress() == null ? "" : member.haServerAddress())
+                .setHeartbeatTimeoutMillis(member.heartbeatTimeoutMillis())
+                .setZone(member.zone() == null ? "" : member.zone())
+                .setActingMaster(member.actingMaster() == ActingMaster.ENABLED)
+                .setTopics(group.topicCount())
+                .addAllSkippedTopics(skippedTopics.of(member).stream()
+                        .map(topic -> SkippedTopicRow.newBuilder()
+                                .setName(topic.name())
+                                .setReason(topic.reason())
+                                .build())
+                        .toList())
+                .setLeaseLeftMillis(lease.leaseLeftMillis())
+                .setHeardAgeMillis(lease.contactAgeMillis())
+                .setHeardBy(lease.contactNode())
+                .setMaskSinceMillis(mask == null ? 0 : mask.sinceMillis())
+                .setPathProven(lease.isAddressProven())
+                .setNoFenceReason(lease.noFenceReason())
+                .setAnswersOnChannel(lease.path() == ProbePath.CHANNEL)
+                .setNotes(lease.notes())
+                .setFenced(fence != null)
+                .setFencedSinceMillis(fence == null ? 0 : fence.sinceMillis())
+                .setFenceCause(
+                        fence == null
+                                ? ""
+                                : fence.cause().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                .build();
+    }
+
+    private static List<RowDigest> rows(List<StateAudit.Row> rows) {
+        return rows.stream()
+                .map(row -> RowDigest.newBuilder()
+                        .setKey(row.key())
+                        .setDigest(row.digest())
+                        .build())
+                .toList();
+    }
+}

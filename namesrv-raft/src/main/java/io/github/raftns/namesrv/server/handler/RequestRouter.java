@@ -1,0 +1,358 @@
+package io.github.raftns.namesrv.server.handler;
+
+import io.github.raftns.namesrv.broker.registration.HeartbeatHandler;
+import io.github.raftns.namesrv.broker.registration.QueryDataVersionHandler;
+import io.github.raftns.namesrv.broker.registration.RegisterBrokerHandler;
+import io.github.raftns.namesrv.broker.registration.UnregisterBrokerHandler;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.request.RequestContextFactory;
+import io.github.raftns.namesrv.request.access.AccessControl;
+import io.github.raftns.namesrv.request.access.BrokerScope;
+import io.github.raftns.namesrv.request.access.Decision;
+import io.github.raftns.namesrv.request.access.Privilege;
+import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.rpc.message.ChangePermissionRequest;
+import io.github.raftns.rpc.message.ClusterInfoRequest;
+import io.github.raftns.rpc.message.ClusterTopicsRequest;
+import io.github.raftns.rpc.message.DeleteKvRequest;
+import io.github.raftns.rpc.message.DeleteTopicRequest;
+import io.github.raftns.rpc.message.FrameworkReplies;
+import io.github.raftns.rpc.message.GetKvRequest;
+import io.github.raftns.rpc.message.HeartbeatRequest;
+import io.github.raftns.rpc.message.InvalidRequest;
+import io.github.raftns.rpc.message.ListKvRequest;
+import io.github.raftns.rpc.message.LookupRouteRequest;
+import io.github.raftns.rpc.message.MemberGroupRequest;
+import io.github.raftns.rpc.message.NativeRequest;
+import io.github.raftns.rpc.message.PutKvRequest;
+import io.github.raftns.rpc.message.QueryDataVersionRequest;
+import io.github.raftns.rpc.message.ReadConfigRequest;
+import io.github.raftns.rpc.message.RegisterBrokerRequest;
+import io.github.raftns.rpc.message.RegisterTopicRequest;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.RequestVisitor;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.message.SequencedRequest;
+import io.github.raftns.rpc.message.SystemTopicsRequest;
+import io.github.raftns.rpc.message.TopicListRequest;
+import io.github.raftns.rpc.message.UnitTopicsRequest;
+import io.github.raftns.rpc.message.UnregisterBrokerRequest;
+import io.github.raftns.rpc.message.UnsupportedRequest;
+import io.github.raftns.rpc.message.UpdateConfigRequest;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.server.Call;
+import io.github.raftns.rpc.server.Ending;
+import io.github.raftns.rpc.server.Peer;
+import io.github.raftns.rpc.server.RequestHandler;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Dispatches each decoded request on the remoting port to its handler, unless {@link AccessControl} refuses it. {@code
+ * rpc.server} calls it on the connection's event loop. Connection events are passed on to the {@link ConnectionTracker}.
+ *
+ * <p>To add a request code:
+ *
+ * <ol>
+ *   <li>In the {@code rpc} module, add the code to {@link RequestCode}, a request record with a method in {@link
+ *       RequestVisitor}, and a case in {@code RequestDecoder}.
+ *   <li>Implement the new visitor method in {@link Dispatch}. Wrap a read in {@link FreshReads#whenFresh}, and send a
+ *       write through {@link AdminWrites}.
+ *   <li>Give the code its roles in {@link Privilege#of}.
+ *   <li>If it needs a new handler class, add that to {@link Handlers} and build it in {@link HandlerWiring}.
+ *   <li>If its duration is not to be counted as {@code other}, give it a case in {@link RequestDurations}.
+ * </ol>
+ *
+ * <p>A native request (one with a protobuf body, which only the raftns client sends) needs no record of its own. Add
+ * its code to the native codes in {@code RequestDecoder}, so that it arrives as a {@link NativeRequest}, and give it a
+ * case in {@link NativeHandler}. A native read also goes into the codes that {@link Dispatch} wraps in
+ * {@link FreshReads#whenFresh}.
+ */
+public final class RequestRouter implements RequestHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(RequestRouter.class);
+
+    /** The handlers that requests are dispatched to. */
+    record Handlers(
+            RegisterBrokerHandler registerBroker,
+            UnregisterBrokerHandler unregisterBroker,
+            QueryDataVersionHandler queryDataVersion,
+            HeartbeatHandler heartbeat,
+            LookupRouteHandler lookupRoute,
+            NativeLookups nativeLookups,
+            ListingHandler listings,
+            NativeHandler nativeCodes,
+            KvHandler kv,
+            PermissionHandler permissions,
+            TopicHandler topics,
+            ConfigHandler config) {}
+
+    private final String clusterId;
+    private final AccessControl access;
+    private final BrokerScope.Registered registered = this::clusterOf;
+    private final RequestContextFactory contexts;
+    private final ConnectionTracker connections;
+    private final ConnectedClients clients;
+    private final FreshReads reads;
+    private final Handlers handlers;
+
+    RequestRouter(
+            String clusterId,
+            AccessControl access,
+            RequestContextFactory contexts,
+            ConnectionTracker connections,
+            ConnectedClients clients,
+            FreshReads reads,
+            Handlers handlers) {
+        this.clusterId = clusterId;
+        this.access = access;
+        this.contexts = contexts;
+        this.connections = connections;
+        this.clients = clients;
+        this.reads = reads;
+        this.handlers = handlers;
+    }
+
+    @Override
+    public void handle(Call call) {
+        clients.requestReceived(call.peer(), call.header());
+        Decision decision = access.decide(call, registered);
+        // A cluster command has rules of its own, which the AdminGateway applies.
+        if (decision.refusal().isPresent() && call.header().code() != RequestCode.ADMINISTER_CLUSTER) {
+            refuse(call, decision);
+            return;
+        }
+        if (isForAnotherCluster(call)) {
+            call.reply(Response.error(ResponseCode.OTHER_CLUSTER, "this node belongs to cluster " + clusterId));
+            return;
+        }
+        call.request().accept(new Dispatch(contexts.create(call, decision)));
+        // Only after the dispatch: a handler needs to see how long the broker was silent before this request.
+        // Under an enforced policy only a broker's own requests count, or lookups would keep a revoked broker routed.
+        if (!access.isEnforcing() || Privilege.of(call.header().code()) == Privilege.REGISTER) {
+            connections.requestReceived(call.peer());
+        }
+    }
+
+    /** A refused request is no heartbeat, and takes no permit. */
+    private void refuse(Call call, Decision decision) {
+        RequestContext context = contexts.create(call, decision);
+        if (call.header().code() == RequestCode.LOOKUP_ROUTE && !call.header().marked()) {
+            context.closeInstead(); // on any error code a stock producer creates the topic on default brokers
+            return;
+        }
+        context.reply(
+                Response.error(ResponseCode.NO_PERMISSION, decision.refusal().orElseThrow()));
+    }
+
+    private Optional<ClusterName> clusterOf(BrokerName name) {
+        return Optional.ofNullable(contexts.currentView().group(name))
+                .filter(GroupView::hasLiveMember)
+                .map(group -> group.row().cluster());
+    }
+
+    private boolean isForAnotherCluster(Call call) {
+        String named = call.header().marked() ? call.header().marks().cluster() : null;
+        return named != null && !named.equals(clusterId);
+    }
+
+    @Override
+    public void opened(Peer peer) {
+        clients.opened(peer);
+        connections.opened(peer);
+    }
+
+    @Override
+    public void closed(Peer peer, Ending ending) {
+        clients.closed(peer);
+        connections.closed(peer, ending);
+    }
+
+    /** Returns the reply to an unknown request code, with stock RocketMQ's text. */
+    static Response notSupported(int code) {
+        return Response.error(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, " request type " + code + " not supported");
+    }
+
+    /** Has one method for each kind of request, which calls its handler. */
+    private final class Dispatch implements RequestVisitor<Void> {
+        private final RequestContext context;
+
+        Dispatch(RequestContext context) {
+            this.context = context;
+        }
+
+        @Override
+        public Void on(RegisterBrokerRequest request) {
+            handlers.registerBroker().handle(context, request);
+            return null;
+        }
+
+        @Override
+        public Void on(UnregisterBrokerRequest request) {
+            reads.whenEpochApplied(context, () -> handlers.unregisterBroker().handle(context, request));
+            return null;
+        }
+
+        @Override
+        @SuppressWarnings("IllegalCatch") // on any error code a stock producer creates the topic on default brokers
+        public Void on(LookupRouteRequest request) {
+            if (context.header().marked()) {
+                reads.whenFresh(context, () -> handlers.nativeLookups().lookUpOne(context, request));
+                return null;
+            }
+            try {
+                handlers.lookupRoute().handle(context, request);
+            } catch (RuntimeException fault) {
+                LOG.error("event=lookup-failed topic={}", request.topic(), fault);
+                context.closeInstead();
+            }
+            return null;
+        }
+
+        @Override
+        public Void on(ClusterInfoRequest request) {
+            reads.whenFresh(context, () -> handlers.listings().clusterInfo(context));
+            return null;
+        }
+
+        @Override
+        public Void on(TopicListRequest request) {
+            reads.whenFresh(context, () -> handlers.listings().topicList(context));
+            return null;
+        }
+
+        @Override
+        public Void on(QueryDataVersionRequest request) {
+            reads.whenEpochApplied(context, () -> handlers.queryDataVersion().handle(context, request));
+            return null;
+        }
+
+        @Override
+        public Void on(MemberGroupRequest request) {
+            reads.whenFresh(
+                    context,
+                    () -> context.reply(Response.ok(context.view().memberGroup(request.cluster(), request.name()))));
+            return null;
+        }
+
+        @Override
+        public Void on(HeartbeatRequest request) {
+            reads.whenEpochApplied(context, () -> handlers.heartbeat().handle(context, request));
+            return null;
+        }
+
+        @Override
+        public Void on(NativeRequest request) {
+            switch (request.code()) {
+                case RequestCode.LOOKUP_TOPICS -> reads.whenFresh(
+                        context, () -> handlers.nativeLookups().lookUpMany(context, request));
+                case RequestCode.DIGEST_AT,
+                        RequestCode.BROKER_TABLE,
+                        RequestCode.RECOUNT,
+                        RequestCode.RECOUNT_BUCKET,
+                        RequestCode.EXPLAIN_TOPIC,
+                        RequestCode.LIST_EVENTS,
+                        RequestCode.KV_NAMESPACES -> reads.whenFresh(
+                        context, () -> handlers.nativeCodes().handle(context, request));
+                    // The rest never waits. A node's status, for one, is requested to learn how up to date the node is.
+                default -> handlers.nativeCodes().handle(context, request);
+            }
+            return null;
+        }
+
+        @Override
+        public Void on(PutKvRequest request) {
+            handlers.kv().put(context, request);
+            return null;
+        }
+
+        @Override
+        public Void on(GetKvRequest request) {
+            reads.whenFresh(context, () -> handlers.kv().get(context, request));
+            return null;
+        }
+
+        @Override
+        public Void on(DeleteKvRequest request) {
+            handlers.kv().delete(context, request);
+            return null;
+        }
+
+        @Override
+        public Void on(ListKvRequest request) {
+            reads.whenFresh(context, () -> handlers.kv().list(context, request));
+            return null;
+        }
+
+        @Override
+        public Void on(ChangePermissionRequest request) {
+            handlers.permissions().handle(context, request);
+            return null;
+        }
+
+        @Override
+        public Void on(DeleteTopicRequest request) {
+            handlers.topics().delete(context, request);
+            return null;
+        }
+
+        @Override
+        public Void on(RegisterTopicRequest request) {
+            handlers.topics().put(context, request);
+            return null;
+        }
+
+        @Override
+        public Void on(SequencedRequest request) {
+            context.joinSession(request.number());
+            return request.write().accept(this);
+        }
+
+        @Override
+        public Void on(ClusterTopicsRequest request) {
+            reads.whenFresh(context, () -> handlers.listings().clusterTopics(context, request));
+            return null;
+        }
+
+        @Override
+        public Void on(SystemTopicsRequest request) {
+            reads.whenFresh(context, () -> handlers.listings().systemTopics(context));
+            return null;
+        }
+
+        @Override
+        public Void on(UnitTopicsRequest request) {
+            reads.whenFresh(context, () -> handlers.listings().unitTopics(context, request));
+            return null;
+        }
+
+        @Override
+        public Void on(UpdateConfigRequest request) {
+            handlers.config().update(context, request);
+            return null;
+        }
+
+        @Override
+        public Void on(ReadConfigRequest request) {
+            handlers.config().read(context);
+            return null;
+        }
+
+        @Override
+        public Void on(InvalidRequest request) {
+            context.reply(
+                    context.header().marked()
+                            ? Response.error(ResponseCode.SYSTEM_ERROR, request.problem())
+                            : FrameworkReplies.invalid(request));
+            return null;
+        }
+
+        @Override
+        public Void on(UnsupportedRequest request) {
+            context.reply(notSupported(request.code()));
+            return null;
+        }
+    }
+}

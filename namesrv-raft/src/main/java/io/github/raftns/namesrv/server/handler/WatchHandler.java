@@ -1,0 +1,53 @@
+package io.github.raftns.namesrv.server.handler;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.request.admission.Permit;
+import io.github.raftns.namesrv.server.watch.WatchManager;
+import io.github.raftns.rpc.message.NativeRequest;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.WatchEnd;
+import io.github.raftns.rpc.wire.WatchRequest;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/**
+ * Decodes the native requests {@code WATCH} (code 29030) and {@code END_WATCH} (29031) and passes them to the {@link
+ * WatchManager}, which pushes route changes to the client. Called on event loops.
+ */
+final class WatchHandler {
+    private final WatchManager watches;
+
+    WatchHandler(WatchManager watches) {
+        this.watches = watches;
+    }
+
+    void begin(RequestContext context, NativeRequest request) throws InvalidProtocolBufferException {
+        WatchRequest asked = WatchRequest.parseFrom(request.body().buffer());
+        Set<TopicName> topics = new LinkedHashSet<>();
+        try {
+            asked.getTopicsList().forEach(topic -> topics.add(new TopicName(topic)));
+        } catch (IllegalArgumentException noTopic) {
+            context.reply(Response.error(ResponseCode.SYSTEM_ERROR, noTopic.getMessage()));
+            return;
+        }
+        context.releaseView();
+        watches.watch(
+                context.peer(),
+                asked.getWatch(),
+                topics.isEmpty() ? null : topics,
+                asked.getAfterIndex(),
+                context::reply);
+    }
+
+    void end(RequestContext context, Permit permit, NativeRequest request) throws InvalidProtocolBufferException {
+        WatchEnd asked = WatchEnd.parseFrom(request.body().buffer());
+        context.releaseView();
+        watches.end(context.peer(), asked.getWatch(), reply -> {
+            permit.close();
+            context.reply(reply);
+        });
+    }
+}

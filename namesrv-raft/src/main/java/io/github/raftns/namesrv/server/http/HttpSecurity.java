@@ -1,0 +1,91 @@
+package io.github.raftns.namesrv.server.http;
+
+import io.github.raftns.namesrv.request.access.AccessControl;
+import io.github.raftns.namesrv.request.access.Decision;
+import io.github.raftns.namesrv.request.access.Proof;
+import io.github.raftns.rpc.tls.ServerTls;
+import io.github.raftns.rpc.tls.TlsDetector;
+import io.github.raftns.rpc.tls.TlsMode;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.ssl.SslHandler;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Applies TLS and the access policy to the HTTP port. A caller shows a client certificate, or an access key and its secret
+ * as Basic credentials. Routes that need no privilege are also served without TLS in every mode, since probes and stock
+ * clients cannot be given a certificate.
+ *
+ * @param tls that of the remoting port
+ */
+public record HttpSecurity(ServerTls tls, TlsMode mode, AccessControl access) {
+    private static final String BASIC = "Basic ";
+
+    /** Describes the client of a connection. */
+    record Client(InetAddress address, boolean encrypted, List<String> certificateNames) {}
+
+    /** Returns the handler that comes first in a connection. Which routes need TLS is decided for each request. */
+    ChannelHandler detector() {
+        return new TlsDetector(tls, mode == TlsMode.DISABLED ? mode : TlsMode.PERMISSIVE);
+    }
+
+    Client clientOf(SocketChannel channel) {
+        SslHandler encryption = channel.pipeline().get(SslHandler.class);
+        return new Client(
+                channel.remoteAddress().getAddress(),
+                encryption != null,
+                encryption == null ? List.of() : tls.verifiedNames(encryption));
+    }
+
+    /** @throws RequestFailed when the request must not be served */
+    Decision check(Route route, HttpHeaders headers, Client client) {
+        if (route.privilege().isEmpty()) {
+            return Decision.UNCHECKED;
+        }
+        if (mode == TlsMode.ENFORCING && !client.encrypted()) {
+            throw RequestFailed.forbidden(route.path() + " is served only over TLS; use https");
+        }
+        // A password that others can read is neither asked for nor accepted.
+        boolean confidential = client.encrypted() || client.address().isLoopbackAddress();
+        Proof proof = new Proof(
+                client.certificateNames(), confidential ? keyOf(headers) : Optional.empty(), client.encrypted());
+        if (route.handler() instanceof AdminRoute) {
+            return access.decideClusterCommand(proof); // the token or loopback may yet allow it
+        }
+        Decision decision =
+                access.decide(proof, route.privilege().get(), client.address().getHostAddress(), "GET " + route.path());
+        if (decision.refusal().isPresent()) {
+            throw confidential
+                    ? RequestFailed.unauthorized(decision.refusal().get())
+                    : RequestFailed.forbidden(decision.refusal().get()
+                            + "; a key is accepted only over https (raft.httpTls) or loopback");
+        }
+        return decision;
+    }
+
+    private static Optional<Proof.Key> keyOf(HttpHeaders headers) {
+        String header = headers.get("Authorization", "");
+        if (!header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
+            return Optional.empty();
+        }
+        String[] parts;
+        try {
+            parts = new String(
+                            Base64.getDecoder()
+                                    .decode(header.substring(BASIC.length()).strip()),
+                            StandardCharsets.UTF_8)
+                    .split(":", 2);
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty(); // like any other header that proves nothing
+        }
+        byte[] password = (parts.length == 2 ? parts[1] : "").getBytes(StandardCharsets.UTF_8);
+        return Optional.of(new Proof.Key(
+                parts[0], secret -> MessageDigest.isEqual(password, secret.getBytes(StandardCharsets.UTF_8)), true));
+    }
+}

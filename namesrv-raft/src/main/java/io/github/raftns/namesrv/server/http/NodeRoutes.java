@@ -1,0 +1,54 @@
+package io.github.raftns.namesrv.server.http;
+
+import io.github.raftns.namesrv.metrics.Health;
+import io.github.raftns.namesrv.request.ClusterAdministration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Defines the routes that programs use: health checks, metrics, the address list and cluster commands. */
+public final class NodeRoutes {
+    private NodeRoutes() {}
+
+    /** All suppliers but {@code metrics} are called on the event loop, so they must not block. */
+    public static List<Route> of(
+            Supplier<Health> health,
+            Supplier<Readiness> readiness,
+            Supplier<String> metrics,
+            Supplier<String> addresses,
+            ClusterAdministration admin) {
+        return List.of(
+                Route.probe("/livez", () -> livez(health.get())),
+                Route.probe("/readyz", () -> readyz(readiness.get())),
+                Route.get(
+                        "/metrics",
+                        "metrics",
+                        request -> CompletableFuture.completedFuture(
+                                Response.ok("text/plain; version=0.0.4", metrics.get()))),
+                // Stock clients ask for nsaddr or their configured subgroup, and may append their unit. All get the
+                // same list, without a line end, which some would take for a part of the last address.
+                Route.probe("/rocketmq/*", () -> Response.ok("text/plain", addresses.get())),
+                Route.post("/admin", "admin", new AdminRoute(admin)));
+    }
+
+    private static Response livez(Health health) {
+        return Response.json(json -> {
+                    json.writeBooleanField("live", health.live());
+                    if (!health.live()) {
+                        json.writeArrayFieldStart("stuck");
+                        for (Health.Stuck stuck : health.stuck()) {
+                            json.writeStartObject();
+                            json.writeStringField("part", stuck.part());
+                            json.writeNumberField("millis", stuck.millis());
+                            json.writeEndObject();
+                        }
+                        json.writeEndArray();
+                    }
+                })
+                .withStatus(health.live() ? 200 : 503);
+    }
+
+    private static Response readyz(Readiness readiness) {
+        return Response.json(readiness::writeFields).withStatus(readiness.ready() ? 200 : 503);
+    }
+}

@@ -1,0 +1,30 @@
+package io.github.raftns.namesrv.server.http;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+import java.util.Objects;
+
+/**
+ * Says whether clients should use this node and, if not, why. It is the body of {@code /readyz}.
+ *
+ * @param why empty when ready
+ * @param role of the node in its cluster
+ * @param leader id of the leader, empty when none is known
+ */
+public record Readiness(boolean ready, String why, String role, long term, String leader, long appliedIndex) {
+    public Readiness {
+        Objects.requireNonNull(why, "why");
+        Objects.requireNonNull(role, "role");
+        Objects.requireNonNull(leader, "leader");
+    }
+
+    /** Writes the fields into an object that the caller has opened. */
+    public void writeFields(JsonGenerator json) throws IOException {
+        json.writeBooleanField("ready", ready);
+        json.writeStringField("why", why);
+        json.writeStringField("role", role);
+        json.writeNumberField("term", term);
+        json.writeStringField("leader", leader);
+        json.writeNumberField("appliedIndex", appliedIndex);
+    }
+}

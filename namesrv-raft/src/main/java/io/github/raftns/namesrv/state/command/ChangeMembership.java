@@ -1,0 +1,19 @@
+package io.github.raftns.namesrv.state.command;
+
+import io.github.raftns.namesrv.state.cluster.Membership;
+import java.util.Objects;
+
+/**
+ * Replaces the cluster's membership if {@code next} is the revision after the stored one. Proposing the stored
+ * membership again changes nothing.
+ */
+public record ChangeMembership(Membership next) implements Command {
+    public ChangeMembership {
+        Objects.requireNonNull(next, "next");
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.on(this);
+    }
+}

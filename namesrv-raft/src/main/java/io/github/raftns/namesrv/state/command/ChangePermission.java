@@ -1,0 +1,35 @@
+package io.github.raftns.namesrv.state.command;
+
+import io.github.raftns.rpc.model.BrokerName;
+import java.util.Objects;
+
+/**
+ * Wipes (writable == false) or gives back write permission of a broker name, as a mask over what its members report.
+ *
+ * @param leaderTimeMillis wall clock of the leader when it was asked for, for display only
+ * @param drain whether the mask is to last over restarts of the broker
+ */
+public record ChangePermission(BrokerName broker, boolean writable, long leaderTimeMillis, boolean drain)
+        implements Write {
+    public ChangePermission {
+        Objects.requireNonNull(broker, "broker");
+        if (writable && drain) {
+            throw new IllegalArgumentException("a drain cannot give write permission");
+        }
+    }
+
+    /** One of the stock commands, which know no drain. */
+    public ChangePermission(BrokerName broker, boolean writable, long leaderTimeMillis) {
+        this(broker, writable, leaderTimeMillis, false);
+    }
+
+    /** Returns whether it changes a broker name that has this mask, which is null for none. A wipe leaves a drain. */
+    public boolean changes(GroupRecord.Mask mask) {
+        return writable ? mask != null : mask == null || (drain && !mask.drained());
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.on(this);
+    }
+}

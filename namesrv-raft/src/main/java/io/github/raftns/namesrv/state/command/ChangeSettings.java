@@ -1,0 +1,24 @@
+package io.github.raftns.namesrv.state.command;
+
+import java.util.Collections;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Sets switches of the whole cluster.
+ *
+ * @param values sorted, unmodifiable
+ * @param initial set only those that nobody has set yet: what a configuration file says of a new cluster
+ */
+public record ChangeSettings(SortedMap<ClusterSetting, Boolean> values, boolean initial) implements Command {
+    public ChangeSettings {
+        Objects.requireNonNull(values, "values");
+        values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.on(this);
+    }
+}

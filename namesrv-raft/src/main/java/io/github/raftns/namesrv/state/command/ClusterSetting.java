@@ -1,0 +1,70 @@
+package io.github.raftns.namesrv.state.command;
+
+import java.util.Optional;
+
+/**
+ * Lists the switches that are replicated to the whole cluster, because they decide what apply does or what every node
+ * answers. The number is part of the log and row formats and is never reused. The key is the property in the
+ * configuration file and in {@code UPDATE_NAMESRV_CONFIG} (code 318) and {@code GET_NAMESRV_CONFIG} (code 319).
+ */
+public enum ClusterSetting {
+    /** A route ({@code GET_ROUTEINFO_BY_TOPIC}, code 105) carries the topic's order configuration. */
+    ORDER_MESSAGE_ENABLE(1, "orderMessageEnable", false),
+    /** {@code REGISTER_BROKER} (code 103) is answered with the order configuration of all topics. */
+    RETURN_ORDER_TOPIC_CONFIG_TO_BROKER(2, "returnOrderTopicConfigToBroker", true),
+    /** A route shows the smallest slave of a group without a master under id 0. */
+    SUPPORT_ACTING_MASTER(3, "supportActingMaster", false),
+    /** {@code GET_ALL_TOPIC_LIST_FROM_NAMESERVER} (code 206) is served. */
+    ENABLE_ALL_TOPIC_LIST(4, "enableAllTopicList", true),
+    /** {@code GET_TOPICS_BY_CLUSTER} (code 224) and the three unit topic listings (codes 311 to 313) are served. */
+    ENABLE_TOPIC_LIST(5, "enableTopicList", true),
+    /** Members of a group get {@code NOTIFY_MIN_BROKER_ID_CHANGE} (code 905) when its smallest id changes. */
+    NOTIFY_MIN_BROKER_ID_CHANGED(6, "notifyMinBrokerIdChanged", false),
+    /** A topic that a complete registration does not hold any more leaves its broker name. */
+    DELETE_TOPIC_WITH_BROKER_REGISTRATION(7, "deleteTopicWithBrokerRegistration", false),
+    /** Ours: a broker name and id held by a live broker is not taken over by another address or cluster. */
+    STRICT_BROKER_NAMES(8, "raft.strictBrokerNames", false);
+
+    private final int number;
+    private final String key;
+    private final boolean defaultValue;
+
+    ClusterSetting(int number, String key, boolean defaultValue) {
+        this.number = number;
+        this.key = key;
+        this.defaultValue = defaultValue;
+    }
+
+    public int number() {
+        return number;
+    }
+
+    public String key() {
+        return key;
+    }
+
+    /** What holds until it is set. */
+    public boolean defaultValue() {
+        return defaultValue;
+    }
+
+    /** @throws IllegalArgumentException for a number that no release has used */
+    public static ClusterSetting of(long number) {
+        for (ClusterSetting setting : values()) {
+            if (setting.number == number) {
+                return setting;
+            }
+        }
+        throw new IllegalArgumentException("unknown cluster setting " + number);
+    }
+
+    /** Empty when the key is none of these. */
+    public static Optional<ClusterSetting> ofKey(String key) {
+        for (ClusterSetting setting : values()) {
+            if (setting.key.equals(key)) {
+                return Optional.of(setting);
+            }
+        }
+        return Optional.empty();
+    }
+}

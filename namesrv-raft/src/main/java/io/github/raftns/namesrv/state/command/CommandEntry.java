@@ -1,0 +1,11 @@
+package io.github.raftns.namesrv.state.command;
+
+import java.util.Objects;
+
+/** Holds what one entry of the Raft log says. */
+public record CommandEntry(Command command, Origin origin) {
+    public CommandEntry {
+        Objects.requireNonNull(command, "command");
+        Objects.requireNonNull(origin, "origin");
+    }
+}

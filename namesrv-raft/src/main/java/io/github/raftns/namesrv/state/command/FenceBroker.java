@@ -1,0 +1,39 @@
+package io.github.raftns.namesrv.state.command;
+
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.Term;
+import java.util.Objects;
+
+/**
+ * Fences a hung broker: it stays registered, but is left out of all responses until it shows that it is alive. Of a
+ * broker that is fenced already nothing changes: the first fence keeps its time and cause. Counts 1 when the fence is
+ * new, 0 otherwise.
+ *
+ * @param epoch the registration that the decision is about
+ * @param term the term in which the leader decided it; the machine refuses it in an entry of another term
+ * @param leaderTimeMillis wall clock of the leader, for display only
+ * @param expectedVersion the data version that the broker had registered last when the leader decided; a broker that
+ *     has registered since is alive and is spared. Null matches any version
+ */
+public record FenceBroker(
+        BrokerKey broker, Epoch epoch, Term term, FenceCause cause, long leaderTimeMillis, DataVersion expectedVersion)
+        implements Command {
+    public FenceBroker {
+        Objects.requireNonNull(broker, "broker");
+        Objects.requireNonNull(epoch, "epoch");
+        Objects.requireNonNull(term, "term");
+        Objects.requireNonNull(cause, "cause");
+    }
+
+    /** Whatever the broker has registered in that epoch. */
+    public FenceBroker(BrokerKey broker, Epoch epoch, Term term, FenceCause cause, long leaderTimeMillis) {
+        this(broker, epoch, term, cause, leaderTimeMillis, null);
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.on(this);
+    }
+}

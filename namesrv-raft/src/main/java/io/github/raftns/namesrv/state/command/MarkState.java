@@ -1,0 +1,12 @@
+package io.github.raftns.namesrv.state.command;
+
+/**
+ * Marks a log index at which the nodes' states can be compared, and changes nothing. Every node keeps a read handle on
+ * its state at this entry's index for a while, so that all can be recounted and compared at one index.
+ */
+public record MarkState() implements Command {
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.on(this);
+    }
+}

@@ -1,0 +1,35 @@
+package io.github.raftns.namesrv.state.command;
+
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.TopicConfig;
+import io.github.raftns.rpc.model.TopicName;
+import java.util.Collections;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Puts a topic on broker names that have members, without a registration ({@code REGISTER_TOPIC_IN_NAMESRV}, code 217):
+ * on all of them or, when one is not registered, on none. A mapping that a broker name reports of the topic stays; a
+ * tombstone goes.
+ *
+ * @param queues what each broker name holds of the topic, each of them under the topic's own name; sorted, unmodifiable
+ */
+public record PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queues) implements Write {
+    /** @throws IllegalArgumentException when a configuration is of another topic */
+    public PutTopic {
+        Objects.requireNonNull(topic, "topic");
+        queues = Collections.unmodifiableSortedMap(new TreeMap<>(queues));
+        for (TopicConfig config : queues.values()) {
+            if (!config.topic().equals(topic)) {
+                throw new IllegalArgumentException(
+                        "configuration of " + config.topic() + " cannot be put for " + topic);
+            }
+        }
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.on(this);
+    }
+}

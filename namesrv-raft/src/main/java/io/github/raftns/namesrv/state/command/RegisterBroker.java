@@ -1,0 +1,55 @@
+package io.github.raftns.namesrv.state.command;
+
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Registration;
+import java.util.Objects;
+
+/**
+ * Stores a broker's record and the topics that differ from the leader's state: added and changed ones, never removed
+ * ones.
+ *
+ * @param registration who and what; its table holds only the differing topics, or all of them when {@code base} is null
+ * @param base the state that the difference was computed from, null when the table is whole and needs no base
+ * @param complete true, except in logs of format 1. There a large change is several entries, and all but the last leave
+ *     the stored data version as it was
+ * @param leaderTimeMillis wall clock of the leader, for display only; decides nothing
+ * @param process whether the broker starts afresh
+ * @param endedDeletions the tombstones up to this index go before the topics are stored; {@link LogIndex#NONE} for none
+ * @param sentAfter how old the registration can be; null if no unregistration is to refuse it
+ */
+public record RegisterBroker(
+        Registration registration,
+        Base base,
+        boolean complete,
+        long leaderTimeMillis,
+        BrokerProcess process,
+        LogIndex endedDeletions,
+        SentAfter sentAfter)
+        implements Command {
+    public RegisterBroker {
+        Objects.requireNonNull(registration, "registration");
+        Objects.requireNonNull(process, "process");
+        Objects.requireNonNull(endedDeletions, "endedDeletions");
+    }
+
+    /** A registration that no unregistration refuses. */
+    public RegisterBroker(
+            Registration registration,
+            Base base,
+            boolean complete,
+            long leaderTimeMillis,
+            BrokerProcess process,
+            LogIndex endedDeletions) {
+        this(registration, base, complete, leaderTimeMillis, process, endedDeletions, null);
+    }
+
+    /** A registration of the same process that ends no deletion. */
+    public RegisterBroker(Registration registration, Base base, boolean complete, long leaderTimeMillis) {
+        this(registration, base, complete, leaderTimeMillis, BrokerProcess.SAME, LogIndex.NONE);
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.on(this);
+    }
+}

@@ -1,0 +1,17 @@
+package io.github.raftns.namesrv.state.command;
+
+import io.github.raftns.rpc.model.WriteNumber;
+import java.util.Objects;
+
+/** Wraps a write in a session, so that it is applied once however many log entries carry its number. */
+public record SequencedWrite(WriteNumber number, Write write) implements Command {
+    public SequencedWrite {
+        Objects.requireNonNull(number, "number");
+        Objects.requireNonNull(write, "write");
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.on(this);
+    }
+}

@@ -1,0 +1,26 @@
+package io.github.raftns.namesrv.state.command;
+
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.Term;
+import java.util.Objects;
+
+/**
+ * Lifts the fence of a broker that is alive again, so that responses include it as it is stored. Of a broker that is
+ * not fenced nothing changes. Counts 1 when there was a fence to lift, 0 otherwise.
+ *
+ * @param epoch the registration that the decision is about
+ * @param term the term in which the leader decided it; the machine refuses it in an entry of another term
+ */
+public record UnfenceBroker(BrokerKey broker, Epoch epoch, Term term) implements Command {
+    public UnfenceBroker {
+        Objects.requireNonNull(broker, "broker");
+        Objects.requireNonNull(epoch, "epoch");
+        Objects.requireNonNull(term, "term");
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.on(this);
+    }
+}

@@ -1,0 +1,41 @@
+package io.github.raftns.namesrv.state.command;
+
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.Epoch;
+import java.util.Objects;
+
+/**
+ * Removes a broker that sent {@code UNREGISTER_BROKER} (code 104), unless it has registered with a new epoch since.
+ *
+ * @param broker as it identified itself; the member is found by name and address, as in stock (its id is not compared)
+ * @param epoch the registration to remove; {@link Epoch#NONE} if none is known
+ * @param recorded whether it leaves an {@link UnregisterRecord}, even if it removes nothing
+ * @param timestamp that of the data version of a native registration, or null. That registration or an earlier one
+ *     is removed whatever its epoch
+ */
+public record UnregisterBroker(BrokerIdentity broker, Epoch epoch, boolean recorded, Long timestamp)
+        implements Command {
+    public UnregisterBroker {
+        Objects.requireNonNull(broker, "broker");
+        Objects.requireNonNull(epoch, "epoch");
+        if (timestamp != null && !recorded) {
+            throw new IllegalArgumentException("an unregistration with a timestamp must be recorded");
+        }
+    }
+
+    /** An unregistration that leaves no record. */
+    public UnregisterBroker(BrokerIdentity broker, Epoch epoch) {
+        this(broker, epoch, false, null);
+    }
+
+    /** Returns whether it removes this member at its address. */
+    public boolean removes(MemberRecord member) {
+        return member.epoch().equals(epoch)
+                || (timestamp != null && member.dataVersion().timestamp() <= timestamp);
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.on(this);
+    }
+}

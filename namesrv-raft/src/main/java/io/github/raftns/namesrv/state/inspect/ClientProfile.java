@@ -1,0 +1,91 @@
+package io.github.raftns.namesrv.state.inspect;
+
+import io.github.raftns.rpc.message.Language;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.RequestHeader;
+import io.github.raftns.rpc.wire.ClientGroup;
+
+/**
+ * Holds what the requests of one connection have shown about the program that sent them. The program says all this
+ * itself, so nothing may be granted by it.
+ *
+ * @param language of the first request; null until there is one
+ * @param version the number in the header of the first request
+ * @param agent the version of the Java agent; empty if no request has named one
+ * @param broker it has sent a request that only brokers send
+ * @param extended it has sent a marked or a native request, which no stock program does by itself
+ */
+public record ClientProfile(
+        String host, Language language, int version, String agent, boolean broker, boolean extended) {
+    /** Describes a connection that has sent no request. */
+    public static final ClientProfile UNUSED = new ClientProfile("", null, 0, "", false, false);
+
+    private static final int AGENT_LENGTH_MAX = 32;
+
+    /** Returns the profile after one more request. That is this very object unless the request shows something new. */
+    public ClientProfile after(String from, RequestHeader request) {
+        if (isUnused()) {
+            return new ClientProfile(from, request.language(), request.version(), "", false, false)
+                    .after(from, request);
+        }
+        String nextAgent = agent.isEmpty() ? agentOf(request) : agent;
+        boolean nextBroker = broker || isFromBroker(request.code());
+        // Nodes send each other native requests without the mark. NODE_STATUS has the lowest native code.
+        boolean nextExtended = extended || request.marked() || request.code() >= RequestCode.NODE_STATUS;
+        return nextAgent.equals(agent) && nextBroker == broker && nextExtended == extended
+                ? this
+                : new ClientProfile(host, language, version, nextAgent, nextBroker, nextExtended);
+    }
+
+    private static String agentOf(RequestHeader request) {
+        String named = request.marked() ? request.marks().agent() : null;
+        return named == null ? "" : named.substring(0, Math.min(named.length(), AGENT_LENGTH_MAX));
+    }
+
+    private static boolean isFromBroker(int code) {
+        return code == RequestCode.REGISTER_BROKER
+                || code == RequestCode.UNREGISTER_BROKER
+                || code == RequestCode.QUERY_DATA_VERSION
+                || code == RequestCode.HEARTBEAT;
+    }
+
+    boolean isUnused() {
+        return language == null;
+    }
+
+    boolean isApplication() {
+        return !isUnused() && !broker && !isRaftns();
+    }
+
+    boolean isApplicationWithAgent() {
+        return isApplication() && !agent.isEmpty();
+    }
+
+    boolean staysOnHungNode() {
+        return isApplication() && agent.isEmpty() && ClientVersions.staysOnHungNode(language, version);
+    }
+
+    private boolean isRaftns() {
+        return extended && agent.isEmpty();
+    }
+
+    /** Returns the group of a connection that has sent a request, without its size. */
+    ClientGroup group() {
+        return ClientGroup.newBuilder()
+                .setHost(host)
+                .setKind(kind())
+                .setLanguage(language.name())
+                // Every release of raftns sends the same number.
+                .setVersion(isRaftns() ? "" : ClientVersions.name(language, version))
+                .setAgent(agent)
+                .setStaysOnHungNode(staysOnHungNode())
+                .build();
+    }
+
+    private String kind() {
+        if (broker) {
+            return "broker";
+        }
+        return isRaftns() ? "raftns" : "application";
+    }
+}

@@ -1,0 +1,255 @@
+package io.github.raftns.namesrv.state.inspect;
+
+import io.github.raftns.namesrv.state.command.Event;
+import io.github.raftns.namesrv.state.command.EventKind;
+import io.github.raftns.namesrv.state.command.GroupRecord;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.rpc.codec.SkippedTopic;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.ShellText;
+import io.github.raftns.rpc.model.TopicConfig;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.Finding;
+import java.util.List;
+
+/** Words each cause that {@link TopicExplainer} finds for one topic, and says what to do about it. A command stands last, without a full stop, so that it can be copied. */
+final class Findings {
+    private final TopicFacts facts;
+    private final TopicName topic;
+
+    Findings(TopicFacts facts) {
+        this.facts = facts;
+        this.topic = facts.topic;
+    }
+
+    String summary(int brokers, long writable, long readable) {
+        String subject = "Topic " + topic + " has ";
+        String where = facts.zone == null ? "" : " in zone " + facts.zone;
+        if (brokers == 0) {
+            return subject + "no route" + where + ".";
+        }
+        String route =
+                subject + "a route" + where + " to " + brokers + (brokers == 1 ? " broker name" : " broker names");
+        if (writable == brokers && readable == brokers) {
+            return route + ", which producers and consumers can use.";
+        }
+        return route + ". Producers can send to " + allNoneOrCount(writable, brokers) + ", and consumers can read from "
+                + allNoneOrCount(readable, brokers) + ".";
+    }
+
+    private static String allNoneOrCount(long some, int all) {
+        if (some == all) {
+            return all == 1 ? "it" : "all";
+        }
+        return some == 0 ? "none" : Long.toString(some);
+    }
+
+    Finding neverReported() {
+        if (facts.view.brokerCount() == 0) {
+            return finding(
+                    "never-reported",
+                    List.of(),
+                    Origin.NONE,
+                    "No broker is registered, and none is known to have reported this topic.",
+                    "Start a broker whose namesrvAddr names this cluster.");
+        }
+        return finding(
+                "never-reported",
+                List.of(),
+                Origin.NONE,
+                "No broker has reported this topic"
+                        + (facts.historyIsPartial ? ", as far back as the history of events goes." : "."),
+                "Check the spelling. To create it, run: " + createTopic());
+    }
+
+    /** @param names those that lost the topic in this event and lack it now */
+    Finding topicRemoved(Event event, List<BrokerName> names) {
+        BrokerName name = names.get(0);
+        return switch (event.kind()) {
+            case TOPIC_DELETED -> deleted(event.origin(), names);
+            case TOPICS_DROPPED -> finding(
+                    "dropped",
+                    names,
+                    event.origin(),
+                    "The topic was dropped because " + name + " no longer reports it.",
+                    "If the broker has lost its topics.json, restore that file. Otherwise run: " + createTopic());
+            default -> departed(event, name);
+        };
+    }
+
+    private Finding departed(Event event, BrokerName name) {
+        boolean expired = event.kind() == EventKind.BROKER_EXPIRED;
+        GroupView group = facts.view.group(name);
+        boolean back = group != null && !group.members().isEmpty();
+        String advice;
+        if (back) {
+            advice = "If the topic belongs there, run: " + createTopic();
+        } else if (expired) {
+            advice = "Check that the broker runs and reaches the nodes. Its next registration brings the topic back.";
+        } else {
+            advice = "Start the broker again, unless it was shut down for good.";
+        }
+        return finding(
+                expired ? "expired" : "unregistered",
+                List.of(name),
+                event.origin(),
+                departure(event) + (back ? " The name is registered again, but without this topic." : ""),
+                advice);
+    }
+
+    private static String departure(Event event) {
+        return EventText.member(event.change().brokers().get(0), event.change().member())
+                + (event.kind() == EventKind.BROKER_EXPIRED
+                        ? " was removed because " + event.origin().reason() + "."
+                        : " unregistered.");
+    }
+
+    Finding deleted(Origin origin, List<BrokerName> names) {
+        return finding(
+                "deleted",
+                names,
+                origin,
+                "The topic was deleted from " + EventText.listed(names, names.size()) + ".",
+                "If that was a mistake, run: " + createTopic());
+    }
+
+    Finding fenced(MemberRecord member) {
+        return finding(
+                "fenced",
+                List.of(member.key().name()),
+                fenceOrigin(member),
+                fence(member) + " No other member is live, so the name is left out of the route.",
+                "Check whether the broker hangs or is cut off. It returns to the route as soon as it answers.");
+    }
+
+    /** @param master null unless it is fenced */
+    Finding noMaster(BrokerName name, MemberRecord master) {
+        Event last = facts.masterChanges.get(name);
+        Origin origin = Origin.NONE;
+        String why = "";
+        if (master != null) {
+            origin = fenceOrigin(master);
+            why = " " + fence(master);
+        } else if (last != null) {
+            origin = last.origin();
+            why = " " + (last.kind() == EventKind.BROKER_REGISTERED ? EventText.detail(last) : departure(last));
+        }
+        return finding(
+                "no-master",
+                List.of(name),
+                origin,
+                "Broker name " + name + " has only slaves, which take no messages." + why,
+                "Bring the master back, or make a slave the master.");
+    }
+
+    private Origin fenceOrigin(MemberRecord member) {
+        return facts.origin(member.fence().since(), member.fence().sinceMillis());
+    }
+
+    private static String fence(MemberRecord member) {
+        return EventText.member(member.key().name(), Event.Member.of(member))
+                + " is fenced because it stopped answering probes.";
+    }
+
+    Finding zoneFiltered(GroupView group) {
+        return finding(
+                "zone-filtered",
+                List.of(group.name()),
+                Origin.NONE,
+                "Broker name " + group.name() + " has the topic, but is in "
+                        + (group.zone() == null ? "no zone" : "zone " + group.zone()) + ", so clients in zone "
+                        + facts.zone + " do not get it.",
+                "Create the topic on a broker of that zone, or run the client without rocketmq.zone.mode.");
+    }
+
+    Finding masked(GroupView group) {
+        GroupRecord.Mask mask = group.row().mask();
+        String undrain = "run: " + ShellText.command("ns undrain", group.name().value());
+        return finding(
+                mask.drained() ? "drained" : "wiped",
+                List.of(group.name()),
+                facts.origin(mask.since(), mask.sinceMillis()),
+                (mask.drained()
+                                ? "Broker name " + group.name() + " is drained"
+                                : "The write permission of " + group.name() + " is wiped")
+                        + ", so producers do not send to it.",
+                mask.drained()
+                        ? "To end the drain, " + undrain
+                        : "A restart of the master ends the wipe, or " + undrain);
+    }
+
+    Finding readOnly(GroupView group, TopicConfig reported) {
+        return finding(
+                "read-only",
+                List.of(group.name()),
+                Origin.NONE,
+                reports(group, reported, reported.writeQueues() + " write queues")
+                        + ", so producers do not send to it.",
+                changeTopic());
+    }
+
+    Finding notReadable(GroupView group, TopicConfig reported) {
+        return finding(
+                "not-readable",
+                List.of(group.name()),
+                Origin.NONE,
+                reports(group, reported, reported.readQueues() + " read queues")
+                        + ", so consumers do not read from it.",
+                changeTopic());
+    }
+
+    private static String reports(GroupView group, TopicConfig reported, String queues) {
+        return "Broker name " + group.name() + " reports the topic with permission "
+                + reported.permission().bits() + " and " + queues;
+    }
+
+    Finding tableFull(BrokerIdentity broker) {
+        return finding(
+                "table-full",
+                List.of(broker.name()),
+                new Origin(0, broker.address().value(), ""),
+                "Broker name " + broker.name() + " reports the topic, but its registration is refused because the"
+                        + " table is full.",
+                "Raise raft.tableBytesMax on all nodes, or delete topics. The broker registers again by itself.");
+    }
+
+    Finding skipped(BrokerName name, SkippedTopic skipped) {
+        return finding(
+                "skipped",
+                List.of(name),
+                Origin.NONE,
+                "Broker name " + name + " reports something of this topic that cannot be stored: " + skipped.reason()
+                        + ".",
+                "Correct the topic on the broker, or delete it there.");
+    }
+
+    /** The command names the cluster if there is only one. */
+    private String createTopic() {
+        List<ClusterName> clusters = facts.view.groups().stream()
+                .map(group -> group.row().cluster())
+                .distinct()
+                .toList();
+        String cluster = clusters.size() == 1 ? ShellText.quoted(clusters.get(0).value()) : "CLUSTER";
+        return "mqadmin updateTopic -c " + cluster + " -t " + ShellText.quoted(topic.value());
+    }
+
+    private String changeTopic() {
+        return "Check brokerPermission on the broker, and run: mqadmin updateTopic -b BROKER_ADDRESS -t "
+                + ShellText.quoted(topic.value()) + " -p 6 -r QUEUES -w QUEUES";
+    }
+
+    private static Finding finding(String cause, List<BrokerName> names, Origin origin, String detail, String advice) {
+        return Finding.newBuilder()
+                .setCause(cause)
+                .setBroker(names.size() == 1 ? names.get(0).value() : "")
+                .setTimeMillis(origin.timeMillis())
+                .setRequester(origin.requester())
+                .setDetail(detail)
+                .setAdvice(advice)
+                .build();
+    }
+}

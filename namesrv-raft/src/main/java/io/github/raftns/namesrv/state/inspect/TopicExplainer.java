@@ -1,0 +1,160 @@
+package io.github.raftns.namesrv.state.inspect;
+
+import io.github.raftns.namesrv.state.command.Event;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Tombstone;
+import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.message.RouteGroup;
+import io.github.raftns.rpc.message.RouteQueues;
+import io.github.raftns.rpc.message.TopicRoute;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.NearNames;
+import io.github.raftns.rpc.model.Permission;
+import io.github.raftns.rpc.model.TopicConfig;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.Finding;
+import io.github.raftns.rpc.wire.RouteEntry;
+import io.github.raftns.rpc.wire.TopicExplanation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Explains why a topic has the route that it has, or none. It takes the route from the view, as a lookup would, and
+ * then finds a cause for each broker name that is missing from the route or cannot be used in it.
+ */
+public final class TopicExplainer {
+    private static final int NEAR_NAMES_MAX = 5;
+
+    private final TopicFacts facts;
+    private final RouteView view;
+    private final TopicName topic;
+    private final Findings words;
+    private final List<Finding> findings = new ArrayList<>();
+
+    private TopicExplainer(TopicFacts facts) {
+        this.facts = facts;
+        this.view = facts.view;
+        this.topic = facts.topic;
+        this.words = new Findings(facts);
+    }
+
+    public static TopicExplanation.Builder explain(TopicFacts facts) {
+        return new TopicExplainer(facts).explain();
+    }
+
+    private TopicExplanation.Builder explain() {
+        List<RouteEntry> route = entries(view.describeRoute(topic, facts.zone));
+        Set<String> routed = route.stream().map(RouteEntry::getBroker).collect(Collectors.toSet());
+        for (BrokerName name : view.brokersOf(topic)) {
+            examineHolder(view.group(name), routed.contains(name.value()));
+        }
+        examineLosses();
+        facts.refused.forEach(broker -> findings.add(words.tableFull(broker)));
+        view.groups().forEach(this::examineOther);
+
+        TopicExplanation.Builder explanation = TopicExplanation.newBuilder();
+        if (route.isEmpty() && findings.isEmpty()) {
+            findings.add(words.neverReported());
+            Stream<String> known = view.routedTopics().stream().map(TopicName::value);
+            explanation.addAllNearNames(NearNames.of(topic.value(), known, NEAR_NAMES_MAX));
+        }
+        long writable = route.stream().filter(TopicExplainer::isWritable).count();
+        long readable = route.stream().filter(TopicExplainer::isReadable).count();
+        return explanation
+                .setTopic(topic.value())
+                .setZone(facts.zone == null ? "" : facts.zone)
+                .setIndex(view.at().index().value())
+                .setHasRoute(!route.isEmpty())
+                .setWritable(writable > 0)
+                .setReadable(readable > 0)
+                .setSummary(words.summary(route.size(), writable, readable))
+                .addAllRoute(route)
+                .addAllFindings(findings);
+    }
+
+    private static List<RouteEntry> entries(TopicRoute route) {
+        List<RouteEntry> entries = new ArrayList<>();
+        for (int i = 0; i < route.groups().size(); i++) {
+            RouteGroup group = route.groups().get(i);
+            RouteQueues queues = route.queues().get(i);
+            entries.add(RouteEntry.newBuilder()
+                    .setCluster(group.cluster().value())
+                    .setBroker(group.name().value())
+                    .setMasterAddress(
+                            group.hasMaster()
+                                    ? group.addresses().get(BrokerId.MASTER).value()
+                                    : "")
+                    .setReadQueues(queues.readQueues())
+                    .setWriteQueues(queues.writeQueues())
+                    .setPermission(queues.permission().bits())
+                    .build());
+        }
+        return entries;
+    }
+
+    /** A stock producer skips a broker name without a master. */
+    private static boolean isWritable(RouteEntry entry) {
+        return Permission.of(entry.getPermission()).isWritable()
+                && entry.getWriteQueues() > 0
+                && !entry.getMasterAddress().isEmpty();
+    }
+
+    private static boolean isReadable(RouteEntry entry) {
+        return Permission.of(entry.getPermission()).isReadable() && entry.getReadQueues() > 0;
+    }
+
+    /** Finds all that restricts a broker name that has the topic, so that mending one cause reveals no other. */
+    private void examineHolder(GroupView group, boolean routed) {
+        MemberRecord master = group.members().get(BrokerId.MASTER);
+        if (!group.hasLiveMember()) {
+            findings.add(words.fenced(group.members().get(group.members().firstKey())));
+        } else if (master == null || master.isFenced()) {
+            findings.add(words.noMaster(group.name(), master));
+        }
+        if (group.hasLiveMember() && !routed) {
+            findings.add(words.zoneFiltered(group));
+        }
+        if (group.isMasked()) {
+            findings.add(words.masked(group));
+        }
+        TopicConfig reported = view.topic(group.name(), topic).config();
+        if (!reported.permission().isWritable() || reported.writeQueues() <= 0) {
+            findings.add(words.readOnly(group, reported));
+        }
+        if (!reported.permission().isReadable() || reported.readQueues() <= 0) {
+            findings.add(words.notReadable(group, reported));
+        }
+    }
+
+    /** A deletion from many broker names is one finding. */
+    private void examineLosses() {
+        Map<Long, List<BrokerName>> byEvent = new TreeMap<>(Comparator.reverseOrder());
+        facts.losses.forEach((name, event) -> byEvent.computeIfAbsent(event.sequence(), sequence -> new ArrayList<>())
+                .add(name));
+        byEvent.values().forEach(names -> findings.add(words.topicRemoved(facts.losses.get(names.get(0)), names)));
+    }
+
+    private void examineOther(GroupView group) {
+        Event loss = facts.losses.get(group.name());
+        if (group.isMasked() && loss != null && !loss.kind().isAboutTopicsOnly()) {
+            findings.add(words.masked(group)); // starting the broker would not make the topic writable
+        }
+        Tombstone tombstone = view.tombstone(group.name(), topic);
+        if (tombstone != null && loss == null) {
+            findings.add(words.deleted(facts.origin(tombstone.since(), 0), List.of(group.name())));
+        }
+        group.members().values().stream()
+                .flatMap(member -> facts.skippedTopics.apply(member).stream())
+                .filter(skipped -> skipped.isOf(topic))
+                .findFirst()
+                .ifPresent(skipped -> findings.add(words.skipped(group.name(), skipped)));
+    }
+}

@@ -1,0 +1,93 @@
+package io.github.raftns.namesrv.state.inspect;
+
+import io.github.raftns.namesrv.state.command.Event;
+import io.github.raftns.namesrv.state.command.EventHistory;
+import io.github.raftns.namesrv.state.command.EventKind;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.codec.SkippedTopic;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.TopicName;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Gathers what a node knows about one topic from its view and, in one pass, from its history of events. */
+public final class TopicFacts {
+    /** The events that leave a fence, a write mask or a tombstone, which name their log entry but not its origin. */
+    private static final Set<EventKind> KINDS_WITH_ORIGIN =
+            Set.of(EventKind.BROKER_FENCED, EventKind.BROKER_DRAINED, EventKind.WRITE_WIPED, EventKind.TOPIC_DELETED);
+
+    final RouteView view;
+    final TopicName topic;
+    /** Null for a client without one. */
+    final String zone;
+
+    final List<BrokerIdentity> refused;
+    final Function<MemberRecord, List<SkippedTopic>> skippedTopics;
+
+    /** For each broker name that had the topic and lacks it now, the event in which it lost it. */
+    final SortedMap<BrokerName, Event> losses = new TreeMap<>();
+
+    /** For each broker name, the last event in which a master came or went. */
+    final Map<BrokerName, Event> masterChanges = new HashMap<>();
+
+    private final Map<LogIndex, Origin> origins = new HashMap<>();
+
+    /** Whether the history has dropped events. */
+    final boolean historyIsPartial;
+
+    /** @param zone null for a client without one */
+    public TopicFacts(
+            RouteView view,
+            EventHistory history,
+            TopicName topic,
+            String zone,
+            RefusedReports refusedReports,
+            Function<MemberRecord, List<SkippedTopic>> skippedTopics) {
+        this.view = view;
+        this.topic = topic;
+        this.zone = zone;
+        this.refused = refusedReports.of(topic);
+        this.skippedTopics = skippedTopics;
+        this.historyIsPartial = history.oldest() > 1;
+        history.newestFirst(view.at().index()).forEach(this::note);
+    }
+
+    private void note(Event event) {
+        Event.Change change = event.change();
+        if (KINDS_WITH_ORIGIN.contains(change.kind())) {
+            origins.put(event.index(), event.origin());
+        }
+        boolean removal = change.kind().removesTopics();
+        if ((removal || change.kind() == EventKind.BROKER_REGISTERED)
+                && (isMaster(change.member()) || isMaster(change.former()))) {
+            masterChanges.putIfAbsent(change.brokers().get(0), event);
+        }
+        if (removal && change.topics().contains(topic)) {
+            change.brokers().stream()
+                    .filter(broker -> view.topic(broker, topic) == null)
+                    .forEach(broker -> losses.putIfAbsent(broker, event));
+        }
+    }
+
+    private static boolean isMaster(Event.Member member) {
+        return member != null && member.id().isMaster();
+    }
+
+    /**
+     * Returns the origin of the log entry that set a fence, a write mask or a tombstone.
+     *
+     * @param timeMillis what the state knows of its time, in case the history has dropped it; 0 if nothing
+     */
+    Origin origin(LogIndex index, long timeMillis) {
+        return origins.getOrDefault(index, new Origin(timeMillis, "", ""));
+    }
+}

@@ -1,0 +1,114 @@
+package io.github.raftns.namesrv.state.machine;
+
+import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.CommandEntry;
+import io.github.raftns.namesrv.state.command.Event;
+import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Term;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Applies consecutive log entries and writes their effects to the store atomically. Each entry sees what earlier
+ * entries of the batch wrote. The store receives all of them, with the applied index, or nothing. A batch that threw
+ * cannot be used again and has written nothing; nor has one that is never committed. Owned by the apply thread.
+ */
+public final class Batch {
+    private static final long CHUNK_BYTES_MAX = 8 << 20;
+
+    private final StateMachine machine;
+    private final AppliedPoint start;
+    private final RowOverlay rows;
+    private final List<RouteChange> changes = new ArrayList<>();
+    private final SortedMap<LogIndex, StateDigest> digests = new TreeMap<>();
+    private final List<Event> events = new ArrayList<>();
+    private AppliedPoint applied;
+    private long chunkBytes;
+    private Phase phase = Phase.OPEN;
+
+    Batch(StateMachine machine, RowOverlay rows, AppliedPoint start) {
+        this.machine = machine;
+        this.rows = rows;
+        this.start = start;
+        this.applied = start;
+    }
+
+    /** Applies the next entry, which has no origin and so records no event. */
+    public Outcome apply(LogIndex index, Term term, Command command) {
+        return apply(index, term, new CommandEntry(command, Origin.NONE));
+    }
+
+    /**
+     * Applies the next entry.
+     *
+     * @throws StateFault when the entry is not after the last one, or a row is not readable
+     */
+    public Outcome apply(LogIndex index, Term term, CommandEntry content) {
+        require(Phase.OPEN);
+        if (index.compareTo(applied.index()) <= 0 || term.compareTo(applied.term()) < 0) {
+            throw new StateFault("entry " + index + " of term " + term + " cannot follow entry " + applied.index()
+                    + " of term " + applied.term());
+        }
+        phase = Phase.APPLYING; // stays so when this throws
+        Entry entry = new Entry(index, term, rows, changes, new ArrayList<>());
+        int earlierChanges = changes.size();
+        Outcome outcome = content.command().accept(new CommandApplier(entry));
+        List<RouteChange> own = changes.subList(earlierChanges, changes.size());
+        for (RouteChange change : own) {
+            if (change instanceof RouteChange.TopicsReplaced topics) {
+                chunkBytes += topics.chunk().bytes();
+            }
+        }
+        if (!content.origin().equals(Origin.NONE)) {
+            EventRules.of(content.command(), entry.groups(), own)
+                    .forEach(change -> events.add(EventTable.append(entry, content.origin(), change)));
+        }
+        applied = new AppliedPoint(index, term, rows.digest());
+        digests.put(index, rows.digest());
+        phase = Phase.OPEN;
+        return outcome;
+    }
+
+    /**
+     * Returns whether the batch should be committed before another entry is applied. It holds every chunk of topics
+     * that it has written, however small its entries are: a deletion writes one for each broker name.
+     */
+    public boolean isFull() {
+        return chunkBytes >= CHUNK_BYTES_MAX;
+    }
+
+    /**
+     * Writes the rows and the applied index in one store batch. Without entries it writes nothing.
+     *
+     * @throws io.github.raftns.store.StoreFault when it could not be written
+     * @throws StateFault when another batch was committed since this one began
+     */
+    public AppliedBatch commit() {
+        require(Phase.OPEN);
+        phase = Phase.DONE;
+        if (!digests.isEmpty()) {
+            machine.commit(start, rows, applied);
+        }
+        return new AppliedBatch(applied, changes, digests, events);
+    }
+
+    private void require(Phase expected) {
+        if (phase != expected) {
+            throw new StateFault("the batch from " + start.index() + " on is " + phase + ", not " + expected);
+        }
+    }
+
+    private enum Phase {
+        OPEN,
+        /** Outside of {@link #apply}: it threw half-way. */
+        APPLYING,
+        DONE
+    }
+}

@@ -1,0 +1,199 @@
+package io.github.raftns.namesrv.state.machine;
+
+import io.github.raftns.namesrv.state.command.Base;
+import io.github.raftns.namesrv.state.command.BrokerProcess;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.ExpireBroker;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.UnregisterBroker;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.FilterServers;
+import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.TopicTable;
+import java.util.Optional;
+
+/**
+ * Applies the commands that register, unregister and expire a broker. It stores what brokers report, unchanged; the
+ * route view derives the effects on routes (permission masks, acting masters, smallest ids). Called by
+ * {@link CommandApplier}; stateless.
+ */
+final class BrokerRegistry {
+    private BrokerRegistry() {}
+
+    static Outcome register(Entry entry, RegisterBroker command) {
+        Registration registration = command.registration();
+        BrokerIdentity broker = registration.broker();
+        if (UnregisterTable.hasOvertaken(entry, command)) {
+            return Entry.refused(Refusal.OVERTAKEN, broker.key() + " at " + broker.address());
+        }
+        GroupEdit group = entry.edit(broker.name());
+        Optional<MemberRecord> holder = group.member(broker.id());
+
+        Base found = new Base(holder.map(MemberRecord::epoch).orElse(Epoch.NONE), group.revision());
+        if (command.base() != null && !command.base().equals(found)) {
+            return baseMoved(broker.key(), command.base(), found);
+        }
+        if (holder.isPresent() && outranks(holder.get(), registration)) {
+            MemberRecord inOffice = holder.get();
+            return Entry.refused(
+                    Refusal.NEWER_STATE_VERSION,
+                    broker.key() + " is held by " + inOffice.address() + " with state version "
+                            + inOffice.dataVersion().stateVersion() + ", " + broker.address() + " reports "
+                            + registration.table().version().stateVersion());
+        }
+
+        Optional<Outcome> taken = taken(entry, group, holder, registration);
+        if (taken.isPresent()) {
+            return taken.get();
+        }
+
+        if (!group.hasLiveMember()) {
+            group.setCluster(broker.cluster()); // as if those that are fenced had expired
+        }
+        group.memberAt(broker.address())
+                .filter(former -> !former.key().equals(broker.key()))
+                .ifPresent(former -> group.removeMember(former.key().id()));
+        group.put(record(entry, command, holder));
+        if (broker.id().isMaster()) {
+            group.setMasterUnregistered(false);
+            if (command.process().isNew()) {
+                group.endWipe();
+                group.setHasFormerTopics(command.process() == BrokerProcess.NEW_LACKING_TOPICS);
+            }
+        }
+        TopicReports.store(group, registration, command.endedDeletions());
+        entry.close(group);
+        return entry.applied(0);
+    }
+
+    static Outcome unregister(Entry entry, UnregisterBroker command) {
+        Outcome removal = remove(entry, command);
+        if (!command.recorded()) {
+            return removal;
+        }
+        UnregisterTable.add(entry, command);
+        return entry.applied(0);
+    }
+
+    private static Outcome remove(Entry entry, UnregisterBroker command) {
+        GroupEdit group = entry.edit(command.broker().name());
+        Optional<MemberRecord> leaving = group.memberAt(command.broker().address());
+        if (leaving.isEmpty()) {
+            return Entry.refused(
+                    Refusal.UNKNOWN_BROKER,
+                    "no member of " + command.broker().name() + " is at "
+                            + command.broker().address());
+        }
+        if (!command.removes(leaving.get())) {
+            return EvictionGuard.stale(leaving.get(), command.epoch());
+        }
+        leave(group, leaving.get());
+        if (group.members().isEmpty()) {
+            group.removeAllTombstones();
+            group.endWipe();
+        } else if (leaving.get().key().id().isMaster()) {
+            group.setMasterUnregistered(true);
+        }
+        entry.close(group);
+        return entry.applied(0);
+    }
+
+    static Outcome expire(Entry entry, ExpireBroker command) {
+        GroupEdit group = entry.edit(command.broker().name());
+        Optional<Outcome> refusal = new EvictionGuard(
+                        command.broker(), command.epoch(), command.term(), command.expectedVersion())
+                .refusal(entry, group);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        leave(group, group.member(command.broker().id()).orElseThrow());
+        entry.close(group);
+        return entry.applied(0);
+    }
+
+    static Outcome baseMoved(BrokerKey broker, Base judged, Base found) {
+        return Entry.refused(
+                Refusal.BASE_MOVED,
+                broker + ": judged at epoch " + judged.epoch() + " and revision " + judged.revision()
+                        + ", now at epoch " + found.epoch() + " and revision " + found.revision());
+    }
+
+    /**
+     * Refuses a registration that claims a broker name or id in use, if strict broker names are on. The holder keeps
+     * both until it unregisters or its lease ends. A renewal claims nothing new, so turning the setting on removes no
+     * registered broker. A later state version wins, since it means that a RocketMQ controller elected the claimant in
+     * the holder's place. So does a
+     * member of the group that claims id 0, since DLedger elects without a state version.
+     */
+    private static Optional<Outcome> taken(
+            Entry entry, GroupEdit group, Optional<MemberRecord> holder, Registration registration) {
+        BrokerIdentity broker = registration.broker();
+        if (group.members().isEmpty()
+                || holder.map(MemberRecord::identity).filter(broker::equals).isPresent()
+                || !SettingTable.isOn(entry.rows(), ClusterSetting.STRICT_BROKER_NAMES)) {
+            return Optional.empty();
+        }
+        if (!group.isOf(broker.cluster())) {
+            return Optional.of(Entry.refused(
+                    Refusal.NAME_TAKEN,
+                    broker.name() + " belongs to cluster " + group.cluster() + ", " + broker.address()
+                            + " claims it for cluster " + broker.cluster()));
+        }
+        if (broker.id().isMaster() && group.memberAt(broker.address()).isPresent()) {
+            return Optional.empty();
+        }
+        return holder.filter(member -> !member.address().equals(broker.address())
+                        && member.dataVersion().stateVersion()
+                                >= registration.table().version().stateVersion())
+                .map(member -> Entry.refused(
+                        Refusal.NAME_TAKEN,
+                        broker.key() + " is held by " + member.address() + ", " + broker.address() + " claims it"));
+    }
+
+    /** Whether the id's holder is at another address and became master later than the broker that claims the id. */
+    private static boolean outranks(MemberRecord holder, Registration registration) {
+        return !holder.address().equals(registration.broker().address())
+                && holder.dataVersion().stateVersion()
+                        > registration.table().version().stateVersion();
+    }
+
+    /** Queue data belongs to the broker name: it goes with the last member. */
+    private static void leave(GroupEdit group, MemberRecord member) {
+        group.removeMember(member.key().id());
+        if (group.members().isEmpty()) {
+            group.topics().removeAll();
+            group.setHasFormerTopics(false);
+        }
+    }
+
+    /** Builds the member's row. It is never fenced, since a broker that registers is alive. */
+    private static MemberRecord record(Entry entry, RegisterBroker command, Optional<MemberRecord> holder) {
+        Registration registration = command.registration();
+        BrokerIdentity broker = registration.broker();
+        TopicTable table = registration.table();
+        Optional<MemberRecord> renewed =
+                holder.filter(member -> !command.process().isNew()
+                        && member.address().equals(broker.address())
+                        && member.cluster().equals(broker.cluster()));
+        DataVersion storedVersion = renewed.map(MemberRecord::dataVersion).orElse(DataVersion.INITIAL);
+        FilterServers storedServers = renewed.map(MemberRecord::filterServers).orElse(FilterServers.UNSAID);
+        return new MemberRecord(
+                broker.key(),
+                broker.cluster(),
+                broker.address(),
+                renewed.map(MemberRecord::epoch).orElse(new Epoch(entry.index().value())),
+                command.complete() ? table.version() : storedVersion,
+                registration.haServerAddress(),
+                registration.heartbeatTimeoutMillis(),
+                registration.actingMaster(),
+                registration.zone(),
+                table.filterServers().said() ? table.filterServers() : storedServers,
+                renewed.map(MemberRecord::registeredAtMillis).orElse(command.leaderTimeMillis()));
+    }
+}

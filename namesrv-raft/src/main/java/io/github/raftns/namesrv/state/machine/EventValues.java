@@ -1,0 +1,91 @@
+package io.github.raftns.namesrv.state.machine;
+
+import io.github.raftns.namesrv.state.command.Event;
+import io.github.raftns.namesrv.state.command.EventKind;
+import io.github.raftns.namesrv.state.command.OriginCodec;
+import io.github.raftns.namesrv.state.command.StrictWire;
+import io.github.raftns.namesrv.state.command.TopicHashes;
+import io.github.raftns.namesrv.wire.RowWire;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.TopicName;
+
+/** Encodes and decodes the rows of the history of events, by the same rules as {@link RowValues}. Stateless. */
+final class EventValues {
+    private EventValues() {}
+
+    static byte[] of(EventTable.Range range) {
+        return RowWire.EventRangeRow.newBuilder()
+                .setOldest(range.oldest())
+                .setNewest(range.newest())
+                .setBytes(range.bytes())
+                .build()
+                .toByteArray();
+    }
+
+    static EventTable.Range range(byte[] value) {
+        return RowValues.read(RowKeys.eventRange(), value, RowWire.EventRangeRow.parser(), wire -> {
+            StrictWire.present(wire.hasOldest(), "EventRangeRow.oldest");
+            StrictWire.present(wire.hasNewest(), "EventRangeRow.newest");
+            StrictWire.present(wire.hasBytes(), "EventRangeRow.bytes");
+            return new EventTable.Range(wire.getOldest(), wire.getNewest(), wire.getBytes());
+        });
+    }
+
+    static byte[] of(Event event) {
+        Event.Change change = event.change();
+        RowWire.EventRow.Builder wire = RowWire.EventRow.newBuilder()
+                .setIndex(event.index().value())
+                .setOrigin(OriginCodec.toWire(event.origin()))
+                .setKind(change.kind().number())
+                .setTopicCount(change.topics().count())
+                .setUnnamedTopics(change.topics().unnamed().bytes())
+                .addAllNames(change.names());
+        change.brokers().forEach(broker -> wire.addBrokers(broker.value()));
+        change.topics().named().forEach(topic -> wire.addTopics(topic.value()));
+        if (change.member() != null) {
+            wire.setMember(toWire(change.member()));
+        }
+        if (change.former() != null) {
+            wire.setFormer(toWire(change.former()));
+        }
+        return wire.build().toByteArray();
+    }
+
+    static Event event(long sequence, byte[] value) {
+        return RowValues.read(RowKeys.event(sequence), value, RowWire.EventRow.parser(), wire -> {
+            StrictWire.present(wire.hasIndex(), "EventRow.index");
+            StrictWire.present(wire.hasOrigin(), "EventRow.origin");
+            StrictWire.present(wire.hasKind(), "EventRow.kind");
+            StrictWire.present(wire.hasTopicCount(), "EventRow.topic_count");
+            StrictWire.present(wire.hasUnnamedTopics(), "EventRow.unnamed_topics");
+            Event.Change change = new Event.Change(
+                    EventKind.of(wire.getKind()),
+                    wire.getBrokersList().stream().map(BrokerName::new).toList(),
+                    wire.hasMember() ? fromWire(wire.getMember()) : null,
+                    wire.hasFormer() ? fromWire(wire.getFormer()) : null,
+                    new Event.Topics(
+                            wire.getTopicCount(),
+                            wire.getTopicsList().stream().map(TopicName::new).toList(),
+                            new TopicHashes(wire.getUnnamedTopics())),
+                    wire.getNamesList());
+            return new Event(sequence, new LogIndex(wire.getIndex()), OriginCodec.fromWire(wire.getOrigin()), change);
+        });
+    }
+
+    private static RowWire.EventMember toWire(Event.Member member) {
+        return RowWire.EventMember.newBuilder()
+                .setId(member.id().value())
+                .setAddress(member.address().value())
+                .build();
+    }
+
+    private static Event.Member fromWire(RowWire.EventMember wire) {
+        StrictWire.known(wire);
+        StrictWire.present(wire.hasId(), "EventMember.id");
+        StrictWire.present(wire.hasAddress(), "EventMember.address");
+        return new Event.Member(new BrokerId(wire.getId()), new BrokerAddress(wire.getAddress()));
+    }
+}

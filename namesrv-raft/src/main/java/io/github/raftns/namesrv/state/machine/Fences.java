@@ -1,0 +1,51 @@
+package io.github.raftns.namesrv.state.machine;
+
+import io.github.raftns.namesrv.state.command.FenceBroker;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.UnfenceBroker;
+import java.util.Optional;
+
+/**
+ * Applies the commands that fence and unfence a broker. A fenced broker is one that seems to hang: it stays registered
+ * but is left out of routes. Only the member's row and its group's revision change; its topics, permission mask and
+ * epoch are kept for its return. A registration lifts a fence too ({@link BrokerRegistry}). Called by
+ * {@link CommandApplier}; stateless.
+ */
+final class Fences {
+    private Fences() {}
+
+    /** Fences the broker. If it is fenced already, the first fence is kept. */
+    static Outcome set(Entry entry, FenceBroker command) {
+        GroupEdit group = entry.edit(command.broker().name());
+        Optional<Outcome> refusal = new EvictionGuard(
+                        command.broker(), command.epoch(), command.term(), command.expectedVersion())
+                .refusal(entry, group);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        MemberRecord member = group.member(command.broker().id()).orElseThrow();
+        if (member.isFenced()) {
+            return entry.applied(0);
+        }
+        group.put(member.withFence(new MemberRecord.Fence(entry.index(), command.leaderTimeMillis(), command.cause())));
+        entry.close(group);
+        return entry.applied(1);
+    }
+
+    static Outcome lift(Entry entry, UnfenceBroker command) {
+        GroupEdit group = entry.edit(command.broker().name());
+        Optional<Outcome> refusal =
+                new EvictionGuard(command.broker(), command.epoch(), command.term(), null).refusal(entry, group);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        MemberRecord member = group.member(command.broker().id()).orElseThrow();
+        if (!member.isFenced()) {
+            return entry.applied(0);
+        }
+        group.put(member.withFence(null));
+        entry.close(group);
+        return entry.applied(1);
+    }
+}

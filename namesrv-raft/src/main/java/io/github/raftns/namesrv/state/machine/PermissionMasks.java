@@ -1,0 +1,29 @@
+package io.github.raftns.namesrv.state.machine;
+
+import io.github.raftns.namesrv.state.command.ChangePermission;
+import io.github.raftns.namesrv.state.command.GroupRecord;
+import io.github.raftns.namesrv.state.command.Outcome;
+
+/**
+ * Applies the commands that wipe, drain and restore the write permission of a broker name. A wipe or drain is stored as a mask over
+ * what the broker reports, so the next registration does not undo it. Called by {@link CommandApplier}; stateless.
+ */
+final class PermissionMasks {
+    private PermissionMasks() {}
+
+    /** Counts the name's topics, whether or not the mask was there already, as stock does. */
+    static Outcome change(Entry entry, ChangePermission command) {
+        GroupEdit group = entry.edit(command.broker());
+        if (!group.exists()) {
+            return entry.applied(0);
+        }
+        if (command.changes(group.mask())) {
+            group.setMask(
+                    command.writable()
+                            ? null
+                            : new GroupRecord.Mask(entry.index(), command.leaderTimeMillis(), command.drain()));
+        }
+        entry.close(group);
+        return entry.applied(group.topics().all().size());
+    }
+}

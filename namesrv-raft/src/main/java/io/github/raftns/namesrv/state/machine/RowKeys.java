@@ -1,0 +1,223 @@
+package io.github.raftns.namesrv.state.machine;
+
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.UnregisterRecord;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.SessionId;
+import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.TopicName;
+import java.util.function.Function;
+
+/**
+ * Encodes and decodes the keys of the state's rows.
+ *
+ * <pre>
+ * a                              the applied point
+ * c                              the cluster's membership
+ * e number                       event
+ * r                              the range of the stored events
+ * g broker-name                  group
+ * m broker-name. id              member
+ * p broker-name. bucket          topics
+ * t broker-name. topic           topic, only in format 1
+ * x broker-name. topic           tombstone
+ * n namespace                    key-value namespace
+ * k namespace. key               key-value item
+ * s number                       setting of the cluster
+ * u slot                         unregistrations of the brokers in a slot
+ * w number                       session of a writer
+ * </pre>
+ *
+ * <p>A dot is the end of a closed name (see {@link KeyBytes}). All rows of one broker name in one table are neighbours.
+ */
+final class RowKeys {
+    private RowKeys() {}
+
+    static byte[] table(Table table) {
+        return KeyBytes.of(table).toByteArray();
+    }
+
+    static byte[] applied() {
+        return table(Table.APPLIED);
+    }
+
+    static byte[] membership() {
+        return table(Table.MEMBERSHIP);
+    }
+
+    static byte[] event(long sequence) {
+        return KeyBytes.of(Table.EVENT).number(sequence).toByteArray();
+    }
+
+    static byte[] eventRange() {
+        return table(Table.EVENT_RANGE);
+    }
+
+    static byte[] group(BrokerName name) {
+        return KeyBytes.of(Table.GROUP).open(name.value()).toByteArray();
+    }
+
+    static byte[] member(BrokerKey key) {
+        return KeyBytes.of(Table.MEMBER)
+                .closed(key.name().value())
+                .number(key.id().value())
+                .toByteArray();
+    }
+
+    static byte[] topics(BrokerName broker, int bucket) {
+        return KeyBytes.of(Table.TOPICS).closed(broker.value()).number(bucket).toByteArray();
+    }
+
+    static byte[] tombstone(BrokerName broker, TopicName topic) {
+        return KeyBytes.of(Table.TOMBSTONE)
+                .closed(broker.value())
+                .open(topic.value())
+                .toByteArray();
+    }
+
+    static byte[] namespace(KvNamespace namespace) {
+        return KeyBytes.of(Table.NAMESPACE).open(namespace.value()).toByteArray();
+    }
+
+    static byte[] kv(KvKey item) {
+        return KeyBytes.of(Table.KV)
+                .closed(item.namespace().value())
+                .open(item.key())
+                .toByteArray();
+    }
+
+    static byte[] setting(ClusterSetting setting) {
+        return KeyBytes.of(Table.SETTING).number(setting.number()).toByteArray();
+    }
+
+    static byte[] unregister(int slot) {
+        return KeyBytes.of(Table.UNREGISTER).number(slot).toByteArray();
+    }
+
+    static byte[] session(SessionId session) {
+        return KeyBytes.of(Table.SESSION).number(session.index()).toByteArray();
+    }
+
+    /** The prefix of all rows of one broker name in a table whose keys begin with a closed name. */
+    static byte[] rowsOf(Table table, BrokerName name) {
+        return KeyBytes.of(table).closed(name.value()).toByteArray();
+    }
+
+    static Table tableOf(byte[] key) {
+        if (key.length == 0) {
+            throw new StateFault("a row has an empty key");
+        }
+        return Table.of(key[0]);
+    }
+
+    static BrokerName groupName(byte[] key) {
+        return read(key, reader -> new BrokerName(reader.open()));
+    }
+
+    static BrokerKey memberKey(byte[] key) {
+        return read(key, reader -> {
+            BrokerKey member = new BrokerKey(new BrokerName(reader.closed()), new BrokerId(reader.number()));
+            reader.end();
+            return member;
+        });
+    }
+
+    static BrokerBucket brokerBucket(byte[] key) {
+        return read(key, reader -> {
+            BrokerName broker = new BrokerName(reader.closed());
+            long bucket = reader.number();
+            reader.end();
+            if (bucket < 0 || bucket >= TopicChunk.BUCKETS) {
+                throw new IllegalArgumentException("there is no bucket " + bucket);
+            }
+            return new BrokerBucket(broker, (int) bucket);
+        });
+    }
+
+    /** Reads the key of a tombstone, or of a topic of format 1. */
+    static BrokerTopic brokerTopic(byte[] key) {
+        return read(key, reader -> new BrokerTopic(new BrokerName(reader.closed()), new TopicName(reader.open())));
+    }
+
+    static KvNamespace namespace(byte[] key) {
+        return read(key, reader -> new KvNamespace(reader.open()));
+    }
+
+    static KvKey kvKey(byte[] key) {
+        return read(key, reader -> new KvKey(new KvNamespace(reader.closed()), reader.open()));
+    }
+
+    static ClusterSetting setting(byte[] key) {
+        return read(key, reader -> {
+            ClusterSetting setting = ClusterSetting.of(reader.number());
+            reader.end();
+            return setting;
+        });
+    }
+
+    static int slot(byte[] key) {
+        return read(key, reader -> {
+            long slot = reader.number();
+            reader.end();
+            if (slot < 0 || slot >= UnregisterRecord.SLOTS) {
+                throw new IllegalArgumentException("there is no slot " + slot);
+            }
+            return (int) slot;
+        });
+    }
+
+    static SessionId session(byte[] key) {
+        return read(key, reader -> {
+            SessionId session = new SessionId(reader.number());
+            reader.end();
+            return session;
+        });
+    }
+
+    /** @throws StateFault when the key holds a name or number that is not valid */
+    private static <N> N read(byte[] key, Function<KeyBytes.Reader, N> reading) {
+        try {
+            return reading.apply(new KeyBytes.Reader(key));
+        } catch (IllegalArgumentException impossible) {
+            throw new StateFault("a row's key is not readable: " + impossible.getMessage(), impossible);
+        }
+    }
+
+    /** For people: {@code tombstone/broker-a/TopicTest}. */
+    static String text(byte[] key) {
+        Table table = tableOf(key);
+        return switch (table) {
+            case APPLIED, MEMBERSHIP, EVENT_RANGE -> table.title();
+            case EVENT -> table.title() + "/" + read(key, KeyBytes.Reader::number);
+            case GROUP -> table.title() + "/" + groupName(key);
+            case MEMBER -> table.title() + "/" + memberKey(key);
+            case TOPICS -> table.title() + "/" + brokerBucket(key);
+            case FORMAT_ONE_TOPIC, TOMBSTONE -> table.title() + "/" + brokerTopic(key);
+            case NAMESPACE -> table.title() + "/" + namespace(key);
+            case KV -> table.title() + "/" + kvKey(key);
+            case SETTING -> table.title() + "/" + setting(key).key();
+            case UNREGISTER -> table.title() + "/" + slot(key);
+            case SESSION -> table.title() + "/" + session(key);
+        };
+    }
+
+    /** What the key of a row of topics says. */
+    record BrokerBucket(BrokerName broker, int bucket) {
+        @Override
+        public String toString() {
+            return broker + "/" + bucket;
+        }
+    }
+
+    /** What the key of a topic or a tombstone says. */
+    record BrokerTopic(BrokerName broker, TopicName topic) {
+        @Override
+        public String toString() {
+            return broker + "/" + topic;
+        }
+    }
+}

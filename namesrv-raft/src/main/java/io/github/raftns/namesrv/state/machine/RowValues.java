@@ -1,0 +1,297 @@
+package io.github.raftns.namesrv.state.machine;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.command.CommandFormatException;
+import io.github.raftns.namesrv.state.command.FenceCause;
+import io.github.raftns.namesrv.state.command.GroupRecord;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.MembershipCodec;
+import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.command.StrictWire;
+import io.github.raftns.namesrv.state.command.Tombstone;
+import io.github.raftns.namesrv.state.command.ValueCodec;
+import io.github.raftns.namesrv.wire.RowWire;
+import io.github.raftns.namesrv.wire.ValueWire;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.model.TopicChunk;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Encodes and decodes the values of the state's rows. Equal rows have equal bytes, because both the digest and the
+ * check whether a row changes compare bytes. Reading throws {@link StateFault} that names the row.
+ */
+final class RowValues {
+    /** The format version of all rows; it is stored in the row of the applied index. */
+    static final int FORMAT = 1;
+
+    private RowValues() {}
+
+    static byte[] of(AppliedPoint point) {
+        return RowWire.AppliedRow.newBuilder()
+                .setFormat(FORMAT)
+                .setIndex(point.index().value())
+                .setTerm(point.term().number())
+                .setDigestHigh(point.digest().high())
+                .setDigestLow(point.digest().low())
+                .build()
+                .toByteArray();
+    }
+
+    static AppliedPoint applied(byte[] value) {
+        return read(RowKeys.applied(), value, RowWire.AppliedRow.parser(), wire -> {
+            StrictWire.format(wire.hasFormat(), wire.getFormat(), FORMAT, "AppliedRow");
+            StrictWire.present(wire.hasIndex(), "AppliedRow.index");
+            StrictWire.present(wire.hasTerm(), "AppliedRow.term");
+            StrictWire.present(wire.hasDigestHigh(), "AppliedRow.digest_high");
+            StrictWire.present(wire.hasDigestLow(), "AppliedRow.digest_low");
+            return new AppliedPoint(
+                    new LogIndex(wire.getIndex()),
+                    new Term(wire.getTerm()),
+                    new StateDigest(wire.getDigestHigh(), wire.getDigestLow()));
+        });
+    }
+
+    static byte[] of(GroupRecord group) {
+        RowWire.GroupRow.Builder wire = RowWire.GroupRow.newBuilder()
+                .setCluster(StrictWire.text(group.cluster().value()))
+                .setRevision(group.revision().value());
+        if (group.mask() != null) {
+            wire.setMask(toWire(group.mask()));
+        }
+        if (group.masterUnregistered()) {
+            wire.setMasterUnregistered(true);
+        }
+        if (group.hasFormerTopics()) {
+            wire.setFormerTopics(true);
+        }
+        return wire.build().toByteArray();
+    }
+
+    static GroupRecord group(byte[] key, byte[] value) {
+        return read(key, value, RowWire.GroupRow.parser(), wire -> {
+            StrictWire.present(wire.hasCluster(), "GroupRow.cluster");
+            StrictWire.present(wire.hasRevision(), "GroupRow.revision");
+            return new GroupRecord(
+                    RowKeys.groupName(key),
+                    new ClusterName(wire.getCluster()),
+                    new LogIndex(wire.getRevision()),
+                    wire.hasMask() ? mask(wire.getMask()) : null,
+                    StrictWire.flag(
+                            wire.hasMasterUnregistered(), wire.getMasterUnregistered(), "GroupRow.master_unregistered"),
+                    StrictWire.flag(wire.hasFormerTopics(), wire.getFormerTopics(), "GroupRow.former_topics"));
+        });
+    }
+
+    private static RowWire.MaskValue toWire(GroupRecord.Mask mask) {
+        RowWire.MaskValue.Builder wire =
+                RowWire.MaskValue.newBuilder().setSince(mask.since().value()).setSinceMillis(mask.sinceMillis());
+        if (mask.drained()) {
+            wire.setDrained(true);
+        }
+        return wire.build();
+    }
+
+    private static GroupRecord.Mask mask(RowWire.MaskValue wire) {
+        StrictWire.known(wire);
+        StrictWire.present(wire.hasSince(), "MaskValue.since");
+        StrictWire.present(wire.hasSinceMillis(), "MaskValue.since_millis");
+        return new GroupRecord.Mask(
+                new LogIndex(wire.getSince()),
+                wire.getSinceMillis(),
+                StrictWire.flag(wire.hasDrained(), wire.getDrained(), "MaskValue.drained"));
+    }
+
+    static byte[] of(MemberRecord member) {
+        RowWire.MemberRow.Builder wire = RowWire.MemberRow.newBuilder()
+                .setCluster(StrictWire.text(member.cluster().value()))
+                .setAddress(StrictWire.text(member.address().value()))
+                .setEpoch(member.epoch().index())
+                .setVersion(ValueCodec.toWire(member.dataVersion()))
+                .setHeartbeatTimeoutMillis(member.heartbeatTimeoutMillis())
+                .setActingMaster(ValueCodec.toWire(member.actingMaster()))
+                .setRegisteredAtMillis(member.registeredAtMillis());
+        if (member.haServerAddress() != null) {
+            wire.setHaServerAddress(StrictWire.text(member.haServerAddress()));
+        }
+        if (member.zone() != null) {
+            wire.setZone(StrictWire.text(member.zone()));
+        }
+        if (member.filterServers().said()) {
+            wire.setFilterServers(ValueCodec.toWire(member.filterServers()));
+        }
+        if (member.fence() != null) {
+            wire.setFence(RowWire.FenceValue.newBuilder()
+                    .setSince(member.fence().since().value())
+                    .setSinceMillis(member.fence().sinceMillis())
+                    .setCause(member.fence().cause().number()));
+        }
+        return wire.build().toByteArray();
+    }
+
+    static MemberRecord member(byte[] key, byte[] value) {
+        return read(key, value, RowWire.MemberRow.parser(), wire -> {
+            StrictWire.present(wire.hasCluster(), "MemberRow.cluster");
+            StrictWire.present(wire.hasAddress(), "MemberRow.address");
+            StrictWire.present(wire.hasEpoch(), "MemberRow.epoch");
+            StrictWire.present(wire.hasVersion(), "MemberRow.version");
+            StrictWire.present(wire.hasHeartbeatTimeoutMillis(), "MemberRow.heartbeat_timeout_millis");
+            StrictWire.present(wire.hasActingMaster(), "MemberRow.acting_master");
+            StrictWire.present(wire.hasRegisteredAtMillis(), "MemberRow.registered_at_millis");
+            return new MemberRecord(
+                    RowKeys.memberKey(key),
+                    new ClusterName(wire.getCluster()),
+                    new BrokerAddress(wire.getAddress()),
+                    new Epoch(wire.getEpoch()),
+                    ValueCodec.fromWire(wire.getVersion()),
+                    wire.hasHaServerAddress() ? wire.getHaServerAddress() : null,
+                    wire.getHeartbeatTimeoutMillis(),
+                    ValueCodec.fromWire(wire.getActingMaster()),
+                    wire.hasZone() ? wire.getZone() : null,
+                    ValueCodec.fromWire(wire.hasFilterServers(), wire.getFilterServers()),
+                    wire.getRegisteredAtMillis(),
+                    wire.hasFence() ? fence(wire.getFence()) : null);
+        });
+    }
+
+    private static MemberRecord.Fence fence(RowWire.FenceValue wire) {
+        StrictWire.known(wire);
+        StrictWire.present(wire.hasSince(), "FenceValue.since");
+        StrictWire.present(wire.hasSinceMillis(), "FenceValue.since_millis");
+        StrictWire.present(wire.hasCause(), "FenceValue.cause");
+        return new MemberRecord.Fence(
+                new LogIndex(wire.getSince()), wire.getSinceMillis(), FenceCause.of(wire.getCause()));
+    }
+
+    /** Returns null for an empty chunk, which has no row. */
+    static byte[] of(TopicChunk chunk) {
+        return chunk.isEmpty() ? null : chunk.toByteArray();
+    }
+
+    static TopicChunk topics(byte[] key, byte[] value) {
+        int bucket = RowKeys.brokerBucket(key).bucket();
+        try {
+            TopicChunk chunk = TopicChunk.parse(value);
+            if (chunk.bucket() != bucket) {
+                throw new IllegalArgumentException("its topics are of bucket " + chunk.bucket());
+            }
+            return chunk;
+        } catch (IllegalArgumentException unreadable) {
+            throw unreadable(key, unreadable);
+        }
+    }
+
+    static ReportedTopic formatOneTopic(byte[] key, byte[] value) {
+        return read(
+                key,
+                value,
+                ValueWire.TopicSettings.parser(),
+                wire -> ValueCodec.fromWire(RowKeys.brokerTopic(key).topic(), wire));
+    }
+
+    static byte[] of(Tombstone tombstone) {
+        RowWire.TombstoneRow.Builder wire =
+                RowWire.TombstoneRow.newBuilder().setSince(tombstone.since().value());
+        for (Map.Entry<BrokerId, DataVersion> judged : tombstone.versions().entrySet()) {
+            wire.addVersions(RowWire.MemberVersion.newBuilder()
+                    .setId(judged.getKey().value())
+                    .setVersion(ValueCodec.toWire(judged.getValue())));
+        }
+        return wire.build().toByteArray();
+    }
+
+    static Tombstone tombstone(byte[] key, byte[] value) {
+        return read(key, value, RowWire.TombstoneRow.parser(), wire -> {
+            StrictWire.present(wire.hasSince(), "TombstoneRow.since");
+            RowKeys.BrokerTopic what = RowKeys.brokerTopic(key);
+            return new Tombstone(what.broker(), what.topic(), new LogIndex(wire.getSince()), judged(wire));
+        });
+    }
+
+    /** A known namespace says no more than that it is known. */
+    static byte[] of(KvNamespace namespace) {
+        return RowWire.NamespaceRow.getDefaultInstance().toByteArray();
+    }
+
+    static KvNamespace namespace(byte[] key, byte[] value) {
+        return read(key, value, RowWire.NamespaceRow.parser(), wire -> RowKeys.namespace(key));
+    }
+
+    static byte[] of(KvValue value) {
+        return RowWire.KvRow.newBuilder()
+                .setValue(StrictWire.text(value.text()))
+                .build()
+                .toByteArray();
+    }
+
+    static KvValue kv(byte[] key, byte[] value) {
+        return read(key, value, RowWire.KvRow.parser(), wire -> {
+            StrictWire.present(wire.hasValue(), "KvRow.value");
+            return new KvValue(wire.getValue());
+        });
+    }
+
+    static byte[] ofSetting(boolean on) {
+        return RowWire.SettingRow.newBuilder().setOn(on).build().toByteArray();
+    }
+
+    static byte[] of(Membership membership) {
+        return MembershipCodec.toWire(membership).toByteArray();
+    }
+
+    static Membership membership(byte[] key, byte[] value) {
+        return read(key, value, ValueWire.Membership.parser(), MembershipCodec::fromWire);
+    }
+
+    static RouteChange.SettingPut setting(byte[] key, byte[] value) {
+        return read(key, value, RowWire.SettingRow.parser(), wire -> {
+            StrictWire.present(wire.hasOn(), "SettingRow.on");
+            return new RouteChange.SettingPut(RowKeys.setting(key), wire.getOn());
+        });
+    }
+
+    private static SortedMap<BrokerId, DataVersion> judged(RowWire.TombstoneRow wire) {
+        TreeMap<BrokerId, DataVersion> judged = new TreeMap<>();
+        for (RowWire.MemberVersion member : wire.getVersionsList()) {
+            StrictWire.known(member);
+            StrictWire.present(member.hasId(), "MemberVersion.id");
+            StrictWire.present(member.hasVersion(), "MemberVersion.version");
+            BrokerId id = new BrokerId(member.getId());
+            if (!judged.isEmpty() && judged.lastKey().compareTo(id) >= 0) {
+                throw new CommandFormatException("TombstoneRow.versions is not ascending");
+            }
+            judged.put(id, ValueCodec.fromWire(member.getVersion()));
+        }
+        return judged;
+    }
+
+    static <M extends Message, R> R read(byte[] key, byte[] value, Parser<M> parser, Function<M, R> reading) {
+        try {
+            M wire = StrictWire.parse(parser, ByteBuffer.wrap(value), "row");
+            StrictWire.known(wire);
+            return reading.apply(wire);
+        } catch (CommandFormatException | IllegalArgumentException unreadable) {
+            throw unreadable(key, unreadable);
+        }
+    }
+
+    private static StateFault unreadable(byte[] key, RuntimeException cause) {
+        return new StateFault("row " + RowKeys.text(key) + " is not readable: " + cause.getMessage(), cause);
+    }
+}

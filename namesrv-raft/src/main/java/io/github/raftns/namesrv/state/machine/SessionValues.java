@@ -1,0 +1,79 @@
+package io.github.raftns.namesrv.state.machine;
+
+import io.github.raftns.namesrv.state.command.CommandFormatException;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.SessionRecord;
+import io.github.raftns.namesrv.state.command.StrictWire;
+import io.github.raftns.namesrv.wire.RowWire;
+import io.github.raftns.rpc.model.LogIndex;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Encodes and decodes the value of a session's row, by the same rules as {@link RowValues}. */
+final class SessionValues {
+    private SessionValues() {}
+
+    static byte[] of(SessionRecord session) {
+        RowWire.SessionRow.Builder wire =
+                RowWire.SessionRow.newBuilder().setUsed(session.used().value()).setLowest(session.lowest());
+        session.results().forEach((sequence, result) -> wire.addResults(toWire(sequence, result)));
+        return wire.build().toByteArray();
+    }
+
+    private static RowWire.WriteResult.Builder toWire(long sequence, Outcome result) {
+        RowWire.WriteResult.Builder wire = RowWire.WriteResult.newBuilder().setSequence(sequence);
+        if (result instanceof Outcome.Refused refused) {
+            return wire.setRefused(RowWire.WriteRefused.newBuilder()
+                    .setReason(refused.reason().number())
+                    .setDetail(StrictWire.text(refused.detail())));
+        }
+        Outcome.Applied applied = (Outcome.Applied) result; // the record holds no other
+        return wire.setApplied(RowWire.WriteApplied.newBuilder()
+                .setIndex(applied.index().value())
+                .setCount(applied.count()));
+    }
+
+    static SessionRecord session(byte[] key, byte[] value) {
+        return RowValues.read(key, value, RowWire.SessionRow.parser(), wire -> {
+            StrictWire.present(wire.hasUsed(), "SessionRow.used");
+            StrictWire.present(wire.hasLowest(), "SessionRow.lowest");
+            return new SessionRecord(
+                    RowKeys.session(key), new LogIndex(wire.getUsed()), wire.getLowest(), results(wire));
+        });
+    }
+
+    private static SortedMap<Long, Outcome> results(RowWire.SessionRow wire) {
+        TreeMap<Long, Outcome> results = new TreeMap<>();
+        for (RowWire.WriteResult result : wire.getResultsList()) {
+            StrictWire.known(result);
+            StrictWire.present(result.hasSequence(), "WriteResult.sequence");
+            if (!results.isEmpty() && results.lastKey() >= result.getSequence()) {
+                throw new CommandFormatException("SessionRow.results is not ascending");
+            }
+            results.put(result.getSequence(), outcome(result));
+        }
+        return results;
+    }
+
+    private static Outcome outcome(RowWire.WriteResult result) {
+        if (result.hasApplied() == result.hasRefused()) {
+            throw new CommandFormatException("WriteResult is not either applied or refused");
+        }
+        return result.hasApplied() ? outcome(result.getApplied()) : outcome(result.getRefused());
+    }
+
+    private static Outcome outcome(RowWire.WriteApplied wire) {
+        StrictWire.known(wire);
+        StrictWire.present(wire.hasIndex(), "WriteApplied.index");
+        StrictWire.present(wire.hasCount(), "WriteApplied.count");
+        return new Outcome.Applied(new LogIndex(wire.getIndex()), wire.getCount());
+    }
+
+    private static Outcome outcome(RowWire.WriteRefused wire) {
+        StrictWire.known(wire);
+        StrictWire.present(wire.hasReason(), "WriteRefused.reason");
+        StrictWire.present(wire.hasDetail(), "WriteRefused.detail");
+        return new Outcome.Refused(Refusal.of(wire.getReason()), wire.getDetail());
+    }
+}

@@ -1,0 +1,37 @@
+package io.github.raftns.namesrv.state.machine;
+
+import io.github.raftns.namesrv.state.command.Event;
+import io.github.raftns.namesrv.state.command.EventHistory;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.store.StoreSnapshot;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Reads the history of events from a snapshot of the store, so that the history takes no heap. */
+public final class StoredEvents implements EventHistory {
+    private final StoreSnapshot state;
+
+    /** Takes the handle over. */
+    public StoredEvents(StoreSnapshot state) {
+        this.state = state;
+    }
+
+    @Override
+    public long oldest() {
+        return EventTable.Range.of(state).oldest();
+    }
+
+    @Override
+    public Stream<Event> newestFirst(LogIndex upTo) {
+        EventTable.Range range = EventTable.Range.of(state);
+        long oldest = Math.max(1, range.oldest());
+        return LongStream.iterate(range.newest(), sequence -> sequence >= oldest, sequence -> sequence - 1)
+                .mapToObj(sequence -> EventValues.event(sequence, EventTable.stored(state, sequence)))
+                .dropWhile(event -> event.index().compareTo(upTo) > 0);
+    }
+
+    @Override
+    public void close() {
+        state.close();
+    }
+}

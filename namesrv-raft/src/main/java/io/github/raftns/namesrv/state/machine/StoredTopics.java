@@ -1,0 +1,106 @@
+package io.github.raftns.namesrv.state.machine;
+
+import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
+import io.github.raftns.store.Reads;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Reads and changes the topics of one broker name, which are stored as one row for each bucket that has any. It reads
+ * only the buckets that a change touches. Owned by its {@link GroupEdit}.
+ */
+final class StoredTopics {
+    private final RowOverlay rows;
+    private final BrokerName name;
+    private final List<RouteChange> changes;
+    private final boolean startedEmpty;
+    private TopicSet put = TopicSet.EMPTY;
+    private TopicSet removed = TopicSet.EMPTY;
+
+    /**
+     * @param changes receives each row that is written
+     * @param startedEmpty whether the name is known to have no topics yet
+     */
+    StoredTopics(RowOverlay rows, BrokerName name, List<RouteChange> changes, boolean startedEmpty) {
+        this.rows = rows;
+        this.name = name;
+        this.changes = changes;
+        this.startedEmpty = startedEmpty;
+    }
+
+    static boolean has(Reads rows, BrokerName name, TopicName topic) {
+        return read(rows, name, TopicChunk.bucketOf(topic)).get(topic) != null;
+    }
+
+    TopicSet all() {
+        List<TopicChunk> chunks = new ArrayList<>();
+        rows.scan(RowKeys.rowsOf(Table.TOPICS, name), (key, value) -> chunks.add(RowValues.topics(key, value)));
+        return TopicSet.ofChunks(chunks);
+    }
+
+    /** Adds or changes topics. A known mapping stays if the topic comes without one. */
+    void put(TopicSet reported) {
+        TopicSet known = read(reported.chunks().stream().map(TopicChunk::bucket));
+        TopicSet changed = reported.differenceFrom(known);
+        write(changed, known, changed.over(known));
+        put = changed.over(put);
+    }
+
+    /** Returns how many of the topics there were. */
+    int remove(Collection<TopicName> topics) {
+        TopicSet known = read(topics.stream().map(TopicChunk::bucketOf).distinct());
+        return remove(known, known.without(topics));
+    }
+
+    void removeAll() {
+        remove(all(), TopicSet.EMPTY);
+    }
+
+    private int remove(TopicSet known, TopicSet kept) {
+        TopicSet gone = known.missingFrom(kept);
+        write(gone, known, kept);
+        removed = gone.over(removed);
+        return gone.size();
+    }
+
+    /** Returns the topics that were added or changed through this object. */
+    TopicSet topicsPut() {
+        return put;
+    }
+
+    /** Returns the topics that were removed through this object. */
+    TopicSet topicsRemoved() {
+        return removed;
+    }
+
+    /** Writes the result's chunks of the buckets in which something changed. */
+    private void write(TopicSet changed, TopicSet known, TopicSet result) {
+        for (TopicChunk chunk : changed.chunks()) {
+            int bucket = chunk.bucket();
+            RouteChange change = new RouteChange.TopicsReplaced(name, bucket, result.chunk(bucket));
+            RowChange.Row row = RowChange.row(change);
+            if (rows.replace(row.key(), RowValues.of(known.chunk(bucket)), row.value())) {
+                changes.add(change);
+            }
+        }
+    }
+
+    private TopicSet read(Stream<Integer> buckets) {
+        return startedEmpty && put.isEmpty()
+                ? TopicSet.EMPTY
+                : TopicSet.ofChunks(
+                        buckets.map(bucket -> read(rows, name, bucket)).toList());
+    }
+
+    private static TopicChunk read(Reads rows, BrokerName name, int bucket) {
+        byte[] key = RowKeys.topics(name, bucket);
+        byte[] value = rows.get(key);
+        return value == null ? TopicChunk.EMPTY : RowValues.topics(key, value);
+    }
+}

@@ -1,0 +1,55 @@
+package io.github.raftns.namesrv.state.machine;
+
+import io.github.raftns.namesrv.state.command.DeleteTopic;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Tombstone;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.DataVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Applies the command that deletes a topic from all broker names, or from those of one cluster. It leaves a tombstone
+ * with each member's data version, so that a repeated old registration does not bring the topic back. It reads one
+ * bucket of each broker name. Called by {@link CommandApplier}; stateless.
+ */
+final class TopicDeletion {
+    private TopicDeletion() {}
+
+    /** Counts the broker names it was removed from. */
+    static Outcome delete(Entry entry, DeleteTopic command) {
+        long touched = 0;
+        for (BrokerName name : namesWith(entry, command)) {
+            GroupEdit group = entry.edit(name);
+            if (command.cluster() != null && !group.isOf(command.cluster())) {
+                continue;
+            }
+            group.topics().remove(List.of(command.topic()));
+            group.put(new Tombstone(name, command.topic(), entry.index(), memberVersions(group)));
+            entry.close(group);
+            touched++;
+        }
+        return entry.applied(touched);
+    }
+
+    private static List<BrokerName> namesWith(Entry entry, DeleteTopic command) {
+        List<BrokerName> names = new ArrayList<>();
+        entry.rows().scan(RowKeys.table(Table.GROUP), (key, value) -> {
+            BrokerName name = RowKeys.groupName(key);
+            if (StoredTopics.has(entry.rows(), name, command.topic())) {
+                names.add(name);
+            }
+            return true;
+        });
+        return names;
+    }
+
+    private static SortedMap<BrokerId, DataVersion> memberVersions(GroupEdit group) {
+        SortedMap<BrokerId, DataVersion> judged = new TreeMap<>();
+        group.members().forEach((id, member) -> judged.put(id, member.dataVersion()));
+        return judged;
+    }
+}

@@ -1,0 +1,69 @@
+package io.github.raftns.namesrv.state.machine;
+
+import io.github.raftns.namesrv.state.command.Base;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.DropTopics;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.PutTopic;
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicConfig;
+import io.github.raftns.rpc.model.TopicSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Applies the commands that add a topic to broker names ({@code PutTopic}) and drop topics that a broker no longer
+ * reports ({@code DropTopics}). Called by {@link CommandApplier}; stateless.
+ */
+final class TopicPlacement {
+    private TopicPlacement() {}
+
+    /** Counts the broker names it was put on, also where it was so already. */
+    static Outcome put(Entry entry, PutTopic command) {
+        List<GroupEdit> groups = new ArrayList<>();
+        for (BrokerName name : command.queues().keySet()) {
+            GroupEdit group = entry.edit(name);
+            if (!group.hasLiveMember()) {
+                return Entry.refused(Refusal.UNKNOWN_BROKER, "no broker named " + name + " is registered");
+            }
+            groups.add(group);
+        }
+        int next = 0;
+        for (Map.Entry<BrokerName, TopicConfig> queues : command.queues().entrySet()) {
+            GroupEdit group = groups.get(next++);
+            group.topics().put(TopicSet.of(ReportedTopic.of(queues.getValue())));
+            group.removeTombstone(command.topic());
+            entry.close(group);
+        }
+        return entry.applied(command.queues().size());
+    }
+
+    /** Drops the topics and counts them. It drops none if the reason has gone since a node asked for this. */
+    static Outcome drop(Entry entry, DropTopics command) {
+        GroupEdit group = entry.edit(command.broker().name());
+        if (!group.hasFormerTopics()
+                && !SettingTable.isOn(entry.rows(), ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION)) {
+            return entry.applied(0);
+        }
+        Optional<MemberRecord> member = group.member(command.broker().id());
+        Base found = new Base(member.map(MemberRecord::epoch).orElse(Epoch.NONE), group.revision());
+        if (!command.base().equals(found)) {
+            return BrokerRegistry.baseMoved(command.broker(), command.base(), found);
+        }
+        if (member.isEmpty()) {
+            return Entry.refused(Refusal.UNKNOWN_BROKER, "there is no " + command.broker());
+        }
+        int dropped = group.topics().remove(command.topics());
+        if (command.complete()) {
+            group.setHasFormerTopics(false);
+        }
+        entry.close(group);
+        return entry.applied(dropped);
+    }
+}

@@ -1,0 +1,51 @@
+package io.github.raftns.namesrv.state.machine;
+
+import io.github.raftns.namesrv.state.command.Tombstone;
+import io.github.raftns.rpc.model.ActingMaster;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicTable;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Stores the topics of a registration, if its broker is the member that publishes them for the group. It never removes
+ * a topic for being absent, since a registration may carry only a part of the table. Called by {@link BrokerRegistry};
+ * stateless.
+ */
+final class TopicReports {
+    private TopicReports() {}
+
+    /** Stores the topics of a member that has just been put into its group. */
+    static void store(GroupEdit group, Registration registration, LogIndex endedDeletions) {
+        BrokerId member = registration.broker().id();
+        if (!publishes(group, member, registration.actingMaster())) {
+            return;
+        }
+        if (!endedDeletions.equals(LogIndex.NONE)) {
+            group.tombstones().stream()
+                    .filter(tombstone -> tombstone.existedAt(endedDeletions))
+                    .forEach(tombstone -> group.removeTombstone(tombstone.topic()));
+        }
+        TopicTable table = registration.table();
+        List<TopicName> stillDeleted = new ArrayList<>();
+        for (Tombstone tombstone : group.tombstonesOf(table.topics())) {
+            if (tombstone.covers(member, table.version())) {
+                stillDeleted.add(tombstone.topic());
+            } else {
+                group.removeTombstone(tombstone.topic());
+            }
+        }
+        group.topics().put(table.topics().without(stillDeleted));
+    }
+
+    /**
+     * The master; or, unless it is older than acting masters, the slave with the smallest live id of a group without a
+     * live master.
+     */
+    private static boolean publishes(GroupEdit group, BrokerId member, ActingMaster actingMaster) {
+        return member.isMaster() || (actingMaster != ActingMaster.UNSAID && group.isSmallestLive(member));
+    }
+}

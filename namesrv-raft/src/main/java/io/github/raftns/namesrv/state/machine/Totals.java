@@ -1,0 +1,43 @@
+package io.github.raftns.namesrv.state.machine;
+
+import io.github.raftns.store.Reads;
+
+/**
+ * Holds the totals over all rows that the state machine's limits need. They are counted from the rows at the start and
+ * updated with each row that changes.
+ *
+ * @param kvBytes see {@link KvTable#BYTES_MAX}
+ * @param sessions rows of sessions
+ */
+record Totals(long kvBytes, int sessions) {
+    static final Totals NONE = new Totals(0, 0);
+
+    static Totals of(Reads state) {
+        Totals[] totals = {NONE};
+        for (Table table : new Table[] {Table.NAMESPACE, Table.KV, Table.SESSION}) {
+            state.scan(RowKeys.table(table), (key, value) -> {
+                totals[0] = totals[0].plus(key, value);
+                return true;
+            });
+        }
+        return totals[0];
+    }
+
+    /** With one row more. */
+    Totals plus(byte[] key, byte[] value) {
+        return changed(key, value, 1);
+    }
+
+    /** With one row less. */
+    Totals minus(byte[] key, byte[] value) {
+        return changed(key, value, -1);
+    }
+
+    private Totals changed(byte[] key, byte[] value, int by) {
+        if (key[0] == Table.SESSION.letter()) {
+            return new Totals(kvBytes, sessions + by);
+        }
+        long bytes = KvTable.bytes(key, value);
+        return bytes == 0 ? this : new Totals(kvBytes + by * bytes, sessions);
+    }
+}

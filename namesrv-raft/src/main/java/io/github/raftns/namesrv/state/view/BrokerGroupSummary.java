@@ -1,0 +1,95 @@
+package io.github.raftns.namesrv.state.view;
+
+import io.github.raftns.namesrv.state.command.GroupRecord;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.rpc.message.RouteGroup;
+import io.github.raftns.rpc.model.ActingMaster;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.ClusterName;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Holds the part of a broker group that replies show; fenced members are left out. When a group's rows change in a way
+ * that replies do not show, the group keeps the same summary instance and every body encoded from it stays valid. That
+ * is the usual case: most registrations change only a data version or a revision.
+ *
+ * @param group with at least one live member
+ * @param masked write permission is wiped
+ * @param clusters those that its live members registered for; sorted, unmodifiable
+ * @param filterServers of the live members that have some; sorted, unmodifiable
+ */
+record BrokerGroupSummary(
+        RouteGroup group,
+        boolean masked,
+        SortedSet<ClusterName> clusters,
+        SortedMap<BrokerAddress, List<String>> filterServers) {
+
+    /**
+     * @param members the live ones, not empty; the one with the lowest id decides the group's zone and acting-master
+     *     flag, and its cluster if none of them is in the row's
+     */
+    static BrokerGroupSummary of(GroupRecord row, SortedMap<BrokerId, MemberRecord> members) {
+        MemberRecord speaker = members.get(members.firstKey());
+        SortedMap<BrokerId, BrokerAddress> addresses = new TreeMap<>();
+        SortedSet<ClusterName> clusters = new TreeSet<>();
+        SortedMap<BrokerAddress, List<String>> filterServers = new TreeMap<>();
+        members.forEach((id, member) -> {
+            addresses.put(id, member.address());
+            clusters.add(member.cluster());
+            if (!member.filterServers().addresses().isEmpty()) {
+                filterServers.put(member.address(), member.filterServers().addresses());
+            }
+        });
+        // The row keeps the name's first cluster when its brokers are restarted in another one.
+        ClusterName cluster = clusters.contains(row.cluster()) ? row.cluster() : speaker.cluster();
+        RouteGroup group = new RouteGroup(
+                row.name(), cluster, addresses, speaker.actingMaster() == ActingMaster.ENABLED, speaker.zone());
+        return new BrokerGroupSummary(
+                group,
+                row.mask() != null,
+                Collections.unmodifiableSortedSet(clusters),
+                Collections.unmodifiableSortedMap(filterServers));
+    }
+
+    /** Masked by an operator, or led by a slave that stands in for its master and takes no messages. */
+    boolean clearsWrite() {
+        return masked || (group.actingMaster() && !group.hasMaster());
+    }
+
+    /** Whether a route with these options shows an address under the master's number. */
+    boolean showsMaster(RouteOptions options) {
+        return group.hasMaster() || standsIn(options);
+    }
+
+    /**
+     * The group in a route with these options: with an acting master that is to be shown, its address stands under the
+     * master's number and no more under its own. Stock asks that the topic be not writable there, too; here it never is
+     * ({@link #clearsWrite}).
+     */
+    RouteGroup shown(RouteOptions options) {
+        if (group.hasMaster() || !standsIn(options)) {
+            return group;
+        }
+        SortedMap<BrokerId, BrokerAddress> addresses = new TreeMap<>(group.addresses());
+        addresses.put(BrokerId.MASTER, addresses.remove(addresses.firstKey()));
+        return new RouteGroup(group.name(), group.cluster(), addresses, group.actingMaster(), group.zone());
+    }
+
+    /**
+     * Whether a client that stays in this zone is shown the group. One that shows no master is shown everywhere, as in
+     * stock, which filters after the acting master was put in.
+     */
+    boolean servesZone(String zone, RouteOptions options) {
+        return !showsMaster(options) || zone.equalsIgnoreCase(group.zone());
+    }
+
+    private boolean standsIn(RouteOptions options) {
+        return options.actingMaster() && group.actingMaster();
+    }
+}

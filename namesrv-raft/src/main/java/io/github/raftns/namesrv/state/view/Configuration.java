@@ -1,0 +1,134 @@
+package io.github.raftns.namesrv.state.view;
+
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.ClusterSettings;
+import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.TopicName;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Holds the replicated configuration: the key-value items by namespace, the cluster-wide settings and the
+ * membership. Immutable; a
+ * {@link ConfigurationEdit} gives its successor.
+ */
+public final class Configuration {
+    /** Topics by which brokers ask for their own group: they must see its real ids (stock). */
+    private static final String MEMBERS_OF_GROUP = "rmq_sys_SYNC_BROKER_MEMBER_";
+
+    static final Configuration EMPTY =
+            new Configuration(Collections.emptySortedMap(), ClusterSettings.DEFAULT, Membership.NONE, 0);
+
+    private final SortedMap<KvNamespace, KvItems> namespaces;
+    private final ClusterSettings settings;
+    private final Membership membership;
+    private final long weightBytes;
+
+    private Configuration(
+            SortedMap<KvNamespace, KvItems> namespaces,
+            ClusterSettings settings,
+            Membership membership,
+            long weightBytes) {
+        this.namespaces = Collections.unmodifiableSortedMap(namespaces);
+        this.settings = settings;
+        this.membership = membership;
+        this.weightBytes = weightBytes;
+    }
+
+    /** Null when there is no such item. */
+    public KvValue value(KvKey item) {
+        SortedMap<String, KvValue> items = items(item.namespace());
+        return items == null ? null : items.get(item.key());
+    }
+
+    /** Sorted, unmodifiable; null when the namespace never had an item. */
+    public SortedMap<String, KvValue> items(KvNamespace namespace) {
+        KvItems items = namespaces.get(namespace);
+        return items == null ? null : items.byKey();
+    }
+
+    /** The body that lists the items, encoded once after a change; null when the namespace never had an item. */
+    public EncodedBody table(KvNamespace namespace) {
+        KvItems items = namespaces.get(namespace);
+        return items == null ? null : items.body();
+    }
+
+    /** All that ever had an item; sorted, unmodifiable. */
+    public SortedSet<KvNamespace> namespaces() {
+        return Collections.unmodifiableSortedSet(new TreeSet<>(namespaces.keySet()));
+    }
+
+    public ClusterSettings settings() {
+        return settings;
+    }
+
+    public Membership membership() {
+        return membership;
+    }
+
+    RouteOptions routeOptions(TopicName topic) {
+        KvValue order = null;
+        if (settings.isOn(ClusterSetting.ORDER_MESSAGE_ENABLE)) {
+            SortedMap<String, KvValue> items = items(KvNamespace.ORDER_TOPIC_CONFIG);
+            order = items == null ? null : items.get(topic.value());
+        }
+        boolean actingMaster = settings.isOn(ClusterSetting.SUPPORT_ACTING_MASTER)
+                && !topic.value().startsWith(MEMBERS_OF_GROUP);
+        return new RouteOptions(order, actingMaster);
+    }
+
+    /** Whether every topic has the same {@link #routeOptions} there. */
+    boolean sameRouteOptions(Configuration other) {
+        boolean ordered = settings.isOn(ClusterSetting.ORDER_MESSAGE_ENABLE);
+        return ordered == other.settings.isOn(ClusterSetting.ORDER_MESSAGE_ENABLE)
+                && settings.isOn(ClusterSetting.SUPPORT_ACTING_MASTER)
+                        == other.settings.isOn(ClusterSetting.SUPPORT_ACTING_MASTER)
+                && (!ordered
+                        || Objects.equals(
+                                items(KvNamespace.ORDER_TOPIC_CONFIG), other.items(KvNamespace.ORDER_TOPIC_CONFIG)));
+    }
+
+    /** Of all items and namespaces, see {@link RowWeight}. */
+    long weightBytes() {
+        return weightBytes;
+    }
+
+    /**
+     * The same with other items, switches and members.
+     *
+     * @param changed all items of the namespaces that change; its maps are taken over
+     */
+    Configuration with(
+            Map<KvNamespace, SortedMap<String, KvValue>> changed,
+            ClusterSettings switches,
+            Membership members,
+            long weightChange) {
+        SortedMap<KvNamespace, KvItems> more = new TreeMap<>(namespaces);
+        changed.forEach((namespace, items) -> more.put(namespace, new KvItems(items)));
+        return new Configuration(more, switches, members, weightBytes + weightChange);
+    }
+
+    void forEachRow(Consumer<RouteChange> sink) {
+        for (Map.Entry<KvNamespace, KvItems> entry : namespaces.entrySet()) {
+            sink.accept(new RouteChange.NamespacePut(entry.getKey()));
+            entry.getValue()
+                    .byKey()
+                    .forEach((key, value) -> sink.accept(new RouteChange.KvPut(new KvKey(entry.getKey(), key), value)));
+        }
+        settings.explicit().forEach((setting, on) -> sink.accept(new RouteChange.SettingPut(setting, on)));
+        if (!membership.equals(Membership.NONE)) {
+            sink.accept(new RouteChange.MembershipPut(membership));
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.github.raftns.namesrv.state.view;
+
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.ClusterSettings;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.KvValue;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Applies changes to a {@link Configuration} and builds the next one. A namespace is copied once, however many of its
+ * items change: a start puts every item that there is in one batch. Used by {@link ViewEdit}, on its thread.
+ */
+final class ConfigurationEdit {
+    private final Configuration before;
+    private final Map<KvNamespace, SortedMap<String, KvValue>> touched = new HashMap<>();
+    private ClusterSettings settings;
+    private Membership membership;
+    private long weightChange;
+
+    ConfigurationEdit(Configuration before) {
+        this.before = before;
+        this.settings = before.settings();
+        this.membership = before.membership();
+    }
+
+    void put(KvKey item, KvValue value) {
+        KvValue replaced = touch(item.namespace()).put(item.key(), value);
+        weightChange += RowWeight.of(item, value) - (replaced == null ? 0 : RowWeight.of(item, replaced));
+    }
+
+    /** Changes nothing when there is no such item. */
+    void remove(KvKey item) {
+        SortedMap<String, KvValue> items = touched.getOrDefault(item.namespace(), before.items(item.namespace()));
+        if (items != null && items.containsKey(item.key())) {
+            KvValue removed = touch(item.namespace()).remove(item.key());
+            weightChange -= RowWeight.of(item, removed);
+        }
+    }
+
+    /** The namespace is known from now on. */
+    void put(KvNamespace namespace) {
+        if (before.items(namespace) == null) {
+            touch(namespace);
+        }
+    }
+
+    void set(ClusterSetting setting, boolean on) {
+        settings = settings.with(setting, on);
+    }
+
+    void set(Membership next) {
+        membership = next;
+    }
+
+    Configuration freeze() {
+        boolean unchanged =
+                touched.isEmpty() && settings.equals(before.settings()) && membership.equals(before.membership());
+        return unchanged ? before : before.with(touched, settings, membership, weightChange);
+    }
+
+    private SortedMap<String, KvValue> touch(KvNamespace namespace) {
+        SortedMap<String, KvValue> items = touched.get(namespace);
+        if (items == null) {
+            SortedMap<String, KvValue> known = before.items(namespace);
+            weightChange += known == null ? RowWeight.of(namespace) : 0;
+            items = known == null ? new TreeMap<>() : new TreeMap<>(known);
+            touched.put(namespace, items);
+        }
+        return items;
+    }
+}

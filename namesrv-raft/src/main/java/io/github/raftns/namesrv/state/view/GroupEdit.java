@@ -1,0 +1,142 @@
+package io.github.raftns.namesrv.state.view;
+
+import io.github.raftns.namesrv.state.command.GroupRecord;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Tombstone;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * Applies a batch's changes to one broker name, in whatever order the rows come, and builds its next {@link GroupView}.
+ * Owned by its {@link ViewEdit}.
+ */
+final class GroupEdit {
+    private final BrokerName name;
+    private final GroupView before;
+    private final TreeMap<BrokerId, MemberRecord> members = new TreeMap<>();
+    private final Map<Integer, TopicChunk> replacedChunks = new HashMap<>();
+    private final TopicSet topicsBefore;
+    private GroupRecord row;
+    private PSortedMap<TopicName, Tombstone> tombstones = TreePMap.empty();
+    private LogIndex oldestTombstone; // null when there is none
+    private boolean oldestTombstoneRemoved;
+
+    /** @param before null when the view has no such group */
+    GroupEdit(BrokerName name, GroupView before) {
+        this.name = before == null ? name : before.name();
+        this.before = before;
+        this.topicsBefore = before == null ? TopicSet.EMPTY : before.topics();
+        if (before != null) {
+            row = before.row();
+            members.putAll(before.members());
+            tombstones = before.tombstones();
+            oldestTombstone = before.oldestTombstone();
+        }
+    }
+
+    /** The one instance of this name that all rows of the view share. */
+    BrokerName name() {
+        return name;
+    }
+
+    void putRow(GroupRecord changed) {
+        row = changed;
+    }
+
+    void removeRow() {
+        row = null;
+    }
+
+    void putMember(MemberRecord member) {
+        members.put(member.key().id(), member);
+    }
+
+    void removeMember(BrokerId id) {
+        members.remove(id);
+    }
+
+    TopicChunk chunk(int bucket) {
+        return replacedChunks.getOrDefault(bucket, topicsBefore.chunk(bucket));
+    }
+
+    void replaceChunk(int bucket, TopicChunk chunk) {
+        replacedChunks.put(bucket, chunk);
+    }
+
+    /** Adds the first tombstone of its topic; {@link #removeTombstone} must have removed any other. */
+    void addTombstone(Tombstone added) {
+        tombstones = tombstones.plus(added.topic(), added);
+        noteAge(added);
+    }
+
+    /** Returns the tombstone that the topic had, or null. */
+    Tombstone removeTombstone(TopicName topic) {
+        Tombstone removed = tombstones.get(topic);
+        if (removed != null) {
+            tombstones = tombstones.minus(topic);
+            oldestTombstoneRemoved |= removed.since().equals(oldestTombstone);
+        }
+        return removed;
+    }
+
+    private void noteAge(Tombstone tombstone) {
+        if (oldestTombstone == null || tombstone.since().compareTo(oldestTombstone) < 0) {
+            oldestTombstone = tombstone.since();
+        }
+    }
+
+    GroupView before() {
+        return before;
+    }
+
+    /**
+     * The group after the batch, null when it is gone.
+     *
+     * @throws IllegalStateException when rows of the name are left without the row of the group: the changes are not
+     *     those of a whole number of entries
+     */
+    GroupView freeze() {
+        TopicSet topics = replacedChunks.isEmpty()
+                ? topicsBefore
+                : TopicSet.ofChunks(Stream.concat(
+                                topicsBefore.chunks().stream()
+                                        .filter(chunk -> !replacedChunks.containsKey(chunk.bucket())),
+                                replacedChunks.values().stream())
+                        .toList());
+        if (row == null) {
+            if (!members.isEmpty() || !topics.isEmpty() || !tombstones.isEmpty()) {
+                throw new IllegalStateException("broker name " + name + " has no group row but " + members.size()
+                        + " members, " + topics.size() + " topics, " + tombstones.size() + " tombstones");
+            }
+            return null;
+        }
+        if (oldestTombstoneRemoved) {
+            oldestTombstone = null;
+            tombstones.values().forEach(this::noteAge);
+        }
+        SortedMap<BrokerId, MemberRecord> frozen = Collections.unmodifiableSortedMap(members);
+        return new GroupView(row, frozen, topics, tombstones, oldestTombstone, summary());
+    }
+
+    private BrokerGroupSummary summary() {
+        TreeMap<BrokerId, MemberRecord> live = new TreeMap<>(members);
+        live.values().removeIf(MemberRecord::isFenced);
+        if (live.isEmpty()) {
+            return null;
+        }
+        BrokerGroupSummary fresh = BrokerGroupSummary.of(row, live);
+        return before != null && fresh.equals(before.summary()) ? before.summary() : fresh;
+    }
+}

@@ -1,0 +1,151 @@
+package io.github.raftns.namesrv.state.view;
+
+import io.github.raftns.namesrv.state.command.GroupRecord;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Tombstone;
+import io.github.raftns.rpc.model.ActingMaster;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
+import java.util.SortedMap;
+import org.pcollections.PSortedMap;
+
+/** Holds one broker name with its master and slaves, as of one view. Immutable; any thread. */
+public final class GroupView {
+    private final GroupRecord row;
+    private final SortedMap<BrokerId, MemberRecord> members;
+    private final TopicSet topics;
+    private final PSortedMap<TopicName, Tombstone> tombstones;
+    private final LogIndex oldestTombstone; // null when there is none
+    private final BrokerGroupSummary summary;
+
+    GroupView(
+            GroupRecord row,
+            SortedMap<BrokerId, MemberRecord> members,
+            TopicSet topics,
+            PSortedMap<TopicName, Tombstone> tombstones,
+            LogIndex oldestTombstone,
+            BrokerGroupSummary summary) {
+        this.row = row;
+        this.members = members;
+        this.topics = topics;
+        this.tombstones = tombstones;
+        this.oldestTombstone = oldestTombstone;
+        this.summary = summary;
+    }
+
+    public BrokerName name() {
+        return row.name();
+    }
+
+    public GroupRecord row() {
+        return row;
+    }
+
+    /**
+     * Sorted by number, fenced ones included, unmodifiable; empty when only tombstones or a mask are left of the name.
+     */
+    public SortedMap<BrokerId, MemberRecord> members() {
+        return members;
+    }
+
+    /** The member that registered with this address, fenced or not; null when there is none. */
+    public MemberRecord memberByAddress(BrokerAddress address) {
+        for (MemberRecord member : members.values()) {
+            if (member.address().equals(address)) {
+                return member;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the topics that this name has reported and that were not deleted since. */
+    public TopicSet topics() {
+        return topics;
+    }
+
+    public int topicCount() {
+        return topics.size();
+    }
+
+    public int tombstoneCount() {
+        return tombstones.size();
+    }
+
+    /** Whether a topic that was deleted at or before this index still has its tombstone. */
+    public boolean hasTombstoneUpTo(LogIndex index) {
+        return oldestTombstone != null && oldestTombstone.compareTo(index) <= 0;
+    }
+
+    /**
+     * Whether this broker's topics would count for the name once it has registered. The master's do. So do those of the
+     * slave with the smallest live id, unless its release predates acting masters.
+     */
+    public boolean takesTopicsFrom(BrokerIdentity broker, ActingMaster actingMaster) {
+        if (broker.id().isMaster()) {
+            return true;
+        }
+        return actingMaster != ActingMaster.UNSAID
+                && members.values().stream()
+                        .filter(member ->
+                                !member.isFenced() && !member.address().equals(broker.address()))
+                        .noneMatch(member -> member.key().id().compareTo(broker.id()) < 0);
+    }
+
+    /** Whether the name is part of a cluster: by its own record or by that of a member. */
+    public boolean isOf(ClusterName cluster) {
+        return row.cluster().equals(cluster)
+                || members.values().stream().anyMatch(member -> member.cluster().equals(cluster));
+    }
+
+    /** Whether the group has a member that is not fenced; replies show only those. */
+    public boolean hasLiveMember() {
+        return summary != null;
+    }
+
+    public boolean isMasked() {
+        return row.mask() != null;
+    }
+
+    /** Whether it has a mask that a restart of its master would end. */
+    public boolean isWiped() {
+        return isMasked() && !row.mask().drained();
+    }
+
+    /** The flag of the live member with the lowest id; false when it sent none or there is no such member. */
+    public boolean actingMaster() {
+        return summary != null && summary.group().actingMaster();
+    }
+
+    /** The zone of the live member with the lowest id; null when it sent none or there is no such member. */
+    public String zone() {
+        return summary == null ? null : summary.group().zone();
+    }
+
+    /** Of the group's own row and those of its members and topics. */
+    long weightBytes() {
+        long weight = RowWeight.of(row) + RowWeight.of(row.name(), topics);
+        for (MemberRecord member : members.values()) {
+            weight += RowWeight.of(member);
+        }
+        return weight;
+    }
+
+    /** Null when there is no live member. */
+    BrokerGroupSummary summary() {
+        return summary;
+    }
+
+    PSortedMap<TopicName, Tombstone> tombstones() {
+        return tombstones;
+    }
+
+    LogIndex oldestTombstone() {
+        return oldestTombstone;
+    }
+}

@@ -1,0 +1,29 @@
+package io.github.raftns.namesrv.state.view;
+
+import io.github.raftns.rpc.model.EncodedBody;
+import java.util.function.Supplier;
+
+/**
+ * Encodes a reply body on first use and keeps it. Views that must give the same bytes share the instance. Any thread:
+ * whoever asks while it is being encoded waits for that instead of doing the same, since such a body may be as large as
+ * the state. Once it is encoded nobody waits.
+ */
+final class LazyBody {
+    private volatile EncodedBody body;
+
+    boolean isEncoded() {
+        return body != null;
+    }
+
+    EncodedBody get(Supplier<EncodedBody> encoder) {
+        EncodedBody known = body;
+        return known == null ? encoded(encoder) : known;
+    }
+
+    private synchronized EncodedBody encoded(Supplier<EncodedBody> encoder) {
+        if (body == null) {
+            body = encoder.get();
+        }
+        return body;
+    }
+}

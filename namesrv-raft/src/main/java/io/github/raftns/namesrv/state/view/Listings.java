@@ -1,0 +1,100 @@
+package io.github.raftns.namesrv.state.view;
+
+import io.github.raftns.rpc.codec.ClusterInfoBody;
+import io.github.raftns.rpc.codec.SystemTopicsBody;
+import io.github.raftns.rpc.codec.TopicListBody;
+import io.github.raftns.rpc.message.ClusterInfo;
+import io.github.raftns.rpc.message.RouteGroup;
+import io.github.raftns.rpc.message.UnitTopicsRequest;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.ReportedTopic;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Encodes the reply bodies that list all brokers or all topics, or a selection of them. Stock writes them in the order
+ * of its hash maps; here they are sorted, so that equal states give equal bytes. Only what has a route is listed: in
+ * stock, topics leave with their last broker.
+ */
+final class Listings {
+    private Listings() {}
+
+    /** Answers {@code CLUSTER_INFO} (code 106): every broker name that has a live member. */
+    static EncodedBody clusterInfo(RouteView view) {
+        SortedMap<BrokerName, RouteGroup> shown = new TreeMap<>();
+        SortedMap<ClusterName, SortedSet<BrokerName>> clusters = new TreeMap<>();
+        view.groupMap().forEach((name, group) -> {
+            BrokerGroupSummary summary = group.summary();
+            if (summary != null) {
+                shown.put(name, summary.group());
+                summary.clusters().forEach(cluster -> clusters.computeIfAbsent(cluster, any -> new TreeSet<>())
+                        .add(name));
+            }
+        });
+        return ClusterInfoBody.encode(new ClusterInfo(shown, clusters));
+    }
+
+    /** Answers {@code ALL_TOPICS} (code 206): every topic. */
+    static EncodedBody topics(RouteView view) {
+        return names(view.topicIndex().topics(view::isRouted));
+    }
+
+    /**
+     * Answers {@code CLUSTER_TOPICS} (code 224): topics of the broker names that have a live member of this cluster; a
+     * name that two clusters share shows in both.
+     */
+    static EncodedBody topicsOfCluster(RouteView view, ClusterName cluster) {
+        Set<BrokerName> names = new HashSet<>();
+        view.groupMap().forEach((name, group) -> {
+            if (group.summary() != null && group.summary().clusters().contains(cluster)) {
+                names.add(name);
+            }
+        });
+        return names(view.topicIndex().topics(names::contains));
+    }
+
+    /**
+     * Answers {@code UNIT_TOPICS} (code 311) and its two variants. Stock asks one arbitrary broker of the topic for its
+     * flags; here it is the first by name.
+     */
+    static EncodedBody unitTopics(RouteView view, UnitTopicsRequest.Kind kind) {
+        return names(view.topicIndex()
+                .topics(view::isRouted)
+                .filter(topic -> kind.matches(topic.config().systemFlags())));
+    }
+
+    /**
+     * Answers {@code SYSTEM_TOPICS} (code 304): despite its name, all cluster names and broker names, and one broker
+     * that the client may ask for its own system topics: the first by name, at the address of its lowest live id. A
+     * name that occurs twice is written once.
+     */
+    static EncodedBody systemTopics(RouteView view) {
+        SortedSet<String> names = new TreeSet<>();
+        BrokerAddress asked = null;
+        for (GroupView group : view.groups()) {
+            BrokerGroupSummary summary = group.summary();
+            if (summary != null) {
+                names.add(group.name().value());
+                summary.clusters().forEach(cluster -> names.add(cluster.value()));
+                if (asked == null) {
+                    SortedMap<BrokerId, BrokerAddress> live = summary.group().addresses();
+                    asked = live.get(live.firstKey());
+                }
+            }
+        }
+        return SystemTopicsBody.encode(names, asked);
+    }
+
+    private static EncodedBody names(Stream<ReportedTopic> topics) {
+        return TopicListBody.encode(topics.map(ReportedTopic::name).sorted().toList());
+    }
+}

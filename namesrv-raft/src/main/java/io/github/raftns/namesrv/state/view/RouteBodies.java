@@ -1,0 +1,152 @@
+package io.github.raftns.namesrv.state.view;
+
+import io.github.raftns.rpc.codec.BodyDialect;
+import io.github.raftns.rpc.codec.RouteBody;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.TopicName;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Caches the encoded route bodies of one topic for one set of group summaries and options, encoding each on first use.
+ * Any thread: two that ask at once may both encode, to equal bytes.
+ *
+ * <p>Bounded: two bodies, and two for each zone that occurs among the topic's own groups, and two for all other zones
+ * together.
+ */
+final class RouteBodies {
+    /**
+     * Stands for every zone that is no group's; zones of groups are kept with a prefix, so none can be mistaken for it.
+     */
+    private static final String FOREIGN_ZONE = "";
+
+    private final List<TopicReport> reports;
+    private final BrokerGroupSummary[] summaries;
+    private final RouteOptions options;
+    /**
+     * Last basis that was seen to give these summaries and options. Readers of different views may set it in turn; each
+     * value is true.
+     */
+    private volatile RouteBasis basis;
+
+    private volatile Optional<EncodedBody> legacy;
+    private volatile Optional<EncodedBody> standard;
+    private volatile String tag; // of the standard one
+    /** Copied at each write: zones are few and asked for again and again. */
+    private volatile Map<String, EncodedBody> zoned = Collections.emptyMap();
+
+    RouteBodies(TopicName topic, List<TopicReport> reports, RouteView view) {
+        this.reports = reports;
+        this.summaries = view.summaries(reports);
+        this.options = view.configuration().routeOptions(topic);
+        this.basis = view.routeBasis();
+    }
+
+    List<TopicReport> reports() {
+        return reports;
+    }
+
+    /**
+     * Whether the view has the same summary instances and options that these bodies show. Usually one comparison; after
+     * a change, one a row.
+     */
+    @SuppressWarnings(
+            "ReferenceEquality") // an unchanged summary is the same instance; comparing contents would cost as much as
+    // encoding
+    boolean holdFor(TopicName topic, RouteView view) {
+        if (basis == view.routeBasis()) {
+            return true;
+        }
+        for (int i = 0; i < summaries.length; i++) {
+            if (summaries[i] != view.summary(reports.get(i).broker())) {
+                return false;
+            }
+        }
+        if (!options.equals(view.configuration().routeOptions(topic))) {
+            return false;
+        }
+        basis = view.routeBasis();
+        return true;
+    }
+
+    /** Empty when none of the topic's broker names has a member. */
+    Optional<EncodedBody> body(BodyDialect dialect) {
+        Optional<EncodedBody> known =
+                switch (dialect) {
+                    case LEGACY -> legacy;
+                    case STANDARD -> standard;
+                };
+        return known == null ? encode(dialect) : known;
+    }
+
+    /**
+     * Names the standard body; empty when there is none. A body that nobody asked for is not kept: watchers receive the
+     * tags of all topics, and ask for the routes of some.
+     */
+    String tag() {
+        String known = tag;
+        if (known == null) {
+            Optional<EncodedBody> body = standard;
+            known = (body == null ? encoded(BodyDialect.STANDARD) : body)
+                    .map(RouteTag::of)
+                    .orElse("");
+            tag = known;
+        }
+        return known;
+    }
+
+    /** The same without the groups of other zones; may hold no group at all, as in stock. */
+    Optional<EncodedBody> body(BodyDialect dialect, String zone) {
+        String seen = FOREIGN_ZONE;
+        boolean anyLeftOut = false;
+        for (BrokerGroupSummary summary : summaries) {
+            if (summary == null) {
+                continue;
+            }
+            if (!summary.servesZone(zone, options)) {
+                anyLeftOut = true;
+            } else if (summary.showsMaster(options) && seen.equals(FOREIGN_ZONE)) {
+                seen = "z" + summary.group().zone();
+            }
+        }
+        if (!anyLeftOut) {
+            return body(dialect);
+        }
+        String variant = dialect.name() + ' ' + seen;
+        EncodedBody known = zoned.get(variant);
+        if (known == null) {
+            known = RouteBody.encode(RouteAssembly.inZone(reports, summaries, options, zone), dialect);
+            Map<String, EncodedBody> more = new TreeMap<>(zoned);
+            more.put(variant, known);
+            zoned = more;
+        }
+        return Optional.of(known);
+    }
+
+    private Optional<EncodedBody> encoded(BodyDialect dialect) {
+        return !anySummary()
+                ? Optional.empty()
+                : Optional.of(RouteBody.encode(RouteAssembly.whole(reports, summaries, options), dialect));
+    }
+
+    private Optional<EncodedBody> encode(BodyDialect dialect) {
+        Optional<EncodedBody> encoded = encoded(dialect);
+        switch (dialect) {
+            case LEGACY -> legacy = encoded;
+            case STANDARD -> standard = encoded;
+        }
+        return encoded;
+    }
+
+    private boolean anySummary() {
+        for (BrokerGroupSummary summary : summaries) {
+            if (summary != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

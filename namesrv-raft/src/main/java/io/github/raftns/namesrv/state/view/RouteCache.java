@@ -1,0 +1,53 @@
+package io.github.raftns.namesrv.state.view;
+
+import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.TopicName;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Caches the routes of one {@link TopicBucket} that were asked for. An encoded route is several times as large as the
+ * topics that it is made from, so the routes of a full table would not fit the heap. When the cache is full, arbitrary
+ * routes make room, and are encoded again at their next lookup. Thread-safe; reading takes no lock.
+ */
+final class RouteCache {
+    /** The caches of all buckets together may take this part of the heap, counted for clients of one JSON dialect. */
+    private static final int HEAP_SHARE = 4;
+
+    private static final long ROUTE_BYTES = 400;
+    private static final long BYTES_PER_BROKER_NAME = 250;
+
+    private final Map<TopicName, RouteBodies> routes = new ConcurrentHashMap<>();
+    private final long bytesMax;
+    private long bytes; // guarded by this
+
+    RouteCache() {
+        this(Runtime.getRuntime().maxMemory() / HEAP_SHARE / TopicChunk.BUCKETS);
+    }
+
+    /** @param bytesMax one larger route is cached alone */
+    RouteCache(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    /** Returns null if the route is not cached. */
+    RouteBodies get(TopicName topic) {
+        return routes.get(topic);
+    }
+
+    synchronized void put(TopicName topic, RouteBodies route) {
+        bytes += bytesOf(route) - bytesOf(routes.remove(topic));
+        for (Iterator<RouteBodies> others = routes.values().iterator(); bytes > bytesMax && others.hasNext(); ) {
+            bytes -= bytesOf(others.next());
+            others.remove();
+        }
+        routes.put(topic, route);
+    }
+
+    private static long bytesOf(RouteBodies route) {
+        return route == null
+                ? 0
+                : ROUTE_BYTES + BYTES_PER_BROKER_NAME * route.reports().size();
+    }
+}

@@ -1,0 +1,32 @@
+package io.github.raftns.namesrv.state.view;
+
+import io.github.raftns.rpc.model.EncodedBody;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.Base64;
+
+/**
+ * Computes a short digest of a route's bytes, like an HTTP ETag, so that a client that has the route is not sent it
+ * again. Stateless, any thread.
+ */
+final class RouteTag {
+    /** Sixteen characters; no two routes that anybody will ever see share them. */
+    private static final int BYTES = 12;
+
+    private RouteTag() {}
+
+    static String of(EncodedBody route) {
+        MessageDigest digest = sha256();
+        digest.update(route.buffer());
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(digest.digest(), BYTES));
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every Java platform has SHA-256", impossible);
+        }
+    }
+}

@@ -1,0 +1,373 @@
+package io.github.raftns.namesrv.state.view;
+
+import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.command.SessionRecord;
+import io.github.raftns.namesrv.state.command.Tombstone;
+import io.github.raftns.namesrv.state.command.UnregisterRecord;
+import io.github.raftns.rpc.codec.BodyDialect;
+import io.github.raftns.rpc.codec.MemberGroupBody;
+import io.github.raftns.rpc.message.TopicRoute;
+import io.github.raftns.rpc.message.UnitTopicsRequest;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.SessionId;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
+import io.github.raftns.rpc.model.TopicTable;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * Answers lookups and listings from an immutable copy of the replicated state as of one applied log entry. Two views of
+ * equal rows give equal bytes, on whatever node and by whatever history.
+ *
+ * <p>Immutable but for caches of encoded bodies, which nobody can see; any thread, without locks. Keep it for one
+ * answer, not longer: it holds everything its successors have dropped. Handlers take it from
+ * {@link RouteViewHolder#view()} once for each reply, so that the reply is consistent.
+ */
+public final class RouteView {
+    static final RouteView EMPTY = new RouteView(
+            AppliedPoint.START,
+            TreePMap.empty(),
+            TopicIndex.EMPTY,
+            TreePMap.empty(),
+            TreePMap.empty(),
+            0,
+            0,
+            new RouteBasis(),
+            new LazyBody(),
+            new LazyBody(),
+            Configuration.EMPTY);
+
+    private final AppliedPoint at;
+    private final PSortedMap<BrokerName, GroupView> groups;
+    private final TopicIndex topics;
+    private final PSortedMap<SessionId, SessionRecord> sessions;
+    private final PSortedMap<Integer, UnregisterRecord> unregisters;
+    private final int brokerCount;
+    private final long weightBytes;
+    private final RouteBasis routeBasis;
+    private final LazyBody clusterInfo;
+    private final LazyBody topicList;
+    private final Configuration configuration;
+
+    RouteView(
+            AppliedPoint at,
+            PSortedMap<BrokerName, GroupView> groups,
+            TopicIndex topics,
+            PSortedMap<SessionId, SessionRecord> sessions,
+            PSortedMap<Integer, UnregisterRecord> unregisters,
+            int brokerCount,
+            long weightBytes,
+            RouteBasis routeBasis,
+            LazyBody clusterInfo,
+            LazyBody topicList,
+            Configuration configuration) {
+        this.at = at;
+        this.groups = groups;
+        this.topics = topics;
+        this.sessions = sessions;
+        this.unregisters = unregisters;
+        this.brokerCount = brokerCount;
+        this.weightBytes = weightBytes;
+        this.routeBasis = routeBasis;
+        this.clusterInfo = clusterInfo;
+        this.topicList = topicList;
+        this.configuration = configuration;
+    }
+
+    public AppliedPoint at() {
+        return at;
+    }
+
+    /**
+     * The body of a reply to {@code LOOKUP_ROUTE} (code 105). Encoded at the first ask after a change in the topic's
+     * bucket or of one of its groups; after that, a map lookup and a volatile read.
+     *
+     * @param zone null for a client that did not ask for its zone only; the filtered body follows the client's dialect,
+     *     where stock falls back to the legacy one
+     * @return empty when the topic is unknown or none of its broker names has a live member
+     */
+    public Optional<EncodedBody> route(TopicName topic, boolean standardJson, String zone) {
+        RouteBodies bodies = topics.bucketOf(topic).route(topic, this);
+        if (bodies == null) {
+            return Optional.empty();
+        }
+        BodyDialect dialect = BodyDialect.of(standardJson);
+        return zone == null ? bodies.body(dialect) : bodies.body(dialect, zone);
+    }
+
+    /** Returns what {@link #route} encodes, and caches nothing. It has no groups where that finds no route. */
+    public TopicRoute describeRoute(TopicName topic, String zone) {
+        List<TopicReport> reports = topics.bucketOf(topic).reports(topic);
+        if (reports.isEmpty()) {
+            return new TopicRoute(
+                    List.of(), List.of(), Collections.emptySortedMap(), Collections.emptySortedMap(), null);
+        }
+        RouteOptions options = configuration.routeOptions(topic);
+        return zone == null
+                ? RouteAssembly.whole(reports, summaries(reports), options)
+                : RouteAssembly.inZone(reports, summaries(reports), options, zone);
+    }
+
+    /**
+     * A short text that names the route of the topic: equal on all nodes for equal routes, another whenever the body in
+     * the standard dialect and without a zone is another. Costs a digest of that body at the first ask after a change.
+     *
+     * @return empty when the topic has no route
+     */
+    public String routeTag(TopicName topic) {
+        RouteBodies bodies = topics.bucketOf(topic).route(topic, this);
+        return bodies == null ? "" : bodies.tag();
+    }
+
+    /** The body of a reply to {@code CLUSTER_INFO} (code 106): every broker name that has a live member. */
+    public EncodedBody clusterInfo() {
+        return clusterInfo.get(() -> Listings.clusterInfo(this));
+    }
+
+    /**
+     * The body of a reply to {@code ALL_TOPICS} (code 206): every topic that has a route, sorted. Walks over all topics
+     * at the first ask after a change.
+     */
+    public EncodedBody topicList() {
+        return topicList.get(() -> Listings.topics(this));
+    }
+
+    /**
+     * The body of a reply to {@code CLUSTER_TOPICS} (code 224): topics that have a route in this cluster, sorted. Walks
+     * over all topics each time.
+     */
+    public EncodedBody topicsOfCluster(ClusterName cluster) {
+        return Listings.topicsOfCluster(this, cluster);
+    }
+
+    /**
+     * The body of a reply to {@code UNIT_TOPICS} (code 311) or its two variants, sorted. Walks over all topics each
+     * time.
+     */
+    public EncodedBody unitTopics(UnitTopicsRequest.Kind kind) {
+        return Listings.unitTopics(this, kind);
+    }
+
+    /**
+     * The body of a reply to {@code SYSTEM_TOPICS} (code 304): names of clusters and brokers. Walks over all groups
+     * each time.
+     */
+    public EncodedBody systemTopics() {
+        return Listings.systemTopics(this);
+    }
+
+    /** Whether the body of {@link #clusterInfo} is cached already. */
+    public boolean isClusterInfoEncoded() {
+        return clusterInfo.isEncoded();
+    }
+
+    /** Whether the body of {@link #topicList} is cached already. */
+    public boolean isTopicListEncoded() {
+        return topicList.isEncoded();
+    }
+
+    /** The body of a reply to {@code MEMBER_GROUP} (code 901); without addresses when the broker name is unknown. */
+    public EncodedBody memberGroup(ClusterName requested, BrokerName name) {
+        BrokerGroupSummary summary = summary(name);
+        SortedMap<BrokerId, BrokerAddress> addresses =
+                summary == null ? Collections.emptySortedMap() : summary.group().addresses();
+        return MemberGroupBody.encode(requested, name, addresses);
+    }
+
+    /** Whether {@link #route} finds one. */
+    public boolean hasRoute(TopicName topic) {
+        return topics.bucketOf(topic).has(topic, this::isRouted);
+    }
+
+    /** All topics that have a route, in no particular order. Walks over all topics. */
+    public List<TopicName> routedTopics() {
+        return topics.topics(this::isRouted).map(ReportedTopic::name).toList();
+    }
+
+    /** Every topic that a broker name has, with or without a route, in no particular order. */
+    public void forEachTopic(Consumer<TopicName> action) {
+        topics.topics(any -> true).map(ReportedTopic::name).forEach(action);
+    }
+
+    /** Null when nothing is known of the name. */
+    public GroupView group(BrokerName name) {
+        return groups.get(name);
+    }
+
+    /** All groups, sorted by name; a new list each time. */
+    public List<GroupView> groups() {
+        return new ArrayList<>(groups.values());
+    }
+
+    /** What the broker name reports of the topic, before any mask; null when it does not have it. */
+    public ReportedTopic topic(BrokerName broker, TopicName topic) {
+        return topicsOf(broker).get(topic);
+    }
+
+    /** Returns the broker names that have the topic, sorted. */
+    public List<BrokerName> brokersOf(TopicName topic) {
+        return topics.bucketOf(topic).reports(topic).stream()
+                .map(TopicReport::broker)
+                .toList();
+    }
+
+    /** Returns the topics of a broker name, and none if it is unknown. */
+    public TopicSet topicsOf(BrokerName broker) {
+        GroupView group = groups.get(broker);
+        return group == null ? TopicSet.EMPTY : group.topics();
+    }
+
+    /** Returns whether the broker name has no topic that this table lacks. */
+    public boolean hasOnly(BrokerName broker, TopicTable table) {
+        return topicsOf(broker).missingFrom(table.topics()).isEmpty();
+    }
+
+    /** Null when the topic was not deleted from the broker name, or has come back. */
+    public Tombstone tombstone(BrokerName broker, TopicName topic) {
+        GroupView group = groups.get(broker);
+        return group == null ? null : group.tombstones().get(topic);
+    }
+
+    /** Fenced or not; null when no such broker is registered. */
+    public MemberRecord member(BrokerKey key) {
+        GroupView group = groups.get(key.name());
+        return group == null ? null : group.members().get(key.id());
+    }
+
+    /** Fenced or not; null when no broker of that name is registered with that address. */
+    public MemberRecord memberByAddress(BrokerName name, BrokerAddress address) {
+        GroupView group = groups.get(name);
+        return group == null ? null : group.memberByAddress(address);
+    }
+
+    /** Registered brokers, masters and slaves, fenced ones included. */
+    public int brokerCount() {
+        return brokerCount;
+    }
+
+    /** Topics that at least one broker name has. */
+    public int topicCount() {
+        return topics.size();
+    }
+
+    /**
+     * About how many bytes the rows take, key-value items included, in memory or on disk, whichever is more; without
+     * cached bodies, sessions and records of unregistrations, which have bounds of their own. Views of equal rows have
+     * equal weights. Takes constant time.
+     */
+    public long weightBytes() {
+        return weightBytes;
+    }
+
+    /**
+     * Broker names whose write permission is wiped, also those without a broker at the moment. Walks over all names.
+     */
+    public int maskCount() {
+        return (int) groups.values().stream().filter(GroupView::isMasked).count();
+    }
+
+    /** Null when it was closed or evicted, or is not open here yet. */
+    public SessionRecord session(SessionId id) {
+        return sessions.get(id);
+    }
+
+    /** Open sessions. */
+    public int sessionCount() {
+        return sessions.size();
+    }
+
+    /** Every open session, in no particular order. */
+    public void forEachSession(Consumer<SessionRecord> action) {
+        sessions.values().forEach(action);
+    }
+
+    /** Returns the index of the last recorded unregistration in this broker's slot, or {@link LogIndex#NONE}. */
+    public LogIndex lastUnregister(BrokerIdentity broker) {
+        UnregisterRecord record = unregisters.get(UnregisterRecord.slotOf(broker));
+        return record == null ? LogIndex.NONE : record.last();
+    }
+
+    /** Key-value items and cluster-wide settings. */
+    public Configuration configuration() {
+        return configuration;
+    }
+
+    /**
+     * Gives every row back as the change that puts it, in no particular order, so that the view can be counted against
+     * the digest.
+     */
+    public void forEachRow(Consumer<RouteChange> sink) {
+        groups.forEach((name, group) -> {
+            sink.accept(new RouteChange.GroupPut(group.row()));
+            group.members().values().forEach(member -> sink.accept(new RouteChange.MemberPut(member)));
+            group.topics()
+                    .chunks()
+                    .forEach(chunk -> sink.accept(new RouteChange.TopicsReplaced(name, chunk.bucket(), chunk)));
+            group.tombstones().values().forEach(tombstone -> sink.accept(new RouteChange.TombstonePut(tombstone)));
+        });
+        sessions.forEach((id, session) -> sink.accept(new RouteChange.SessionPut(session)));
+        unregisters.forEach((slot, record) -> sink.accept(new RouteChange.UnregisterPut(record)));
+        configuration.forEachRow(sink);
+    }
+
+    /** What routes show of the group; null when it has no live member. */
+    BrokerGroupSummary summary(BrokerName name) {
+        GroupView group = groups.get(name);
+        return group == null ? null : group.summary();
+    }
+
+    /** Returns the summary of each report's broker name, or null in its place. */
+    BrokerGroupSummary[] summaries(List<TopicReport> reports) {
+        return reports.stream().map(report -> summary(report.broker())).toArray(BrokerGroupSummary[]::new);
+    }
+
+    /** Returns whether the broker name has a live member, so that clients see its topics. */
+    boolean isRouted(BrokerName name) {
+        return summary(name) != null;
+    }
+
+    RouteBasis routeBasis() {
+        return routeBasis;
+    }
+
+    PSortedMap<BrokerName, GroupView> groupMap() {
+        return groups;
+    }
+
+    TopicIndex topicIndex() {
+        return topics;
+    }
+
+    PSortedMap<Integer, UnregisterRecord> unregisters() {
+        return unregisters;
+    }
+
+    PSortedMap<SessionId, SessionRecord> sessions() {
+        return sessions;
+    }
+
+    LazyBody clusterInfoBody() {
+        return clusterInfo;
+    }
+
+    LazyBody topicListBody() {
+        return topicList;
+    }
+}

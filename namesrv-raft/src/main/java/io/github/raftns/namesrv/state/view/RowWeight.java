@@ -1,0 +1,90 @@
+package io.github.raftns.namesrv.state.view;
+
+import io.github.raftns.namesrv.state.command.GroupRecord;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Tombstone;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.TopicSet;
+
+/**
+ * Estimates how many bytes a row takes in memory or on disk, whichever is more. A function of the row alone, not of
+ * what it happens to share with others, so that nodes of equal rows count equal weights. A character counts as one
+ * byte. Settings weigh nothing: there can only be a few. What {@link RouteView#weightBytes} adds up, and by which a
+ * change can be weighed before it is made.
+ */
+public final class RowWeight {
+    /** Key, references, object headers and what the store adds. */
+    private static final long ROW = 64;
+
+    private static final long MEMBER = 192;
+    private static final long JUDGED = 48;
+
+    /** The objects of a chunk of topics, and its place in the index. */
+    private static final long CHUNK = 128;
+
+    /** What a chunk and the index hold of a topic besides its record: its offset, and its hash twice. */
+    private static final long TOPIC = 3L * Integer.BYTES;
+
+    private static final char LATIN_1_MAX = 0xFF;
+
+    private RowWeight() {}
+
+    public static long of(GroupRecord group) {
+        return ROW + text(group.name().value()) + text(group.cluster().value());
+    }
+
+    public static long of(MemberRecord member) {
+        long weight = ROW
+                + MEMBER
+                + text(member.key().name().value())
+                + text(member.cluster().value())
+                + text(member.address().value())
+                + text(member.haServerAddress())
+                + text(member.zone());
+        for (String server : member.filterServers().addresses()) {
+            weight += ROW + text(server);
+        }
+        return weight;
+    }
+
+    public static long of(BrokerName broker, TopicSet topics) {
+        return topics.chunks().size() * (ROW + CHUNK + text(broker.value())) + TOPIC * topics.size() + topics.bytes();
+    }
+
+    static long of(Tombstone tombstone) {
+        return ROW
+                + text(tombstone.broker().value())
+                + text(tombstone.topic().value())
+                + ofJudged(tombstone.versions().size());
+    }
+
+    /** What a tombstone weighs for the data versions of so many members. */
+    public static long ofJudged(int members) {
+        return JUDGED * members;
+    }
+
+    public static long of(KvNamespace namespace) {
+        return ROW + text(namespace.value());
+    }
+
+    public static long of(KvKey item, KvValue value) {
+        return ROW + text(item.namespace().value()) + text(item.key()) + text(value.text());
+    }
+
+    /** As the JVM keeps it: one byte a character, or two of each if any needs them. 0 for null. */
+    private static long text(String text) {
+        if (text == null) {
+            return 0;
+        }
+        long length = text.length();
+        for (int i = 0; i < length; i++) {
+            if (text.charAt(i) > LATIN_1_MAX) {
+                return 2 * length;
+            }
+        }
+        return length;
+    }
+}

@@ -1,0 +1,71 @@
+package io.github.raftns.namesrv.state.view;
+
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.TopicName;
+import java.util.Arrays;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds the broker names that have a topic, through one {@link TopicBucket} for each bucket of a {@link TopicSet}. It is
+ * immutable, and its successor shares the buckets that did not change. Any thread may read it.
+ */
+final class TopicIndex {
+    static final TopicIndex EMPTY = new TopicIndex(
+            Stream.generate(TopicBucket::new).limit(TopicChunk.BUCKETS).toArray(TopicBucket[]::new), 0);
+
+    private final TopicBucket[] buckets;
+    private final int size;
+
+    private TopicIndex(TopicBucket[] buckets, int size) {
+        this.buckets = buckets;
+        this.size = size;
+    }
+
+    /** Returns the number of distinct topics. */
+    int size() {
+        return size;
+    }
+
+    TopicBucket bucketOf(TopicName topic) {
+        return buckets[TopicChunk.bucketOf(topic)];
+    }
+
+    /** Returns each topic of the selected broker names once, as the first of those names reports it, in no order. */
+    Stream<ReportedTopic> topics(Predicate<BrokerName> selected) {
+        return Arrays.stream(buckets).flatMap(bucket -> bucket.topics(selected).stream());
+    }
+
+    /** Begins a successor; this index stays as it is. */
+    Edit edit() {
+        return new Edit(this);
+    }
+
+    /** Collects changes and builds the successor. It belongs to the thread that made it. */
+    static final class Edit {
+        private final TopicBucket[] buckets;
+        private int size;
+
+        private Edit(TopicIndex origin) {
+            this.size = origin.size;
+            this.buckets = origin.buckets.clone();
+        }
+
+        /** Replaces a broker name's chunk of a bucket, and returns the instance of the new one that all names share. */
+        TopicChunk replace(BrokerName broker, int bucket, TopicChunk before, TopicChunk after) {
+            TopicChunk shared = buckets[bucket].shared(after);
+            if (!shared.equals(before)) {
+                TopicBucket changed = buckets[bucket].without(broker, before).with(broker, shared);
+                size += changed.topicCount() - buckets[bucket].topicCount();
+                buckets[bucket] = changed;
+            }
+            return shared;
+        }
+
+        TopicIndex freeze() {
+            return new TopicIndex(buckets, size);
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.github.raftns.namesrv.state.view;
+
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.GroupRecord;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.TopicName;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Finds the topics whose routes changed with any entry of a batch, for the watches. The result may also hold some that
+ * did not change.
+ *
+ * <p>Comparing only the views before and after the batch would miss a route that changed and changed back. A client
+ * that saw the state in between, on a node with other batch boundaries, would never learn that it ended. So every
+ * changed row is compared with the row before the batch. Most registrations change only a data version or a revision
+ * and touch no topic.
+ */
+public final class TouchedTopics implements RouteChange.Visitor {
+    private final RouteView before;
+    private final Set<TopicName> topics = new LinkedHashSet<>();
+    private final Set<BrokerName> groups = new HashSet<>();
+    private final Set<List<TopicChunk>> compared = new HashSet<>(); // many broker names make the same change
+
+    private TouchedTopics(RouteView before) {
+        this.before = before;
+    }
+
+    /**
+     * Linear in the changes, and in the topics of a known broker that changed in a way that routes show.
+     *
+     * @param changes of whole entries, all those between the two views
+     */
+    public static Set<TopicName> between(RouteView before, List<RouteChange> changes, RouteView after) {
+        TouchedTopics touched = new TouchedTopics(before);
+        changes.forEach(change -> change.accept(touched));
+        // all that a new group has came to it meanwhile: hundreds of brokers at once must not cost a walk each
+        touched.groups.removeIf(name -> before.group(name) == null);
+        if (!touched.groups.isEmpty()) {
+            // a topic that came to a group or left it meanwhile was touched by that
+            after.topicIndex().topics(touched.groups::contains).forEach(touched::touch);
+        }
+        return touched.topics;
+    }
+
+    @Override
+    public void on(RouteChange.GroupPut change) {
+        GroupRecord row = change.group();
+        GroupView known = before.group(row.name());
+        if (known == null
+                || !known.row().cluster().equals(row.cluster())
+                || (known.row().mask() == null) != (row.mask() == null)) {
+            groups.add(row.name());
+        }
+    }
+
+    @Override
+    public void on(RouteChange.GroupRemoved change) {
+        groups.add(change.name());
+    }
+
+    @Override
+    public void on(RouteChange.MemberPut change) {
+        touch(change.member().key(), change.member());
+    }
+
+    @Override
+    public void on(RouteChange.MemberRemoved change) {
+        touch(change.key(), null);
+    }
+
+    private void touch(BrokerKey key, MemberRecord member) {
+        if (!showsAlike(before.member(key), member)) {
+            groups.add(key.name());
+        }
+    }
+
+    /** Whether the routes of the group are the same with either, as far as {@link BrokerGroupSummary} shows members. */
+    private static boolean showsAlike(MemberRecord one, MemberRecord other) {
+        boolean oneShown = one != null && !one.isFenced();
+        boolean otherShown = other != null && !other.isFenced();
+        if (!oneShown || !otherShown) {
+            return oneShown == otherShown;
+        }
+        return one.address().equals(other.address())
+                && one.actingMaster() == other.actingMaster()
+                && Objects.equals(one.zone(), other.zone())
+                && one.filterServers().equals(other.filterServers());
+    }
+
+    @Override
+    public void on(RouteChange.TopicsReplaced change) {
+        TopicChunk former = before.topicsOf(change.broker()).chunk(change.bucket());
+        if (compared.add(List.of(former, change.chunk()))) {
+            // In both directions, which finds the removed topics too, and those that have lost their mapping.
+            change.chunk().differenceFrom(former).stream().forEach(this::touch);
+            former.differenceFrom(change.chunk()).stream().forEach(this::touch);
+        }
+    }
+
+    private void touch(ReportedTopic topic) {
+        topics.add(topic.name());
+    }
+
+    @Override
+    public void on(RouteChange.KvPut change) {
+        touch(change.item());
+    }
+
+    @Override
+    public void on(RouteChange.KvRemoved change) {
+        touch(change.item());
+    }
+
+    private void touch(KvKey item) {
+        if (item.namespace().equals(KvNamespace.ORDER_TOPIC_CONFIG)) {
+            topics.add(new TopicName(item.key()));
+        }
+    }
+
+    @Override
+    public void on(RouteChange.SettingPut change) {
+        Configuration configuration = before.configuration();
+        if (configuration.settings().isOn(change.setting()) == change.on()) {
+            return;
+        }
+        if (change.setting() == ClusterSetting.ORDER_MESSAGE_ENABLE
+                && configuration.items(KvNamespace.ORDER_TOPIC_CONFIG) != null) {
+            configuration.items(KvNamespace.ORDER_TOPIC_CONFIG).keySet().forEach(key -> topics.add(new TopicName(key)));
+        } else if (change.setting() == ClusterSetting.SUPPORT_ACTING_MASTER) {
+            before.groupMap().forEach((name, group) -> {
+                if (group.summary() != null
+                        && group.summary().group().actingMaster()
+                        && !group.summary().group().hasMaster()) {
+                    groups.add(name);
+                }
+            });
+        }
+    }
+
+    @Override
+    public void on(RouteChange.NamespacePut change) {
+        // shows nothing by itself
+    }
+
+    @Override
+    public void on(RouteChange.TombstonePut change) {
+        // what it hides is removed by a change of its own
+    }
+
+    @Override
+    public void on(RouteChange.TombstoneRemoved change) {
+        // likewise
+    }
+
+    @Override
+    public void on(RouteChange.MembershipPut change) {}
+
+    @Override
+    public void on(RouteChange.UnregisterPut change) {
+        // no route shows the records of unregistrations
+    }
+
+    @Override
+    public void on(RouteChange.SessionPut change) {
+        // no route shows sessions
+    }
+
+    @Override
+    public void on(RouteChange.SessionRemoved change) {
+        // no route shows sessions
+    }
+}

@@ -1,0 +1,180 @@
+package io.github.raftns.namesrv.state.view;
+
+import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.command.SessionRecord;
+import io.github.raftns.namesrv.state.command.Tombstone;
+import io.github.raftns.namesrv.state.command.UnregisterRecord;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.SessionId;
+import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.TopicName;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.pcollections.PSortedMap;
+
+/**
+ * Applies a batch of changes to a {@link RouteView} and builds the next one. Each group and namespace that the batch
+ * touches is copied once, however many of its rows change, and a {@link TopicBucket} once for each replaced chunk. Rows
+ * of one batch may come in any order. The removal of a row that is not there changes nothing.
+ *
+ * <p>Used by {@link RouteViewHolder} for one batch, on its thread.
+ */
+final class ViewEdit implements RouteChange.Visitor {
+    private final RouteView before;
+    private final Map<BrokerName, GroupEdit> groups = new HashMap<>();
+    private final TopicIndex.Edit topics;
+    private final ConfigurationEdit configuration;
+    private PSortedMap<SessionId, SessionRecord> sessions;
+    private PSortedMap<Integer, UnregisterRecord> unregisters;
+    private long tombstoneWeightChange;
+    private boolean topicNamesChanged;
+
+    ViewEdit(RouteView before) {
+        this.before = before;
+        this.configuration = new ConfigurationEdit(before.configuration());
+        this.topics = before.topicIndex().edit();
+        this.sessions = before.sessions();
+        this.unregisters = before.unregisters();
+    }
+
+    @Override
+    public void on(RouteChange.GroupPut change) {
+        group(change.group().name()).putRow(change.group());
+    }
+
+    @Override
+    public void on(RouteChange.GroupRemoved change) {
+        group(change.name()).removeRow();
+    }
+
+    @Override
+    public void on(RouteChange.MemberPut change) {
+        group(change.member().key().name()).putMember(change.member());
+    }
+
+    @Override
+    public void on(RouteChange.MemberRemoved change) {
+        group(change.key().name()).removeMember(change.key().id());
+    }
+
+    @Override
+    public void on(RouteChange.TopicsReplaced change) {
+        GroupEdit group = group(change.broker());
+        int bucket = change.bucket();
+        TopicChunk former = group.chunk(bucket);
+        TopicChunk chunk = topics.replace(group.name(), bucket, former, change.chunk());
+        group.replaceChunk(bucket, chunk);
+        topicNamesChanged |=
+                chunk.size() != former.size() || !chunk.missingFrom(former).isEmpty();
+    }
+
+    @Override
+    public void on(RouteChange.TombstonePut change) {
+        Tombstone tombstone = change.tombstone();
+        removeTombstone(tombstone.broker(), tombstone.topic());
+        group(tombstone.broker()).addTombstone(tombstone);
+        tombstoneWeightChange += RowWeight.of(tombstone);
+    }
+
+    @Override
+    public void on(RouteChange.TombstoneRemoved change) {
+        removeTombstone(change.broker(), change.topic());
+    }
+
+    private void removeTombstone(BrokerName broker, TopicName topic) {
+        Tombstone removed = group(broker).removeTombstone(topic);
+        if (removed != null) {
+            tombstoneWeightChange -= RowWeight.of(removed);
+        }
+    }
+
+    @Override
+    public void on(RouteChange.KvPut change) {
+        configuration.put(change.item(), change.value());
+    }
+
+    @Override
+    public void on(RouteChange.KvRemoved change) {
+        configuration.remove(change.item());
+    }
+
+    @Override
+    public void on(RouteChange.NamespacePut change) {
+        configuration.put(change.namespace());
+    }
+
+    @Override
+    public void on(RouteChange.SettingPut change) {
+        configuration.set(change.setting(), change.on());
+    }
+
+    @Override
+    public void on(RouteChange.MembershipPut change) {
+        configuration.set(change.membership());
+    }
+
+    @Override
+    public void on(RouteChange.UnregisterPut change) {
+        unregisters = unregisters.plus(change.record().slot(), change.record());
+    }
+
+    @Override
+    public void on(RouteChange.SessionPut change) {
+        sessions = sessions.plus(change.session().id(), change.session());
+    }
+
+    @Override
+    public void on(RouteChange.SessionRemoved change) {
+        sessions = sessions.minus(change.session());
+    }
+
+    /** @throws IllegalStateException when a broker name has rows but no group */
+    RouteView freeze(AppliedPoint at) {
+        PSortedMap<BrokerName, GroupView> nextGroups = before.groupMap();
+        int brokerCount = before.brokerCount();
+        Configuration nextConfiguration = configuration.freeze();
+        long weight = before.weightBytes()
+                + tombstoneWeightChange
+                + nextConfiguration.weightBytes()
+                - before.configuration().weightBytes();
+        boolean summariesChanged = false;
+        boolean presenceChanged = topicNamesChanged;
+        for (GroupEdit edit : groups.values()) {
+            GroupView old = edit.before();
+            GroupView fresh = edit.freeze();
+            nextGroups = fresh == null ? nextGroups.minus(edit.name()) : nextGroups.plus(edit.name(), fresh);
+            BrokerGroupSummary oldSummary = old == null ? null : old.summary();
+            BrokerGroupSummary freshSummary = fresh == null ? null : fresh.summary();
+            summariesChanged |= !Objects.equals(oldSummary, freshSummary);
+            presenceChanged |= (oldSummary == null) != (freshSummary == null);
+            brokerCount += (fresh == null ? 0 : fresh.members().size())
+                    - (old == null ? 0 : old.members().size());
+            weight += (fresh == null ? 0 : fresh.weightBytes()) - (old == null ? 0 : old.weightBytes());
+        }
+        return new RouteView(
+                at,
+                nextGroups,
+                topics.freeze(),
+                sessions,
+                unregisters,
+                brokerCount,
+                weight,
+                !summariesChanged && nextConfiguration.sameRouteOptions(before.configuration())
+                        ? before.routeBasis()
+                        : new RouteBasis(),
+                summariesChanged ? new LazyBody() : before.clusterInfoBody(),
+                presenceChanged ? new LazyBody() : before.topicListBody(),
+                nextConfiguration);
+    }
+
+    private GroupEdit group(BrokerName name) {
+        GroupEdit edit = groups.get(name);
+        if (edit == null) {
+            edit = new GroupEdit(name, before.group(name));
+            groups.put(edit.name(), edit);
+        }
+        return edit;
+    }
+}

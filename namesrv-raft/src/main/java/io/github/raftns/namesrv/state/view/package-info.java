@@ -1,0 +1,16 @@
+/**
+ * Holds the immutable in-memory copy of the replicated state from which lookups are answered.
+ *
+ * <p>After each batch of log entries the apply thread passes the changed rows to {@code RouteViewHolder.publish}. A
+ * {@code ViewEdit} applies them to the current {@code RouteView}, through one {@code GroupEdit} for each broker name,
+ * and builds the next view, which shares all that did not change. The holder then swaps its one volatile reference, and
+ * from that moment a registration is visible.
+ *
+ * <p>A lookup takes the view from the holder and calls {@code RouteView.route}. That finds the topic's
+ * {@code TopicBucket} in the {@code TopicIndex} and returns the bytes cached in {@code RouteBodies}. The first lookup
+ * after a change asks the distinct chunks of the bucket for the topic, has {@code RouteAssembly} build the route from
+ * those reports and from each broker name's {@code BrokerGroupSummary}, and encodes it.
+ *
+ * <p>Only the apply thread publishes; any thread reads, without locks.
+ */
+package io.github.raftns.namesrv.state.view;

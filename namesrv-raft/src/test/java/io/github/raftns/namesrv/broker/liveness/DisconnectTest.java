@@ -1,0 +1,547 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.metrics.Transition;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.state.command.ExpireBroker;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.UnregisterBroker;
+import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.LogIndex;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests when a broker that closed its channels is removed. */
+class DisconnectTest {
+    private final LivenessWorld world = new LivenessWorld();
+    private final BrokerKey a = LivenessWorld.of("a").identity().key();
+
+    private Epoch connected() {
+        Epoch epoch = world.proven("a");
+        world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
+        world.heartbeat("a", epoch);
+        world.pass(500);
+        return epoch;
+    }
+
+    @Test
+    void aBrokerThatClosedItsChannelAndDoesNotAnswerGoesWithinTheGraceAndAHalfSecond() {
+        connected();
+        world.behaves("a", ProbeResult.REFUSED);
+        world.service.closed(1, true);
+
+        world.pass(1_900);
+        assertThat(world.isRegistered("a")).isTrue();
+        world.pass(1_000);
+
+        assertThat(world.isRegistered("a")).isFalse();
+        assertThat(world.count(Transition.HUNG_UP)).isEqualTo(1);
+    }
+
+    @Test
+    void aSilentOneGoesToo() {
+        connected();
+        world.behaves("a", ProbeResult.SILENT);
+        world.service.closed(1, true);
+
+        world.pass(3_500);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void oneThatAnswersStays() {
+        connected();
+        world.service.closed(1, true);
+
+        world.pass(60_000);
+
+        assertThat(world.livenessCommands()).isEmpty();
+    }
+
+    @Test
+    void oneThatWasHeardAgainStays() {
+        Epoch epoch = connected();
+        world.behaves("a", ProbeResult.REFUSED);
+        world.service.closed(1, true);
+        world.pass(1_000);
+
+        world.heartbeat("a", epoch);
+        world.pass(5_000);
+
+        assertThat(world.livenessCommands()).isEmpty();
+    }
+
+    @Test
+    void oneThatHasAnotherChannelHereStays() {
+        Epoch epoch = connected();
+        world.service.opened(a, epoch, 2, LivenessWorld.UNUSABLE_CHANNEL);
+        world.behaves("a", ProbeResult.REFUSED);
+        world.service.closed(1, true);
+
+        world.pass(5_000);
+        assertThat(world.livenessCommands()).isEmpty();
+
+        world.service.closed(2, true);
+        world.pass(3_000);
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void oneThatHasAChannelOnAnotherMemberStays() {
+        connected();
+        world.membersReply(1, false, -1);
+        world.behaves("a", ProbeResult.SILENT);
+        world.service.closed(1, true);
+
+        world.passAnswering(8_000);
+
+        assertThat(world.forwarder.inquired()).isNotEmpty();
+        assertThat(world.isRegistered("a")).isTrue();
+        assertThat(world.livenessCommands()).isEmpty();
+    }
+
+    /** A heartbeat from before the disconnect is reported later, and must not look like one from after it. */
+    @Test
+    void aQueryReplyThatTakesLongDoesNotMakeTheLastHeartbeatYoungerThanTheDisconnect() {
+        connected();
+        world.behaves("a", ProbeResult.REFUSED);
+        world.service.closed(1, true);
+        world.membersReply(0, false, 2_600); // heard 0.6 s before it was asked
+        world.pass(2_100);
+        assertThat(world.forwarder.inquired()).isNotEmpty();
+        world.pass(800); // and so it would date from 0.2 s after the end
+
+        world.passAnswering(300);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void aCloseThatDoesNotCountChangesNothing() {
+        connected();
+        world.behaves("a", ProbeResult.REFUSED);
+        world.service.closed(1, false);
+
+        world.pass(8_000);
+
+        assertThat(world.livenessCommands()).isEmpty();
+    }
+
+    @Test
+    void aMemberThatCannotBeAskedMayHaveAChannelUnlessTheAddressRefuses() {
+        connected();
+        world.membersAreGone();
+        world.behaves("a", ProbeResult.SILENT);
+        world.service.closed(1, true);
+        world.passAnswering(7_000);
+        assertThat(world.isRegistered("a")).isTrue();
+
+        world.behaves("a", ProbeResult.REFUSED);
+        world.passAnswering(3_000);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void aBrokerIsCountedOnceWhenTheFirstOfTwoEvictionsHadAnUnknownOutcome() {
+        Epoch epoch = world.registered("a");
+        world.pass(1_000);
+        world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
+        world.log.answerNextWith(new Outcome.Unknown("timeout"));
+        world.service.closed(1, true);
+
+        world.pass(8_000);
+
+        assertThat(world.isRegistered("a")).isFalse();
+        assertThat(world.count(Transition.VERDICT_UNDECIDED)).isEqualTo(1);
+        assertThat(world.count(Transition.HUNG_UP)).isEqualTo(1);
+        assertThat(world.count(Transition.LEFT)).isZero();
+    }
+
+    @Test
+    void aBrokerThatIsGoneWithItsHostIsFencedThoughAMemberCannotBeAsked() {
+        connected();
+        world.membersAreGone();
+        world.behaves("a", ProbeResult.SILENT);
+        world.service.closed(1, true);
+
+        world.passAnswering(13_000);
+
+        assertThat(world.isRegistered("a")).isTrue();
+        assertThat(world.isFenced("a")).isTrue();
+    }
+
+    @Test
+    void withoutAProvenPathTheGraceAloneDecides() {
+        Epoch epoch = world.registered("a");
+        world.pass(1_000);
+        world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
+        world.service.closed(1, true);
+
+        world.pass(3_500);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void whoeverRegisteredAnewStays() {
+        connected();
+        world.behaves("a", ProbeResult.REFUSED);
+        world.service.closed(1, true);
+        world.pass(1_000);
+        world.log.append(new UnregisterBroker(
+                LivenessWorld.of("a").identity(),
+                world.log.window().view().member(a).epoch()));
+        world.registered("a");
+
+        world.pass(20_000);
+
+        assertThat(world.livenessCommands()).isEmpty();
+        assertThat(world.isRegistered("a")).isTrue();
+    }
+
+    @Test
+    void aFollowerTellsTheLeaderAtOnce() {
+        Epoch epoch = connected();
+        world.follows();
+        world.pass(500);
+        world.forwarder.reported().get(0).word().complete(accepted());
+        int before = world.forwarder.reported().size();
+
+        world.service.closed(1, true);
+        world.pass(0);
+
+        assertThat(world.forwarder.reported()).hasSize(before + 1);
+        assertThat(world.forwarder.reported().get(before).signs().disconnects())
+                .containsExactly(new HeartbeatReport.Disconnected(a, epoch, 0));
+    }
+
+    @Test
+    void aFollowerTellsUntilALeaderHasTakenItIn() {
+        Epoch epoch = connected();
+        world.follows();
+        world.pass(500);
+        world.forwarder.reported().get(0).word().complete(accepted());
+        world.service.closed(1, true);
+        world.pass(0);
+        fail(1);
+        world.pass(2_500);
+        assertThat(world.forwarder.reported().get(2).signs().disconnects())
+                .containsExactly(new HeartbeatReport.Disconnected(a, epoch, 500));
+
+        world.forwarder.reported().get(2).word().complete(accepted());
+        world.pass(500);
+
+        assertThat(world.forwarder.reported().get(3).signs().disconnects()).isEmpty();
+    }
+
+    @Test
+    void theNextLeaderIsToldAgainOfWhatTheLastOneMayNotHaveComeTo() {
+        Epoch epoch = connected();
+        world.follows();
+        world.pass(500);
+        world.service.closed(1, true);
+        reportsAreAccepted(3_000);
+
+        world.log.nextTerm();
+        world.follows();
+        int before = world.forwarder.reported().size();
+        world.pass(500);
+
+        assertThat(world.forwarder.reported().get(before).signs().disconnects())
+                .singleElement()
+                .satisfies(each -> assertThat(each.epoch()).isEqualTo(epoch))
+                .satisfies(each -> assertThat(each.ageMillis()).isBetween(3_000L, 3_500L));
+    }
+
+    @Test
+    void butNotOfWhatOneLeaderHadTheTimeToActOn() {
+        connected();
+        world.follows();
+        world.pass(500);
+        world.service.closed(1, true);
+        reportsAreAccepted(35_000);
+
+        world.log.nextTerm();
+        world.follows();
+        int before = world.forwarder.reported().size();
+        world.pass(500);
+
+        assertThat(world.forwarder.reported().get(before).signs().disconnects()).isEmpty();
+    }
+
+    @Test
+    void aBrokerThatDiedWhileThisNodeFollowedGoesWhenItLeads() {
+        connected();
+        world.follows();
+        world.behaves("a", ProbeResult.REFUSED);
+        world.service.closed(1, true);
+        world.pass(1_500);
+
+        world.log.nextTerm();
+        world.leads();
+        world.pass(3_500);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    /** No member reports the disconnect again, since the term is the same. */
+    @Test
+    void aFailedLeadershipTransferForgetsNobody() {
+        connected();
+        world.behaves("a", ProbeResult.REFUSED);
+        world.service.closed(1, true);
+        world.pass(1_000);
+
+        world.nobodyLeads();
+        world.pass(1_000);
+        world.leads();
+        world.pass(3_500);
+
+        assertThat(world.isRegistered("a")).isFalse();
+        assertThat(world.count(Transition.HUNG_UP)).isEqualTo(1);
+    }
+
+    @Test
+    void whoHasAnsweredTheLastLeaderMayPauseUnderTheNext() {
+        connected();
+        world.service.closed(1, true);
+        world.pass(5_000);
+
+        world.log.nextTerm();
+        world.leads();
+        world.behaves("a", ProbeResult.SILENT);
+        world.pass(8_000);
+
+        assertThat(world.livenessCommands()).isEmpty();
+    }
+
+    @Test
+    void theNextLeaderIsNotToldOfWhoCameBack() {
+        Epoch epoch = connected();
+        world.follows();
+        world.pass(500);
+        world.service.closed(1, true);
+        reportsAreAccepted(1_000);
+        world.heartbeat("a", epoch); // on a connection that has closed since, or reported by another node
+
+        world.log.nextTerm();
+        world.follows();
+        int before = world.forwarder.reported().size();
+        world.pass(500);
+
+        assertThat(world.forwarder.reported().get(before).signs().disconnects()).isEmpty();
+    }
+
+    @Test
+    void aMembersReportCountsForALeaderThatHasJustBegunItsNextTerm() {
+        Epoch epoch = connected();
+        world.service.closed(1, false);
+        world.behaves("a", ProbeResult.REFUSED);
+        world.log.nextTerm();
+        world.leads();
+
+        world.service.handleReport(
+                new HeartbeatReport(Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, epoch, 0))));
+        world.pass(3_500);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void oneThatDisconnectedBeforeTheTermAndCannotBeDialledKeepsItsLease() {
+        Epoch epoch = world.registered("a");
+        world.pass(1_000);
+        world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
+        world.follows();
+        world.service.closed(1, true);
+        world.pass(1_500);
+
+        world.log.nextTerm();
+        world.leads();
+        world.pass(10_000);
+
+        assertThat(world.livenessCommands()).isEmpty();
+    }
+
+    @Test
+    void whoCameBackBeforeTheReportIsNotReported() {
+        Epoch epoch = connected();
+        world.follows();
+        world.pass(500); // this report is in flight
+        world.service.closed(1, true);
+        world.service.opened(a, epoch, 2, LivenessWorld.UNUSABLE_CHANNEL);
+        world.forwarder.reported().get(0).word().complete(accepted());
+        world.pass(500);
+
+        assertThat(world.forwarder.reported().get(1).signs().disconnects()).isEmpty();
+    }
+
+    @Test
+    void theLeaderAcceptsAMembersReportAndProbesTheBroker() {
+        Epoch epoch = connected();
+        world.service.closed(1, false); // its channel here went before
+        world.behaves("a", ProbeResult.REFUSED);
+
+        world.service.handleReport(
+                new HeartbeatReport(Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, epoch, 0))));
+        world.pass(3_000);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void aBrokerThatDiesRightAfterItRegisteredGoesAsSoon() {
+        Epoch epoch = world.registered("a"); // and no tick has seen it
+        world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
+        world.heartbeat("a", epoch);
+        world.service.closed(1, true);
+
+        world.pass(3_500);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void aMembersReportCountsThoughTheRegistrationIsAppliedThereFirst() {
+        Epoch next = new Epoch(world.log.window().view().at().index().value() + 1);
+        world.service.handleReport(
+                new HeartbeatReport(Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, next, 0))));
+        world.pass(1_000);
+
+        assertThat(world.registered("a")).isEqualTo(next);
+        world.pass(4_000);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void oneThatComesBackByAnotherNodeJustBeforeTheEvictionStays() {
+        Epoch epoch = connected();
+        world.behaves("a", ProbeResult.SILENT);
+        world.membersReply(0, false, -1); // whoever has it again has not been told so yet
+        world.service.closed(1, true);
+        world.passAnswering(1_900);
+
+        world.service.registered(a, epoch, world.time.nanoTime());
+        world.passAnswering(900);
+        world.membersReply(1, false, -1);
+        world.passAnswering(4_000);
+
+        assertThat(world.livenessCommands()).isEmpty();
+    }
+
+    @Test
+    void oneThatRefusesSinceARestartGoesAfterTenSecondsUnlessItIsHeard() {
+        Epoch epoch = world.proven("a");
+        world.proven("b");
+        world.behaves("a", ProbeResult.REFUSED);
+        world.behaves("b", ProbeResult.REFUSED);
+        world.log.nextTerm();
+        world.leads();
+        world.pass(5_000);
+        world.heartbeat("a", epoch);
+
+        world.pass(6_000);
+        assertThat(world.isRegistered("b")).isTrue();
+        world.pass(6_000);
+
+        assertThat(world.isRegistered("b")).isFalse();
+        assertThat(world.isRegistered("a")).isTrue();
+        assertThat(world.count(Transition.REFUSED)).isEqualTo(1);
+    }
+
+    @Test
+    void oneThatRefusesSinceARestartAndHasAChannelSomewhereStays() {
+        world.proven("a");
+        world.membersReply(1, false, -1);
+        world.behaves("a", ProbeResult.REFUSED);
+        world.log.nextTerm();
+        world.leads();
+
+        world.passAnswering(9_000);
+        assertThat(world.isRegistered("a")).isTrue();
+        world.passAnswering(20_000);
+
+        assertThat(world.isRegistered("a")).isTrue();
+        assertThat(world.livenessCommands()).noneMatch(ExpireBroker.class::isInstance);
+    }
+
+    @Test
+    void noMoreThanTwoHundredAndFiftySixAreAskedAboutAtATimeAndAllGo() {
+        world.forwarder.holdInquiries(true);
+        for (int i = 0; i < 300; i++) {
+            world.registered(LivenessWorld.of("b" + i)
+                    .timeout(10_000 + i)); // one after the other, so that self-preservation stays off
+        }
+        for (int i = 0; i < 700; i++) {
+            world.registered(LivenessWorld.of("c" + i));
+        }
+        world.pass(11_000);
+        assertThat(world.forwarder.inquired())
+                .extracting(asked -> asked.inquiry().suspects().size())
+                .allMatch(size -> size <= 256);
+        assertThat(world.forwarder.inquired().stream()
+                        .filter(asked -> asked.member().equals(Nodes.N2))
+                        .mapToInt(asked -> asked.inquiry().suspects().size())
+                        .sum())
+                .isEqualTo(256);
+
+        world.forwarder.holdInquiries(false);
+        world.forwarder.inquired().forEach(each -> each.word().complete(Optional.empty()));
+        world.pass(2_000);
+
+        assertThat(world.log.window().view().brokerCount()).isEqualTo(700);
+    }
+
+    @Test
+    void whoCanBeEvictedDoesNotWaitForHundredsWhoCannot() {
+        for (int i = 0; i < 1_000; i++) {
+            world.registered(LivenessWorld.of("b" + i));
+        }
+        Epoch last = world.registered("z");
+        world.pass(500);
+        for (int i = 0; i < 300; i++) {
+            disconnects("b" + i);
+        }
+        world.membersAreGone(); // and may have a channel to each of them
+        world.passAnswering(5_000);
+        assertThat(world.log.window().view().brokerCount()).isEqualTo(1_001);
+
+        world.behaves("z", ProbeResult.REFUSED);
+        world.service.opened(LivenessWorld.of("z").identity().key(), last, 2_000, LivenessWorld.UNUSABLE_CHANNEL);
+        world.service.closed(2_000, true);
+        world.passAnswering(5_000);
+        assertThat(world.isRegistered("z")).isFalse();
+    }
+
+    private void disconnects(String name) {
+        BrokerKey broker = LivenessWorld.of(name).identity().key();
+        Epoch epoch = world.log.window().view().member(broker).epoch();
+        world.service.opened(broker, epoch, epoch.index(), LivenessWorld.UNUSABLE_CHANNEL);
+        world.service.closed(epoch.index(), true);
+    }
+
+    private HeartbeatReportResult accepted() {
+        return new HeartbeatReportResult(true, world.log.term(), new LogIndex(1));
+    }
+
+    private void reportsAreAccepted(long millis) {
+        for (long passed = 0; passed < millis; passed += 500) {
+            world.forwarder.reported().forEach(each -> each.word().complete(accepted()));
+            world.pass(500);
+        }
+        world.forwarder.reported().forEach(each -> each.word().complete(accepted()));
+    }
+
+    private void fail(int report) {
+        world.forwarder.reported().get(report).word().complete(HeartbeatReportResult.NOT_ACCEPTED);
+    }
+}

@@ -1,0 +1,192 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.metrics.Transition;
+import io.github.raftns.rpc.model.Epoch;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Tests the protection against mass expiry. */
+class SelfPreservationTest {
+    private final LivenessWorld world = new LivenessWorld();
+
+    @Test
+    void whenMostBrokersFallSilentNoneIsFencedAndLeasesRunOnceMore() {
+        for (String name : List.of("a", "b", "c", "d")) {
+            world.proven(name);
+        }
+        for (String name : List.of("a", "b", "c")) {
+            world.behaves(name, ProbeResult.SILENT);
+        }
+
+        world.pass(115_000);
+        assertThat(world.livenessCommands()).isEmpty();
+        assertThat(world.service.selfPreservationOn()).isTrue();
+        assertThat(world.count(Transition.GUARD_ON)).isEqualTo(1);
+        world.pass(110_000);
+        assertThat(world.isRegistered("a")).isTrue();
+        world.pass(20_000);
+
+        assertThat(world.isRegistered("a")).isFalse();
+        assertThat(world.isRegistered("b")).isFalse();
+        assertThat(world.isRegistered("c")).isFalse();
+    }
+
+    @Test
+    void itEndsThoughAddressesThatAnsweredAnswerNoMoreWhileTheirBrokersAreHeard() {
+        List<String> names = List.of("a", "b", "c", "d", "e", "f");
+        Map<String, Epoch> epochs = new LinkedHashMap<>();
+        names.forEach(name -> epochs.put(name, world.proven(name)));
+        names.forEach(name -> world.behaves(name, ProbeResult.SILENT)); // a firewall, say
+        for (int i = 0; i < 4; i++) {
+            epochs.forEach((name, epoch) -> {
+                world.heartbeat(name, epoch);
+                world.pass(5_000);
+            });
+        }
+
+        assertThat(world.service.selfPreservationOn()).isFalse();
+        assertThat(world.count(Transition.GUARD_ON)).isEqualTo(1);
+        assertThat(world.livenessCommands()).isEmpty();
+    }
+
+    @Test
+    void itEndsByItselfWhenTheyAreHeardAgain() {
+        Epoch a = world.proven("a");
+        Epoch b = world.proven("b");
+        Epoch c = world.proven("c");
+        world.proven("d");
+        for (String name : List.of("a", "b", "c")) {
+            world.behaves(name, ProbeResult.SILENT);
+        }
+        world.pass(30_000);
+        assertThat(world.service.selfPreservationOn()).isTrue();
+
+        for (int i = 0; i < 20; i++) {
+            world.heartbeat("a", a);
+            world.heartbeat("b", b);
+            world.heartbeat("c", c);
+            world.pass(1_000);
+        }
+
+        assertThat(world.service.selfPreservationOn()).isFalse();
+        assertThat(world.count(Transition.GUARD_OFF)).isEqualTo(1);
+        assertThat(world.livenessCommands()).isEmpty();
+    }
+
+    @Test
+    void itEndsWithTheLeadership() {
+        for (String name : List.of("a", "b", "c", "d")) {
+            world.proven(name);
+            world.behaves(name, ProbeResult.SILENT);
+        }
+        world.pass(30_000);
+        assertThat(world.service.selfPreservationOn()).isTrue();
+
+        world.follows();
+        world.pass(1_000);
+
+        assertThat(world.service.selfPreservationOn()).isFalse();
+        assertThat(world.count(Transition.GUARD_OFF)).isEqualTo(1);
+    }
+
+    @Test
+    void halfOfThemIsNotMost() {
+        for (String name : List.of("a", "b", "c", "d")) {
+            world.proven(name);
+        }
+        for (String name : List.of("a", "b")) {
+            world.behaves(name, ProbeResult.SILENT);
+        }
+
+        world.pass(15_000);
+
+        assertThat(world.isFenced("a")).isTrue();
+        assertThat(world.isFenced("b")).isTrue();
+        assertThat(world.count(Transition.GUARD_ON)).isZero();
+    }
+
+    @Test
+    void allOfAClusterOfTwoAreHeldBackAndOthersAreNot() {
+        world.proven(LivenessWorld.of("a").in("pair"));
+        world.proven(LivenessWorld.of("b").in("pair"));
+        for (String name : List.of("c", "d", "e", "f")) {
+            world.proven(name);
+        }
+        for (String name : List.of("a", "b", "c")) {
+            world.behaves(name, ProbeResult.SILENT);
+        }
+
+        world.pass(15_000);
+
+        assertThat(world.isFenced("a")).isFalse();
+        assertThat(world.isFenced("b")).isFalse();
+        assertThat(world.isFenced("c")).isTrue();
+        assertThat(world.service.selfPreservationOn()).isTrue();
+    }
+
+    @Test
+    void oneBrokerAloneInItsClusterIsNotProtected() {
+        world.proven("a");
+        world.behaves("a", ProbeResult.SILENT);
+
+        world.pass(15_000);
+
+        assertThat(world.isFenced("a")).isTrue();
+    }
+
+    @Test
+    void leasesThatRunOutTogetherRunOnceMoreWithoutAnyProvenPath() {
+        for (String name : List.of("a", "b", "c", "d")) {
+            world.registered(LivenessWorld.of(name).timeout(20_000));
+        }
+
+        world.pass(35_000);
+        assertThat(world.livenessCommands()).isEmpty();
+        world.pass(10_000);
+
+        assertThat(world.livenessCommands()).hasSize(4);
+        world.pass(15_000);
+        assertThat(world.service.selfPreservationOn()).isFalse();
+    }
+
+    @Test
+    void aRenewedLeaseMayBeSparedAgain() {
+        Epoch a = world.registered(LivenessWorld.of("a").timeout(20_000).in("pair"));
+        world.registered(LivenessWorld.of("b").timeout(20_000).in("pair"));
+        world.pass(30_000);
+        assertThat(world.livenessCommands()).isEmpty();
+
+        world.heartbeat("a", a);
+        world.pass(15_000); // b goes, a has a new lease
+        assertThat(world.livenessCommands()).hasSize(1);
+        Epoch b = world.registered(LivenessWorld.of("b").timeout(20_000).in("pair"));
+        world.heartbeat("a", a);
+        world.heartbeat("b", b);
+        world.pass(30_000);
+
+        assertThat(world.isRegistered("a")).isTrue();
+        assertThat(world.isRegistered("b")).isTrue();
+    }
+
+    @Test
+    void brokersWhoseAddressesRefuseAreNotProtected() {
+        for (String name : List.of("a", "b", "c", "d")) {
+            Epoch epoch = world.proven(name);
+            world.service.opened(
+                    LivenessWorld.of(name).identity().key(), epoch, name.charAt(0), LivenessWorld.UNUSABLE_CHANNEL);
+            world.behaves(name, ProbeResult.REFUSED);
+        }
+        for (String name : List.of("a", "b", "c", "d")) {
+            world.service.closed(name.charAt(0), true);
+        }
+
+        world.pass(4_000);
+
+        assertThat(world.count(Transition.HUNG_UP)).isEqualTo(4);
+    }
+}

@@ -1,0 +1,232 @@
+package io.github.raftns.namesrv.broker.registration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.broker.controller.PendingTables;
+import io.github.raftns.namesrv.replication.forwarding.SubmitLimits;
+import io.github.raftns.namesrv.request.admission.AdmissionLimits;
+import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.ExpireBroker;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.testing.RecordedCall;
+import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.rpc.message.Request;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.FilterServers;
+import io.github.raftns.rpc.model.Registration;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests how a follower leaves a new broker's table to the leader, with a leader and a follower that talk by hand. */
+class TableOffersTest {
+    private static final Brokers BROKER = withTopics("b");
+
+    private final TestNode leader = new TestNode();
+    private final TestNode follower = new TestNode();
+
+    @BeforeEach
+    void follow() {
+        follower.leadership.publish(Nodes.follows(Nodes.N2, 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFollowerNeitherParsesNorForwardsWhatTheLeaderReceivesToo(boolean offerComesFirst) {
+        follower.workers.hold();
+        leader.workers.hold();
+        RecordedCall call = follower.register(BROKER);
+        if (!offerComesFirst) {
+            leader.register(BROKER);
+        }
+        CompletableFuture<Outcome> outcome = deliverOffer();
+        if (offerComesFirst) {
+            leader.register(BROKER);
+        }
+        leader.time.advance(PendingTables.ARRIVAL_TIMEOUT.multipliedBy(3));
+        assertThat(outcome).isNotDone();
+
+        leader.workers.release();
+        leader.time.advance(Duration.ZERO);
+        storeOnFollower();
+        answerOffer(outcome);
+
+        assertThat(call.answer().code()).isZero();
+        assertThat(follower.register(BROKER).answer().code()).as("the repeat").isZero();
+        assertThat(follower.forwarder.forwarded()).hasSize(1);
+    }
+
+    @Test
+    void aTableThatTheLeaderDoesNotReceiveIsSentAfterASecond() {
+        follower.register(BROKER);
+        CompletableFuture<Outcome> outcome = deliverOffer();
+
+        leader.time.advance(PendingTables.ARRIVAL_TIMEOUT);
+        answerOffer(outcome);
+
+        assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
+    }
+
+    @Test
+    void anotherTableOfTheBrokerDoesNotAnswerTheOffer() {
+        follower.register(BROKER);
+        CompletableFuture<Outcome> outcome = deliverOffer();
+
+        leader.register(BROKER.versioned(2));
+        leader.time.advance(PendingTables.ARRIVAL_TIMEOUT);
+        answerOffer(outcome);
+
+        assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
+    }
+
+    @Test
+    void anOfferEndsAfterTenSecondsThoughOtherTablesKeepComing() {
+        follower.register(BROKER);
+        CompletableFuture<Outcome> outcome = deliverOffer();
+        for (int second = 0; second < 10; second++) {
+            assertThat(outcome).isNotDone();
+            leader.register(withTopics("other-" + second));
+            leader.time.advance(PendingTables.ARRIVAL_TIMEOUT);
+        }
+        answerOffer(outcome);
+
+        assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
+    }
+
+    @Test
+    void aTableIsSentIfTheLeaderWasTooBusyForItsOffer() {
+        follower.register(BROKER);
+        answerOffer(CompletableFuture.completedFuture(new Outcome.Overloaded("forwarded requests")));
+
+        assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
+    }
+
+    @Test
+    void anOfferEndsOnceTheBrokerHasGotInThroughAnotherNode() {
+        follower.register(BROKER);
+        CompletableFuture<Outcome> outcome = deliverOffer();
+        leader.register(withTopics("other"));
+        leader.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
+        leader.time.advance(PendingTables.ARRIVAL_TIMEOUT);
+
+        assertThat(outcome).isDone();
+    }
+
+    @Test
+    void withoutALeaderTheBrokerIsToldSoAfterOneWait() {
+        follower.leadership.publish(Nodes.noLeader(2));
+        RecordedCall call = follower.register(BROKER);
+        follower.time.advance(SubmitLimits.DEFAULT.leaderTimeout());
+
+        assertThat(call.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+    }
+
+    @Test
+    void aTableWithASkippedTopicIsParsedByEveryNode() {
+        Request request = TestNode.request(BROKER, TestNode.body(BROKER, 0).replace("topic-999", ""), 0);
+        follower.ask(request);
+        CompletableFuture<Outcome> outcome = deliverOffer();
+        assertThat(leader.ask(request).answer().code()).isZero();
+        answerOffer(outcome);
+
+        assertThat(lastForwardedTable().table().topics().size()).isEqualTo(999);
+    }
+
+    @Test
+    void theTableOfABrokerThatWaitsOnlySixSecondsIsSentAtOnce() {
+        follower.ask(TestNode.request(BROKER, 0), follower.peer, null, 412);
+
+        assertThat(follower.forwarder.forwarded().get(0).intent()).isInstanceOf(ControllerRequest.Register.class);
+    }
+
+    @Test
+    void anOfferDoesNotWaitOnceTheLeaderHasTheBroker() {
+        follower.register(BROKER);
+        leader.register(BROKER);
+
+        answerOffer(deliverOffer());
+
+        assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
+    }
+
+    @Test
+    void aTableThatTheLeaderHasRefusedIsNotAcknowledged() {
+        TestNode full = new TestNode(AdmissionLimits.DEFAULT, 1);
+        follower.register(BROKER);
+        CompletionStage<Outcome> outcome = full.controller.handle(offer());
+
+        assertThat(full.register(BROKER).answer().code()).isNotZero();
+        answerOffer(outcome.toCompletableFuture());
+
+        assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
+    }
+
+    @Test
+    void aFollowerComparesTheTableItselfIfTheBrokerNameHasChangedSince() {
+        RecordedCall call = follower.register(BROKER);
+        CompletableFuture<Outcome> outcome = deliverOffer();
+        leader.register(BROKER);
+        storeOnFollower();
+        follower.log.append(new ExpireBroker(BROKER.identity().key(), new Epoch(1), follower.log.term()));
+
+        answerOffer(outcome);
+
+        assertThat(call.isAnswered()).isFalse();
+        assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
+    }
+
+    @Test
+    void aFollowerThatBecomesTheLeaderRegistersTheTableItself() {
+        RecordedCall call = follower.register(BROKER);
+
+        follower.leadership.publish(Nodes.leads(Nodes.N1, 2));
+        follower.time.advance(Duration.ZERO);
+
+        assertThat(call.answer().code()).isZero();
+        assertThat(follower.log.window().view().brokerCount()).isOne();
+    }
+
+    private static Brokers withTopics(String name) {
+        return Brokers.broker(name)
+                .filters(FilterServers.of(List.of()))
+                .with(IntStream.range(0, 1_000)
+                        .mapToObj(number -> "topic-" + number)
+                        .toArray(String[]::new));
+    }
+
+    private ControllerRequest offer() {
+        ControllerRequest first = follower.forwarder.forwarded().get(0).intent();
+        assertThat(first).isInstanceOf(ControllerRequest.Offer.class);
+        return first;
+    }
+
+    private CompletableFuture<Outcome> deliverOffer() {
+        return leader.controller.handle(offer()).toCompletableFuture();
+    }
+
+    private void answerOffer(CompletableFuture<Outcome> outcome) {
+        assertThat(outcome).isDone();
+        follower.forwarder.forwarded().get(0).word().complete(outcome.join());
+    }
+
+    private void storeOnFollower() {
+        follower.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
+    }
+
+    private Registration lastForwardedTable() {
+        assertThat(follower.forwarder.forwarded()).hasSize(2);
+        return ((ControllerRequest.Register)
+                        follower.forwarder.forwarded().get(1).intent())
+                .registration();
+    }
+}

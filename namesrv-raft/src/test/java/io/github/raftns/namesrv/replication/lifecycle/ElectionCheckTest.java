@@ -1,0 +1,47 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+import static io.github.raftns.namesrv.replication.lifecycle.TestNode.follower;
+import static io.github.raftns.namesrv.replication.lifecycle.TestNode.leader;
+import static io.github.raftns.namesrv.replication.lifecycle.TestNode.voters;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.testing.ManualTime;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class ElectionCheckTest {
+    private static final Duration WAIT = Duration.ofSeconds(3);
+
+    private final ManualTime time = new ManualTime();
+    private final ElectionCheck check = new ElectionCheck(Duration.ofSeconds(1), time);
+
+    private static TestNode grown(int number) {
+        return follower(number).with(voters(1, 2, 3, 4, 5)).lastIndex(20);
+    }
+
+    private boolean standsAfterWaiting(Survey survey) {
+        assertThat(check.mustStand(survey)).isFalse();
+        time.advance(WAIT);
+        return check.mustStand(survey);
+    }
+
+    @Test
+    void aNewVoterThatALaggingOneDoesNotKnowStandsOnceInEachPeriod() {
+        Survey survey = grown(4).hearing(follower(3), grown(5));
+
+        assertThat(standsAfterWaiting(survey)).isTrue();
+        assertThat(standsAfterWaiting(survey)).isTrue();
+    }
+
+    @Test
+    void onlyTheFirstOfTwoVotersWithTheSameLogStands() {
+        assertThat(standsAfterWaiting(grown(5).hearing(follower(3), grown(4)))).isFalse();
+    }
+
+    @Test
+    void nobodyStandsWithALeaderOrWithoutAQuorumOrIfThePreVoteCanSucceed() {
+        assertThat(standsAfterWaiting(grown(4).hearing(leader(3), grown(5)))).isFalse();
+        assertThat(standsAfterWaiting(grown(4).hearing(follower(3)))).isFalse();
+        assertThat(standsAfterWaiting(grown(1).hearing(follower(3), grown(5)))).isFalse();
+    }
+}

@@ -1,0 +1,215 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+import static io.github.raftns.namesrv.replication.lifecycle.TestNode.HISTORY;
+import static io.github.raftns.namesrv.replication.lifecycle.TestNode.THREE;
+import static io.github.raftns.namesrv.replication.lifecycle.TestNode.damaged;
+import static io.github.raftns.namesrv.replication.lifecycle.TestNode.empty;
+import static io.github.raftns.namesrv.replication.lifecycle.TestNode.follower;
+import static io.github.raftns.namesrv.replication.lifecycle.TestNode.id;
+import static io.github.raftns.namesrv.replication.lifecycle.TestNode.leader;
+import static io.github.raftns.namesrv.replication.lifecycle.TestNode.member;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.raftns.namesrv.state.cluster.Bootstrap;
+import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.testing.ManualTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class LifecycleRulesTest {
+    private final ManualTime time = new ManualTime();
+    private Bootstrap bootstrap = Bootstrap.ALL;
+    private Optional<BackupSummary> backup = Optional.empty();
+
+    private LifecycleRules rules(TestNode self) {
+        BackupSource backups = new BackupSource() {
+            @Override
+            public boolean isConfigured() {
+                return backup.isPresent();
+            }
+
+            @Override
+            public BackupSummary verify() {
+                return backup.orElseThrow();
+            }
+        };
+        return new LifecycleRules(new FoundingRules(self.settings(bootstrap), backups, () -> new UUID(0, 9), time));
+    }
+
+    private Step next(TestNode self, TestNode... others) throws CannotRun {
+        return rules(self).next(self.hearing(others));
+    }
+
+    private String waits(TestNode self, TestNode... others) throws CannotRun {
+        return ((Step.Wait) next(self, others)).why();
+    }
+
+    private String refuses(TestNode self, TestNode... others) throws CannotRun {
+        return ((Step.Refuse) next(self, others)).why();
+    }
+
+    @Test
+    void aFirstStartNamesTheNodesThatItWaitsFor() throws CannotRun {
+        assertThat(waits(empty(1), empty(2)))
+                .isEqualTo("waiting for the nodes [n3=host-3:9876:9877]: a first start needs every node in raft.peers");
+    }
+
+    @Test
+    void aFirstStartPointsAtANodeWithAnotherClusterId() throws CannotRun {
+        Survey survey =
+                new Survey(empty(1).report(), List.of(), List.of(member(2).raft()));
+
+        assertThat(((Step.Wait) rules(empty(1)).next(survey)).why())
+                .contains("[host-2:9877] have another raft.clusterId");
+    }
+
+    @Test
+    void differentListsPreventAFirstStart() throws CannotRun {
+        assertThat(waits(empty(1), empty(2).listing(1, 2), empty(3)))
+                .contains("[n1, n2, n3] here but [n1, n2] on node n2");
+    }
+
+    @Test
+    void twoNodesWithOneIdPreventAFirstStart() throws CannotRun {
+        assertThat(waits(empty(1), empty(2), empty(2), empty(3))).contains("the same raft.nodeId");
+    }
+
+    @Test
+    void differentBackupsPreventARestore() throws CannotRun {
+        assertThat(waits(empty(1), empty(2).restoring("a"), empty(3).restoring("b")))
+                .contains("different backups on the nodes [n2, n3]");
+    }
+
+    @Test
+    void theNodeThatNamesABackupFoundsOnceItHasVerifiedIt() throws CannotRun {
+        assertThat(waits(empty(1), empty(2), empty(3).restoring(""))).contains("is being verified");
+        assertThat(waits(empty(1), empty(2), empty(3).restoring("a")))
+                .isEqualTo("waiting for node n3 to found the cluster");
+    }
+
+    @Test
+    void aMajorityIsEnoughForAFirstStartIfConfiguredButNeverForARestore() throws CannotRun {
+        bootstrap = Bootstrap.MAJORITY;
+
+        assertThat(next(empty(1), empty(2))).isInstanceOf(Step.StorePromise.class);
+        assertThat(waits(empty(1), empty(2).restoring("a"))).contains("a restore needs every node");
+    }
+
+    @Test
+    void aBackupOfANewerFeatureLevelIsRefused() {
+        backup = Optional.of(new BackupSummary("a", HISTORY.id(), 2));
+
+        assertThatThrownBy(() -> next(empty(1)))
+                .isInstanceOf(CannotRun.class)
+                .hasMessageContaining("restore it with a newer release");
+    }
+
+    @Test
+    void bootstrapNeverFoundsNothingButStillJoins() throws CannotRun {
+        bootstrap = Bootstrap.NEVER;
+
+        assertThat(waits(empty(1), empty(2), empty(3))).contains("raft.bootstrap=never");
+        assertThat(next(empty(1), leader(2), follower(3))).isInstanceOf(Step.Join.class);
+    }
+
+    @Test
+    void anEmptyNodeDoesNotJoinALeaderThatHasJustLostItsMajority() throws CannotRun {
+        assertThat(waits(empty(1), leader(2), empty(3))).contains("waiting to hear a majority");
+    }
+
+    @Test
+    void aFounderListensForTheMembersOfALargerClusterFirst() throws CannotRun {
+        Promise promise = new Promise(id(1), HISTORY.id());
+        Survey agreed = empty(1).promising(promise).hearing(empty(2).promising(promise), empty(3).promising(promise));
+        LifecycleRules rules = rules(empty(1));
+
+        assertThat(rules.next(agreed)).isInstanceOf(Step.Wait.class);
+        time.advance(Duration.ofMillis(1_500)); // the gap between two greetings while a host is silent
+        assertThat(rules.next(agreed)).isInstanceOf(Step.Wait.class);
+        time.advance(Duration.ofMillis(500));
+        assertThat(rules.next(agreed)).isInstanceOf(Step.Found.class);
+    }
+
+    @Test
+    void aNodeThatWasHeardWithDataPreventsAFoundingUntilItReportsEmpty() throws CannotRun {
+        bootstrap = Bootstrap.MAJORITY;
+        LifecycleRules rules = rules(empty(1));
+        rules.next(empty(1).hearing(empty(2), follower(3)));
+
+        assertThat(((Step.Wait) rules.next(empty(1).hearing(empty(2)))).why()).contains("[n3]", "ns recover");
+        assertThat(rules.next(empty(1).hearing(empty(2), empty(3)))).isInstanceOf(Step.StorePromise.class);
+    }
+
+    @Test
+    void aPromiseIsKeptUntilItsFounderHasWithdrawnIt() throws CannotRun {
+        TestNode promised = empty(1).promising(new Promise(id(3), HISTORY.id()));
+
+        assertThat(waits(promised, empty(2))).contains("node n3");
+        assertThat(next(promised, empty(2), empty(3))).isEqualTo(new Step.StorePromise(Optional.empty()));
+    }
+
+    @Test
+    void withoutAHealthyMajorityANodeSaysWhatToDo() throws CannotRun {
+        assertThat(waits(empty(1), empty(2), follower(3))).contains("[n3]", "ns recover", "raft.restoreFrom");
+        assertThat(waits(damaged(1), leader(2))).contains("raft/log is cut short", "ns recover");
+    }
+
+    @Test
+    void aDamagedDirectoryOfAnotherHistoryJoinsAHealthyClusterOnlyIfNothingInItIsReadable() throws CannotRun {
+        TestNode stray = damaged(1)
+                .in(History.first(new UUID(0, 7)))
+                .with(Membership.NONE)
+                .listing(1, 2, 3, 4);
+
+        assertThat(next(stray, leader(2), follower(3))).isInstanceOf(Step.Wait.class);
+        assertThat(next(stray.lastIndex(0), leader(2), follower(3))).isInstanceOf(Step.Join.class);
+    }
+
+    @Test
+    void aNodeThatIsNoMemberNamesTheCommandThatAdmitsIt() throws CannotRun {
+        assertThat(waits(empty(4), leader(1))).contains("ns member add n4=host-4:9876:9877");
+        assertThat(refuses(follower(4), leader(1))).contains("has been removed", "ns member add n4=host-4:9876:9877");
+    }
+
+    @Test
+    void twoSuccessorsOfOneHistoryRaiseAnAlarmAndAnEmptyNodeJoinsNeither() throws CannotRun {
+        TestNode one = leader(1).in(HISTORY.successor(new UUID(0, 3)));
+        TestNode other = leader(2).in(HISTORY.successor(new UUID(0, 4)));
+
+        assertThat(LifecycleStatus.running(one.hearing(other), List.of(), List.of())
+                        .alarms())
+                .singleElement()
+                .asString()
+                .contains("node n2 leads another history");
+        assertThat(waits(empty(3), one, other)).contains("more than one cluster");
+    }
+
+    @Test
+    void aReleaseBelowTheFeatureLevelNeitherRunsNorJoins() throws CannotRun {
+        TestNode upgraded = leader(2).with(THREE.withFeatureLevel(2));
+
+        assertThat(refuses(follower(1), upgraded)).contains("feature level 2", "upgrade this node");
+        assertThat(refuses(empty(1), upgraded)).contains("feature level 2", "upgrade this node");
+    }
+
+    @Test
+    void aMigrationNeedsTheFormerPeersAndAMajorityOfThem() throws CannotRun {
+        TestNode old = empty(1).condition(DiskState.Condition.FORMAT_ONE);
+
+        assertThat(waits(old, empty(2))).contains("n2=", "n3=", "ns recover");
+        assertThat(refuses(old.listing(1, 2))).contains("a cluster of 3 nodes, but raft.peers lists 2");
+    }
+
+    @Test
+    void aDifferentPeerListIsOnlyAWarning() {
+        LifecycleStatus status = LifecycleStatus.running(leader(1).hearing(), List.of(member(1)), List.of());
+
+        assertThat(status.isActiveMember()).isTrue();
+        assertThat(status.warnings()).singleElement().asString().contains("raft.peers=n1=host-1:9876:9877,n2=");
+    }
+}

@@ -1,0 +1,179 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+import io.github.raftns.namesrv.state.cluster.Bootstrap;
+import io.github.raftns.namesrv.state.cluster.ClusterMember;
+import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.MemberRole;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.state.cluster.Peer;
+import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
+import io.github.raftns.rpc.model.HostPort;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Builds the report of a node. Node {@code n} is at {@code host-n}, and {@code raft.peers} lists the nodes 1 to 3. */
+final class TestNode {
+    static final UUID CLUSTER = new UUID(0, 1);
+    static final History HISTORY = History.first(new UUID(0, 2));
+
+    /** The established membership of the voters 1 to 3. */
+    static final Membership THREE = new Membership(5, 1, true, List.of(voter(1), voter(2), voter(3)));
+
+    private final int number;
+    private DiskState.Condition condition = DiskState.Condition.EMPTY;
+    private History history = HISTORY;
+    private Membership membership = THREE;
+    private RaftConfiguration configuration = voters(1, 2, 3);
+    private List<Integer> listed = List.of(1, 2, 3);
+    private Optional<String> backup = Optional.empty();
+    private Optional<Promise> promise = Optional.empty();
+    private long lastIndex = 10;
+    private int level = 1;
+    private boolean leading;
+
+    private TestNode(int number) {
+        this.number = number;
+    }
+
+    static TestNode empty(int number) {
+        return new TestNode(number);
+    }
+
+    static TestNode follower(int number) {
+        return empty(number).condition(DiskState.Condition.INTACT);
+    }
+
+    static TestNode damaged(int number) {
+        return empty(number).condition(DiskState.Condition.DAMAGED);
+    }
+
+    static TestNode leader(int number) {
+        TestNode node = follower(number);
+        node.leading = true;
+        return node;
+    }
+
+    TestNode condition(DiskState.Condition value) {
+        condition = value;
+        return this;
+    }
+
+    TestNode in(History value) {
+        history = value;
+        return this;
+    }
+
+    TestNode with(Membership value) {
+        membership = value;
+        return this;
+    }
+
+    TestNode with(RaftConfiguration value) {
+        configuration = value;
+        return this;
+    }
+
+    TestNode listing(Integer... numbers) {
+        listed = List.of(numbers);
+        return this;
+    }
+
+    TestNode restoring(String checksum) {
+        backup = Optional.of(checksum);
+        return this;
+    }
+
+    TestNode promising(Promise value) {
+        promise = Optional.of(value);
+        return this;
+    }
+
+    TestNode lastIndex(long value) {
+        lastIndex = value;
+        return this;
+    }
+
+    TestNode supporting(int value) {
+        level = value;
+        return this;
+    }
+
+    NodeReport report() {
+        LogPosition last = lastIndex == 0 ? LogPosition.NONE : new LogPosition(2, lastIndex);
+        DiskState disk = condition == DiskState.Condition.EMPTY
+                ? DiskState.empty(promise)
+                : new DiskState(
+                        condition,
+                        Optional.of(CLUSTER),
+                        Optional.of(history),
+                        Optional.of(peer(number).incarnation()),
+                        last,
+                        membership,
+                        condition == DiskState.Condition.FORMAT_ONE ? 3 : 0,
+                        promise,
+                        condition == DiskState.Condition.DAMAGED ? "raft/log is cut short" : "");
+        return new NodeReport(
+                Optional.of(CLUSTER),
+                member(number),
+                "1.0",
+                level,
+                listed.stream().map(TestNode::id).toList(),
+                backup,
+                disk,
+                condition == DiskState.Condition.INTACT
+                        ? Optional.of(new RaftStatus(leading, 2, configuration, last, lastIndex, membership))
+                        : Optional.empty(),
+                "");
+    }
+
+    LifecycleSettings settings(Bootstrap bootstrap) {
+        return new LifecycleSettings(
+                Optional.of(CLUSTER),
+                member(number),
+                listed.stream().map(TestNode::member).toList(),
+                bootstrap,
+                Duration.ofSeconds(1),
+                "1.0",
+                level);
+    }
+
+    /** Returns this node's survey of a round in which these nodes answered. */
+    Survey hearing(TestNode... others) {
+        return new Survey(report(), Stream.of(others).map(TestNode::report).toList(), List.of());
+    }
+
+    static NodeId id(int number) {
+        return new NodeId("n" + number);
+    }
+
+    static Member member(int number) {
+        return new Member(id(number), new HostPort("host-" + number, 9876), new HostPort("host-" + number, 9877));
+    }
+
+    static Peer peer(int number) {
+        return new Peer(id(number), new UUID(1, number));
+    }
+
+    static ClusterMember voter(int number) {
+        return admitted(number, MemberRole.VOTER);
+    }
+
+    static ClusterMember admitted(int number, MemberRole role) {
+        return ClusterMember.expected(member(number), role)
+                .admitting(peer(number).incarnation());
+    }
+
+    static RaftConfiguration voters(int... numbers) {
+        return RaftConfiguration.of(
+                IntStream.of(numbers).mapToObj(TestNode::peer).collect(Collectors.toSet()), Set.of());
+    }
+}

@@ -1,0 +1,276 @@
+package io.github.raftns.namesrv.server.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.server.Peer;
+import io.github.raftns.rpc.server.PeerAnswer;
+import io.github.raftns.rpc.wire.RoutesChanged;
+import io.github.raftns.rpc.wire.TopicChange;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Somebody who watches, on the test's thread: what he was told, what he believes, and when he answers. */
+final class Watcher implements Peer {
+    static final long NUMBER = 1;
+
+    private record Question(RoutesChanged message, OutgoingRequest request, CompletableFuture<PeerAnswer> answer) {}
+
+    private final long id;
+    private final Deque<Question> questions = new ArrayDeque<>();
+    private final List<RoutesChanged> told = new ArrayList<>();
+    private final List<OutgoingRequest> requests = new ArrayList<>();
+    private final Map<String, String> tags = new TreeMap<>();
+    private final Map<String, String> snapshot = new TreeMap<>();
+    private final List<Response> replies = new ArrayList<>();
+    private boolean prompt = true;
+    private boolean deaf;
+    private int disconnects;
+    private boolean snapshotInProgress;
+    private long index;
+
+    Watcher(long id) {
+        this.id = id;
+    }
+
+    // --- what he does
+
+    /** Watches some topics, or all when none is named, from where he stopped. */
+    Watcher watch(WatchManager manager, String... topics) {
+        snapshotInProgress = false;
+        manager.watch(this, NUMBER, names(topics), index, replies::add);
+        return this;
+    }
+
+    /** His connection breaks, and what is on its way is lost, or said before the node knows; he goes on at another. */
+    void move(WatchedNode from, WatchedNode to, String... topics) {
+        from.watches.closed(this);
+        from.pass(Duration.ZERO);
+        questions.clear();
+        watch(to.watches, topics);
+    }
+
+    static Set<TopicName> names(String... topics) {
+        Set<TopicName> names = new LinkedHashSet<>();
+        for (String topic : topics) {
+            names.add(new TopicName(topic));
+        }
+        return topics.length == 0 ? null : names;
+    }
+
+    /** From now on he answers only when told to. */
+    Watcher slow() {
+        prompt = false;
+        return this;
+    }
+
+    /** From now on nothing can be sent to him. */
+    void deaf(boolean now) {
+        deaf = now;
+    }
+
+    /** Hears and answers the oldest message that waits for it; false when none does. */
+    boolean answer() {
+        Question question = questions.poll();
+        if (question == null) {
+            return false;
+        }
+        hear(question.message());
+        question.answer().complete(PeerAnswer.ANSWERED);
+        return true;
+    }
+
+    /** The oldest message that waits is never answered in time. One that wants no answer arrives all the same. */
+    void stay(PeerAnswer instead) {
+        if (questions.element().request().oneway()) {
+            answer();
+        } else {
+            questions.remove().answer().complete(instead);
+        }
+    }
+
+    /** He heard it, but his answer was lost. */
+    void answerInVain() {
+        Question question = questions.remove();
+        hear(question.message());
+        question.answer().complete(PeerAnswer.UNKNOWN);
+    }
+
+    private void hear(RoutesChanged message) {
+        told.add(message);
+        Map<String, String> into = tags;
+        if (message.getReset()) {
+            snapshot.clear();
+            snapshotInProgress = true;
+        }
+        if (snapshotInProgress) {
+            into = snapshot;
+        }
+        for (TopicChange change : message.getChangesList()) {
+            if (change.getTag().isEmpty()) {
+                into.remove(change.getTopic());
+            } else {
+                into.put(change.getTopic(), change.getTag());
+            }
+        }
+        if (message.getMore()) {
+            assertThat(message.getIndex()).isZero();
+            return;
+        }
+        if (snapshotInProgress) {
+            snapshotInProgress = false;
+            tags.clear();
+            tags.putAll(snapshot);
+            index = message.getIndex(); // of another history, perhaps
+        } else {
+            index = Math.max(index, message.getIndex()); // less, where a message comes again as its answer was lost
+        }
+    }
+
+    // --- what he knows
+
+    /** Every message so far that he heard. */
+    List<RoutesChanged> told() {
+        return told;
+    }
+
+    RoutesChanged last() {
+        return told.get(told.size() - 1);
+    }
+
+    /** Topics of the last message he heard. */
+    List<String> lastTopics() {
+        return last().getChangesList().stream().map(TopicChange::getTopic).toList();
+    }
+
+    /** Tags by topic, as he believes them. */
+    Map<String, String> tags() {
+        return tags;
+    }
+
+    long index() {
+        return index;
+    }
+
+    Watcher knowsUpTo(long other) {
+        index = other;
+        return this;
+    }
+
+    int waiting() {
+        return questions.size();
+    }
+
+    Response reply() {
+        return replies.get(replies.size() - 1);
+    }
+
+    int replies() {
+        return replies.size();
+    }
+
+    /** The bytes of the last message that was sent to him, as an object. */
+    OutgoingRequest lastRequest() {
+        return requests.get(requests.size() - 1);
+    }
+
+    int disconnects() {
+        return disconnects;
+    }
+
+    // --- the peer
+
+    @Override
+    public CompletionStage<PeerAnswer> ask(OutgoingRequest request, Duration timeout) {
+        assertThat(request.oneway()).isFalse();
+        CompletableFuture<PeerAnswer> answer = new CompletableFuture<>();
+        if (deaf) {
+            answer.complete(PeerAnswer.UNKNOWN);
+            return answer;
+        }
+        take(request, answer);
+        return answer;
+    }
+
+    @Override
+    public void sendOneway(OutgoingRequest request) {
+        assertThat(request.oneway()).isTrue();
+        take(request, new CompletableFuture<>());
+    }
+
+    private void take(OutgoingRequest request, CompletableFuture<PeerAnswer> answer) {
+        assertThat(request.code()).isEqualTo(RequestCode.ROUTES_CHANGED);
+        requests.add(request);
+        try {
+            questions.add(new Question(RoutesChanged.parseFrom(request.body().buffer()), request, answer));
+        } catch (InvalidProtocolBufferException unreadable) {
+            throw new AssertionError(unreadable);
+        }
+        if (prompt) {
+            answer();
+        }
+    }
+
+    @Override
+    public long connectionId() {
+        return id;
+    }
+
+    @Override
+    public String host() {
+        return "127.0.0.1";
+    }
+
+    @Override
+    public boolean isTls() {
+        return false;
+    }
+
+    @Override
+    public List<String> certificateNames() {
+        return List.of();
+    }
+
+    @Override
+    public boolean isLoopback() {
+        return false;
+    }
+
+    @Override
+    public String remoteAddress() {
+        return "watcher-" + id;
+    }
+
+    @Override
+    public Object attachment() {
+        return null;
+    }
+
+    @Override
+    public void attach(Object attachment) {
+        throw new AssertionError("nothing is attached");
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        task.run();
+    }
+
+    @Override
+    public void closeAfterReplies() {
+        disconnects++;
+    }
+}

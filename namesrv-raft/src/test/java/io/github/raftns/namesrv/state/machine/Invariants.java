@@ -1,0 +1,221 @@
+package io.github.raftns.namesrv.state.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.GroupRecord;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.command.SequencedWrite;
+import io.github.raftns.namesrv.state.command.SessionRecord;
+import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.WriteNumber;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** What must hold after every entry, whatever it was. */
+final class Invariants {
+    private Invariants() {}
+
+    static void check(Node node, AppliedBatch batch, Command command, Outcome outcome) {
+        digestIsThatOfTheRows(node, batch);
+        changesMakeTheRows(node);
+        refusalsChangeNothing(batch, command, outcome);
+        revisionNamesTheLastChange(node, batch);
+        rowsFitTogether(node);
+        sessionsAreBounded(node);
+    }
+
+    private static void digestIsThatOfTheRows(Node node, AppliedBatch batch) {
+        AppliedPoint stored = StateRows.appliedPoint(node.store());
+        assertThat(stored).isEqualTo(node.machine().applied()).isEqualTo(batch.applied());
+        assertThat(stored.digest()).isEqualTo(StateRows.recount(node.store()));
+        assertThat(batch.digests().get(stored.index())).isEqualTo(stored.digest());
+        StateDigest ofModel = StateDigest.EMPTY;
+        for (RouteChange put : node.model().puts()) {
+            ofModel = ofModel.plus(StateRows.digestOf(put));
+        }
+        assertThat(ofModel).as("digest of the view").isEqualTo(stored.digest());
+    }
+
+    private static void changesMakeTheRows(Node node) {
+        SortedMap<String, RouteChange> rows = new TreeMap<>();
+        StateRows.forEach(node.store(), put -> rows.put(StateRows.keyText(put), put));
+        assertThat(node.model().rows()).isEqualTo(rows);
+    }
+
+    /** Of a write in a session, the refusal itself is kept, unless it is one for good. */
+    private static void refusalsChangeNothing(AppliedBatch batch, Command command, Outcome outcome) {
+        if (!(outcome instanceof Outcome.Refused refused)) {
+            return;
+        }
+        if (command instanceof SequencedWrite && refused.reason() != Refusal.SESSION_EXPIRED) {
+            assertThat(batch.changes()).hasSizeLessThan(2).allMatch(RouteChange.SessionPut.class::isInstance);
+        } else {
+            assertThat(batch.changes()).isEmpty();
+        }
+    }
+
+    private static void sessionsAreBounded(Node node) {
+        for (SessionRecord session : node.sessions()) {
+            assertThat(session.results()).hasSizeLessThanOrEqualTo(WriteNumber.WINDOW);
+            assertThat(session.used().value())
+                    .isBetween(session.id().index(), node.index().value());
+            session.results().values().forEach(result -> {
+                if (result instanceof Outcome.Applied applied) {
+                    assertThat(applied.index().value())
+                            .isBetween(session.id().index() + 1, session.used().value());
+                }
+            });
+        }
+    }
+
+    private static void revisionNamesTheLastChange(Node node, AppliedBatch batch) {
+        Set<BrokerName> touched = new HashSet<>();
+        batch.changes().forEach(change -> nameOf(change).ifPresent(touched::add));
+        for (BrokerName name : touched) {
+            List<RouteChange> ofName = batch.changes().stream()
+                    .filter(change -> nameOf(change).filter(name::equals).isPresent())
+                    .toList();
+            if (node.group(name).isPresent()) {
+                assertThat(node.group(name).orElseThrow().revision()).isEqualTo(node.index());
+                assertThat(ofName.get(0)).isInstanceOf(RouteChange.GroupPut.class);
+            } else {
+                assertThat(ofName.get(ofName.size() - 1)).isInstanceOf(RouteChange.GroupRemoved.class);
+            }
+        }
+        for (RouteChange put : node.model().puts()) {
+            if (put instanceof RouteChange.GroupPut group
+                    && !touched.contains(group.group().name())) {
+                assertThat(group.group().revision()).isLessThan(node.index());
+            }
+        }
+    }
+
+    private static void rowsFitTogether(Node node) {
+        Map<BrokerName, GroupRecord> groups = new HashMap<>();
+        Set<BrokerName> withMembers = new HashSet<>();
+        Set<BrokerName> withTombstones = new HashSet<>();
+        Map<BrokerName, Set<BrokerAddress>> addresses = new HashMap<>();
+        Set<String> topics = new HashSet<>();
+        Set<KvNamespace> namespaces = new HashSet<>();
+        Set<KvNamespace> withItems = new HashSet<>();
+        for (RouteChange put : node.model().puts()) {
+            if (put instanceof RouteChange.GroupPut group) {
+                groups.put(group.group().name(), group.group());
+            } else if (put instanceof RouteChange.MemberPut member) {
+                MemberRecord record = member.member();
+                withMembers.add(record.key().name());
+                assertThat(addresses
+                                .computeIfAbsent(record.key().name(), any -> new HashSet<>())
+                                .add(record.address()))
+                        .as(
+                                "address %s only once in %s",
+                                record.address(), record.key().name())
+                        .isTrue();
+                assertThat(record.epoch().index())
+                        .isLessThanOrEqualTo(node.index().value());
+            } else if (put instanceof RouteChange.TopicsReplaced topic) {
+                topic.chunk().stream().forEach(one -> topics.add(topic.broker() + "/" + one.name()));
+                assertThat(withMembers).as("%s has topics", topic.broker()).contains(topic.broker());
+            } else if (put instanceof RouteChange.TombstonePut tombstone) {
+                withTombstones.add(tombstone.tombstone().broker());
+                assertThat(topics)
+                        .doesNotContain(tombstone.tombstone().broker() + "/"
+                                + tombstone.tombstone().topic());
+            } else if (put instanceof RouteChange.NamespacePut namespace) {
+                namespaces.add(namespace.namespace());
+            } else if (put instanceof RouteChange.KvPut item) {
+                withItems.add(item.item().namespace());
+            }
+        }
+        assertThat(namespaces).containsAll(withItems);
+        assertThat(groups.keySet()).containsAll(withMembers).containsAll(withTombstones);
+        groups.forEach((name, group) -> assertThat(
+                        withMembers.contains(name) || withTombstones.contains(name) || group.mask() != null)
+                .as("%s has a reason to be", name)
+                .isTrue());
+    }
+
+    /** Empty for rows that belong to no broker name. */
+    private static Optional<BrokerName> nameOf(RouteChange change) {
+        Name name = new Name();
+        change.accept(name);
+        return Optional.ofNullable(name.found);
+    }
+
+    private static final class Name implements RouteChange.Visitor {
+        private BrokerName found;
+
+        @Override
+        public void on(RouteChange.GroupPut change) {
+            found = change.group().name();
+        }
+
+        @Override
+        public void on(RouteChange.GroupRemoved change) {
+            found = change.name();
+        }
+
+        @Override
+        public void on(RouteChange.MemberPut change) {
+            found = change.member().key().name();
+        }
+
+        @Override
+        public void on(RouteChange.MemberRemoved change) {
+            found = change.key().name();
+        }
+
+        @Override
+        public void on(RouteChange.TopicsReplaced change) {
+            found = change.broker();
+        }
+
+        @Override
+        public void on(RouteChange.TombstonePut change) {
+            found = change.tombstone().broker();
+        }
+
+        @Override
+        public void on(RouteChange.TombstoneRemoved change) {
+            found = change.broker();
+        }
+
+        @Override
+        public void on(RouteChange.KvPut change) {}
+
+        @Override
+        public void on(RouteChange.KvRemoved change) {}
+
+        @Override
+        public void on(RouteChange.NamespacePut change) {}
+
+        @Override
+        public void on(RouteChange.SettingPut change) {}
+
+        @Override
+        public void on(RouteChange.MembershipPut change) {}
+
+        @Override
+        public void on(RouteChange.UnregisterPut change) {}
+
+        @Override
+        public void on(RouteChange.SessionPut change) {}
+
+        @Override
+        public void on(RouteChange.SessionRemoved change) {}
+    }
+}

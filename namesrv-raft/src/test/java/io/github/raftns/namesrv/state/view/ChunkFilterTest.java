@@ -1,0 +1,103 @@
+package io.github.raftns.namesrv.state.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.Permission;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicChunk;
+import io.github.raftns.rpc.model.TopicConfig;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ChunkFilterTest {
+    /** The hashes of the upper buckets are negative. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 63, 64, 127})
+    void itNamesExactlyTheSlotsOfTheChunksThatHaveATopic(int bucket) {
+        List<TopicName> names = namesOf(bucket);
+        Random random = new Random(bucket);
+        List<TopicChunk> chunks = new ArrayList<>();
+        ChunkFilter filter = new ChunkFilter(chunks);
+
+        for (int step = 0; step < 100; step++) {
+            TopicChunk added = someOf(names, random);
+            chunks.add(added);
+            if (!filter.tryAdd(added)) {
+                filter = new ChunkFilter(chunks);
+            }
+
+            for (TopicName name : names) {
+                long slots = chunks.stream()
+                        .filter(chunk -> chunk.get(name) != null)
+                        .mapToLong(ChunkFilter::slotOf)
+                        .reduce(0, (some, other) -> some | other);
+                assertThat(filter.slotsFor(TopicChunk.hash(name))).isEqualTo(slots);
+            }
+        }
+    }
+
+    @Test
+    void aBucketIsNotChangedByTheSuccessorsThatShareItsFilter() {
+        List<TopicName> names = namesOf(0);
+        BrokerName first = new BrokerName("first");
+        TopicChunk own = chunkOf(names.subList(0, 10));
+        TopicBucket bucket = new TopicBucket().with(first, own);
+
+        TopicBucket successor = bucket.with(new BrokerName("second"), chunkOf(names.subList(8, 12)))
+                .without(first, own);
+
+        assertThat(names.stream().filter(name -> bucket.has(name, any -> true))).isEqualTo(names.subList(0, 10));
+        assertThat(names.stream().filter(name -> successor.has(name, any -> true)))
+                .isEqualTo(names.subList(8, 12));
+        assertThat(successor.with(first, own).topicCount()).isEqualTo(12);
+    }
+
+    @Test
+    void aBucketHasExactlyTheTopicsOfItsChunksWhileTheyComeAndGo() {
+        List<TopicName> names = namesOf(0);
+        Random random = new Random(1);
+        Map<BrokerName, TopicChunk> chunks = new HashMap<>();
+        TopicBucket bucket = new TopicBucket();
+        for (int step = 0; step < 500; step++) {
+            BrokerName broker = new BrokerName("b" + random.nextInt(20));
+            TopicChunk former = chunks.remove(broker);
+            if (former == null) {
+                chunks.put(broker, someOf(names, random));
+            }
+            bucket = former == null ? bucket.with(broker, chunks.get(broker)) : bucket.without(broker, former);
+            for (TopicName name : names) {
+                assertThat(bucket.has(name, any -> true))
+                        .isEqualTo(chunks.values().stream().anyMatch(chunk -> chunk.get(name) != null));
+            }
+        }
+    }
+
+    private static List<TopicName> namesOf(int bucket) {
+        return IntStream.range(0, 20_000)
+                .mapToObj(number -> new TopicName("t" + number))
+                .filter(name -> TopicChunk.bucketOf(name) == bucket)
+                .toList();
+    }
+
+    private static TopicChunk someOf(List<TopicName> names, Random random) {
+        return chunkOf(
+                random.ints(5, 0, names.size()).distinct().mapToObj(names::get).toList());
+    }
+
+    private static TopicChunk chunkOf(List<TopicName> names) {
+        List<ReportedTopic> topics = names.stream()
+                .map(name -> ReportedTopic.of(new TopicConfig(name, 8, 8, Permission.of(6), 0)))
+                .toList();
+        return TopicSet.of(topics).chunks().get(0);
+    }
+}

@@ -1,0 +1,289 @@
+package io.github.raftns.namesrv.state.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.state.command.ChangePermission;
+import io.github.raftns.namesrv.state.command.ChangeSettings;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.DeleteTopic;
+import io.github.raftns.namesrv.state.command.ExpireBroker;
+import io.github.raftns.namesrv.state.command.FenceBroker;
+import io.github.raftns.namesrv.state.command.FenceCause;
+import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.PutTopic;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.UnfenceBroker;
+import io.github.raftns.namesrv.state.command.UnregisterBroker;
+import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.InMemoryLog;
+import io.github.raftns.rpc.model.ActingMaster;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.FilterServers;
+import io.github.raftns.rpc.model.Permission;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicConfig;
+import io.github.raftns.rpc.model.TopicName;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+/**
+ * A fence against its twin: a second log of the same entries in which the broker is removed where it is fenced in the
+ * first. Every answer is compared byte for byte.
+ */
+class FencedAnswersTest {
+    private static final long TIME = 7;
+    private static final List<String> NAMES = List.of("b1", "b2", "b3");
+    private static final List<String> TOPICS = List.of("T", "U", "V", "W");
+
+    private final Set<String> changedKinds = new TreeSet<>();
+
+    @Property(tries = 150)
+    void aFencedBrokerIsMissingFromEveryAnswerAsARemovedOneAndComesBackToTheByte(@ForAll long seed) {
+        Random random = new Random(seed);
+        InMemoryLog fenced = history(random, 40);
+        members(fenced).forEach(member -> fenced.append(unfence(fenced, member)));
+        InMemoryLog removed = replayed(fenced);
+        Map<String, Optional<EncodedBody>> before = answers(fenced, random);
+        List<MemberRecord> hanging = new ArrayList<>(members(fenced));
+        hanging.removeIf(member -> random.nextInt(3) == 0);
+        Collections.shuffle(hanging, random);
+
+        for (MemberRecord member : hanging) {
+            fenced.append(fence(fenced, member));
+            removed.append(expire(removed, member));
+
+            Map<String, Optional<EncodedBody>> now = answers(fenced, random);
+            assertThat(now).as("seed %d, %s fenced", seed, member.key()).isEqualTo(answers(removed, random));
+            assertThat(now)
+                    .as("seed %d, built anew", seed)
+                    .isEqualTo(RouteHistory.answers(Rows.rebuilt(fenced.window().view()), random));
+            note(before, now);
+        }
+        Collections.shuffle(hanging, random);
+        hanging.forEach(member -> fenced.append(unfence(fenced, member)));
+
+        assertThat(answers(fenced, random)).as("seed %d, unfenced", seed).isEqualTo(before);
+        assertThat(members(fenced)).noneMatch(MemberRecord::isFenced);
+    }
+
+    /**
+     * The world goes on around what is fenced. Two things are left out, in which a fence keeps more than a removal
+     * does, as it must: the last live member of a name neither leaves nor is fenced (topics, mask and tombstones stay
+     * with those that are fenced), and no topic is deleted (its tombstone covers what a fenced broker will report
+     * again).
+     */
+    @Property(tries = 150)
+    void whateverHappensAroundAFencedBrokerIsAnsweredAsWithoutIt(@ForAll long seed) {
+        Random random = new Random(seed);
+        InMemoryLog fenced = new InMemoryLog();
+        InMemoryLog removed = new InMemoryLog();
+        for (int step = 0; step < 60; step++) {
+            List<MemberRecord> members = members(fenced);
+            MemberRecord member = members.isEmpty() ? null : members.get(random.nextInt(members.size()));
+            int chosen = random.nextInt(10);
+            if (chosen < 4 || member == null) {
+                both(fenced, removed, register(broker(random)));
+            } else if (chosen == 4) {
+                both(fenced, removed, new ChangePermission(member.key().name(), random.nextBoolean(), TIME));
+            } else if (chosen == 5) {
+                both(fenced, removed, putTopic(random));
+            } else if (chosen == 6) {
+                both(fenced, removed, setting(random));
+            } else if (member.isFenced()) {
+                fenced.append(
+                        chosen == 7 ? expire(fenced, member) : new UnregisterBroker(member.identity(), member.epoch()));
+                removed.append(new MarkState());
+            } else if (liveOf(fenced, member.key().name()) > 1) {
+                fenced.append(chosen == 7 ? expire(fenced, member) : fence(fenced, member));
+                removed.append(expire(removed, member));
+            }
+            assertThat(answers(fenced, random))
+                    .as("seed %d, step %d", seed, step)
+                    .isEqualTo(answers(removed, random));
+        }
+    }
+
+    /** Two equal answers that no fence ever changes would prove nothing. */
+    @Example
+    void thereAreFencesThatChangeEachKindOfAnswer() {
+        for (long seed = 1; seed <= 60; seed++) {
+            aFencedBrokerIsMissingFromEveryAnswerAsARemovedOneAndComesBackToTheByte(seed);
+        }
+        assertThat(changedKinds)
+                .containsExactlyInAnyOrder(
+                        "clusters", "topics", "system", "cluster", "unit", "members", "route", "tag");
+    }
+
+    @Example
+    void aNameWhoseMembersAreAllFencedHasNoRouteAndKeepsItsTopicsAndItsMask() {
+        InMemoryLog log = new InMemoryLog();
+        log.append(register(Brokers.broker("b1", 0).with("T")));
+        log.append(new ChangePermission(new BrokerName("b1"), false, TIME));
+        Optional<EncodedBody> before = log.window().view().route(new TopicName("T"), true, null);
+
+        log.append(fence(log, members(log).get(0)));
+
+        RouteView view = log.window().view();
+        assertThat(view.route(new TopicName("T"), true, null)).isEmpty();
+        assertThat(view.topic(new BrokerName("b1"), new TopicName("T"))).isNotNull();
+        assertThat(view.group(new BrokerName("b1")).isMasked()).isTrue();
+        assertThat(view.group(new BrokerName("b1")).hasLiveMember()).isFalse();
+        assertThat(view.brokerCount()).isEqualTo(1);
+        log.append(unfence(log, members(log).get(0)));
+        assertThat(log.window().view().route(new TopicName("T"), true, null)).isEqualTo(before);
+    }
+
+    @Example
+    void aFencedMasterLeavesItsActingSlaveToReadFromAsARemovedOne() {
+        InMemoryLog log = new InMemoryLog();
+        log.append(register(Brokers.broker("b1", 0).acting(ActingMaster.ENABLED).with("T")));
+        log.append(register(Brokers.broker("b1", 1).acting(ActingMaster.ENABLED).with("T")));
+        assertThat(text(log)).contains("\"perm\":6", "b1-0:10911");
+
+        log.append(fence(log, members(log).get(0)));
+
+        assertThat(text(log)).contains("\"perm\":4", "b1-1:10911").doesNotContain("b1-0:10911");
+    }
+
+    private static String text(InMemoryLog log) {
+        EncodedBody body =
+                log.window().view().route(new TopicName("T"), true, null).orElseThrow();
+        return new String(body.toByteArray(), StandardCharsets.UTF_8);
+    }
+
+    private static InMemoryLog history(Random random, int length) {
+        InMemoryLog log = new InMemoryLog();
+        for (int step = 0; step < length; step++) {
+            List<MemberRecord> members = members(log);
+            MemberRecord member = members.isEmpty() ? null : members.get(random.nextInt(members.size()));
+            int chosen = member == null ? 0 : random.nextInt(14);
+            log.append(
+                    switch (chosen) {
+                        case 6 -> expire(log, member);
+                        case 7 -> new UnregisterBroker(member.identity(), member.epoch());
+                        case 8 -> fence(log, member);
+                        case 9 -> unfence(log, member);
+                        case 10 -> new ChangePermission(member.key().name(), random.nextBoolean(), TIME);
+                        case 11 -> new DeleteTopic(new TopicName(pick(random, TOPICS)), null);
+                        case 12 -> putTopic(random);
+                        case 13 -> setting(random);
+                        default -> register(broker(random));
+                    });
+        }
+        return log;
+    }
+
+    private static InMemoryLog replayed(InMemoryLog log) {
+        InMemoryLog twin = new InMemoryLog();
+        log.entries().forEach(twin::append);
+        assertThat(twin.rows()).isEqualTo(log.rows());
+        return twin;
+    }
+
+    private static Brokers broker(Random random) {
+        List<ReportedTopic> topics = new ArrayList<>();
+        for (String topic : TOPICS) {
+            if (random.nextInt(3) > 0) {
+                topics.add(new ReportedTopic(
+                        new TopicConfig(
+                                new TopicName(topic), 4, 4 + random.nextInt(2), new Permission(6), random.nextInt(4)),
+                        null));
+            }
+        }
+        return Brokers.broker(pick(random, NAMES), random.nextInt(3))
+                .in(random.nextInt(5) == 0 ? "OTHER" : "CL")
+                .acting(pick(random, List.of(ActingMaster.values())))
+                .zone(random.nextBoolean() ? null : pick(random, List.of("east", "west")))
+                .filters(FilterServers.of(random.nextInt(3) == 0 ? List.of("f:1") : List.of()))
+                .with(topics);
+    }
+
+    private static Command register(Brokers broker) {
+        return new RegisterBroker(broker.registration(), null, true, TIME);
+    }
+
+    private static Command putTopic(Random random) {
+        TopicName topic = new TopicName(pick(random, TOPICS));
+        return new PutTopic(
+                topic,
+                new TreeMap<>(Map.of(
+                        new BrokerName(pick(random, NAMES)), new TopicConfig(topic, 2, 2, new Permission(6), 0))));
+    }
+
+    private static Command setting(Random random) {
+        return new ChangeSettings(
+                new TreeMap<>(Map.of(ClusterSetting.SUPPORT_ACTING_MASTER, random.nextBoolean())), false);
+    }
+
+    private static Command fence(InMemoryLog log, MemberRecord member) {
+        MemberRecord now = now(log, member.key());
+        return new FenceBroker(now.key(), now.epoch(), log.term(), FenceCause.ADDRESS_SILENT, TIME);
+    }
+
+    private static Command unfence(InMemoryLog log, MemberRecord member) {
+        MemberRecord now = now(log, member.key());
+        return new UnfenceBroker(now.key(), now.epoch(), log.term());
+    }
+
+    private static Command expire(InMemoryLog log, MemberRecord member) {
+        MemberRecord now = now(log, member.key());
+        return new ExpireBroker(now.key(), now.epoch(), log.term());
+    }
+
+    private static MemberRecord now(InMemoryLog log, BrokerKey key) {
+        MemberRecord member = log.window().view().member(key);
+        assertThat(member).as("member %s", key).isNotNull();
+        return member;
+    }
+
+    private static void both(InMemoryLog one, InMemoryLog other, Command command) {
+        one.append(command);
+        other.append(command);
+    }
+
+    private static List<MemberRecord> members(InMemoryLog log) {
+        List<MemberRecord> members = new ArrayList<>();
+        log.window()
+                .view()
+                .groups()
+                .forEach(group -> members.addAll(group.members().values()));
+        return members;
+    }
+
+    private static long liveOf(InMemoryLog log, BrokerName name) {
+        return log.window().view().group(name).members().values().stream()
+                .filter(member -> !member.isFenced())
+                .count();
+    }
+
+    private static Map<String, Optional<EncodedBody>> answers(InMemoryLog log, Random order) {
+        return RouteHistory.answers(log.window().view(), order);
+    }
+
+    private void note(Map<String, Optional<EncodedBody>> before, Map<String, Optional<EncodedBody>> now) {
+        before.forEach((question, answer) -> {
+            if (!answer.equals(now.get(question))) {
+                changedKinds.add(question.split(" ", -1)[0]);
+            }
+        });
+    }
+
+    private static <T> T pick(Random random, List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}
