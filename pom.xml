@@ -24,7 +24,9 @@
     <module>agent</module>
     <module>namesrv-raft</module>
     <module>dist</module>
+    <module>lab</module>
     <module>bench</module>
+    <module>e2e</module>
   </modules>
 
   <!-- Every version of the build stands in this file and nowhere else. -->
@@ -150,6 +152,11 @@
       <dependency>
         <groupId>io.github.raftns</groupId>
         <artifactId>raftns-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.raftns</groupId>
+        <artifactId>raftns-lab</artifactId>
         <version>${project.version}</version>
       </dependency>
 

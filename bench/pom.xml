@@ -8,7 +8,7 @@
   </parent>
   <artifactId>raftns-bench</artifactId>
   <name>raftns bench</name>
-  <description>The lab that runs nodes and stock RocketMQ as processes, the benchmarks, and the tests that span modules</description>
+  <description>The benchmarks</description>
 
   <dependencies>
     <dependency>
@@ -32,17 +32,8 @@
       <artifactId>raftns-testkit</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-      <scope>runtime</scope>
+      <groupId>io.github.raftns</groupId>
+      <artifactId>raftns-lab</artifactId>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
@@ -66,32 +57,7 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- For tests only: the in-JVM cluster and the builders of registrations. The lab and the benchmarks use neither. -->
-    <dependency>
-      <groupId>io.github.raftns</groupId>
-      <artifactId>raftns-namesrv</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <!-- Has the shaded jar built before ShadedClientE2E runs, without putting its classes on this class path. -->
-    <dependency>
-      <groupId>io.github.raftns</groupId>
-      <artifactId>raftns-client-shaded</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <!-- The same for the agent, which the lab gives to applications. -->
+    <!-- Has the agent built first, without putting its classes on this class path. The lab gives it to applications. -->
     <dependency>
       <groupId>io.github.raftns</groupId>
       <artifactId>raftns-agent</artifactId>
@@ -103,16 +69,6 @@
 
   <build>
     <plugins>
-      <!-- The lab compiles these sources itself, against each RocketMQ client. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-checkstyle-plugin</artifactId>
-        <configuration>
-          <sourceDirectories combine.children="append">
-            <sourceDirectory>${project.basedir}/src/application/java</sourceDirectory>
-          </sourceDirectories>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -124,15 +80,6 @@
               <version>${jmh.version}</version>
             </path>
           </annotationProcessorPaths>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <raftns.shadedJar>${project.basedir}/../client-shaded/target/raftns-client-shaded-${project.version}.jar</raftns.shadedJar>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>

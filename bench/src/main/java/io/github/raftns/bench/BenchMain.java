@@ -2,12 +2,12 @@ package io.github.raftns.bench;
 
 import io.github.raftns.bench.cluster.Installation;
 import io.github.raftns.bench.cluster.Launcher;
-import io.github.raftns.bench.lab.process.TestJvm;
 import io.github.raftns.bench.outage.Outage;
 import io.github.raftns.bench.report.JsonResult;
 import io.github.raftns.bench.report.Report;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.bench.scenario.Setup;
+import io.github.raftns.lab.process.TestJvm;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.github.raftns.bench;
 
-import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.bench.scenario.Pace;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,7 @@
 /**
  * Holds the benchmarks and the side-by-side runs against the stock NameServer; {@code bin/bench} starts {@code BenchMain},
  * and {@code Catalog} lists the benchmarks with their bounds.
- * The {@code lab} packages start real nodes, stock RocketMQ processes and network namespaces,
- * and inject faults into them, for both the benchmarks and the end-to-end tests.
+ * The module {@code lab} starts the processes and injects the faults.
  *
  * <p>Each run is driven by the main thread and owns the processes that it starts.
  */

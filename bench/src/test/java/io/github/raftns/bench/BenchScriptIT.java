@@ -1,5 +1,6 @@
 package io.github.raftns.bench;
 
+import io.github.raftns.lab.process.Scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;

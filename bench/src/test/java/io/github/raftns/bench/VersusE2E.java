@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.bench.cluster.Installation;
 import io.github.raftns.bench.cluster.Launcher;
-import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.bench.report.Report;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.bench.scenario.Setup;
-import io.github.raftns.e2e.Group;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.testkit.Group;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;

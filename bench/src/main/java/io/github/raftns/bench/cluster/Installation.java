@@ -1,6 +1,6 @@
 package io.github.raftns.bench.cluster;
 
-import io.github.raftns.bench.lab.process.TestJvm;
+import io.github.raftns.lab.process.TestJvm;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,11 +1,11 @@
 package io.github.raftns.bench.cluster;
 
-import io.github.raftns.bench.lab.node.NodePlace;
-import io.github.raftns.bench.lab.node.RaftnsCluster;
-import io.github.raftns.bench.lab.node.ReadyzLeaderLookup;
-import io.github.raftns.bench.lab.process.Lab;
-import io.github.raftns.bench.lab.rocketmq.RocketmqVersion;
-import io.github.raftns.bench.lab.rocketmq.StockNameServer;
+import io.github.raftns.lab.node.NodePlace;
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.StockNameServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package io.github.raftns.bench.cluster;
 
-import io.github.raftns.bench.lab.process.Command;
+import io.github.raftns.lab.process.Command;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,7 +1,7 @@
 package io.github.raftns.bench.cluster;
 
-import io.github.raftns.bench.lab.node.RaftnsCluster;
-import io.github.raftns.bench.lab.node.RaftnsNode;
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.github.raftns.bench.cluster;
 
-import io.github.raftns.bench.lab.node.RaftnsCluster;
-import io.github.raftns.bench.lab.node.RaftnsNode;
-import io.github.raftns.bench.lab.process.Command;
-import io.github.raftns.bench.lab.process.Lab;
-import io.github.raftns.bench.lab.process.RestartableProcess;
-import io.github.raftns.bench.lab.traffic.FirstAnswer;
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.process.Command;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.RestartableProcess;
+import io.github.raftns.lab.traffic.FirstAnswer;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.DrainRequest;

@@ -1,6 +1,6 @@
 package io.github.raftns.bench.cluster;
 
-import io.github.raftns.bench.lab.node.NodePlace;
+import io.github.raftns.lab.node.NodePlace;
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.tls.TemporaryAuthority;
 import java.io.IOException;

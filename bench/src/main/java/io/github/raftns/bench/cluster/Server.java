@@ -1,9 +1,9 @@
 package io.github.raftns.bench.cluster;
 
-import io.github.raftns.bench.lab.process.Lab;
-import io.github.raftns.bench.lab.process.RestartableProcess;
-import io.github.raftns.bench.lab.traffic.RawClient;
-import io.github.raftns.bench.lab.traffic.RawResponse;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.RestartableProcess;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.lab.traffic.RawResponse;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.store.Disk;

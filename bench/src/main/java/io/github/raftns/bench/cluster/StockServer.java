@@ -1,9 +1,9 @@
 package io.github.raftns.bench.cluster;
 
-import io.github.raftns.bench.lab.process.Lab;
-import io.github.raftns.bench.lab.process.RestartableProcess;
-import io.github.raftns.bench.lab.rocketmq.StockNameServer;
-import io.github.raftns.bench.lab.traffic.FirstAnswer;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.RestartableProcess;
+import io.github.raftns.lab.rocketmq.StockNameServer;
+import io.github.raftns.lab.traffic.FirstAnswer;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.github.raftns.bench.outage;
 
-import io.github.raftns.bench.lab.rocketmq.Receipt;
-import io.github.raftns.bench.lab.rocketmq.Send;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Timeline;
 import io.github.raftns.bench.scenario.Value;
+import io.github.raftns.lab.rocketmq.Receipt;
+import io.github.raftns.lab.rocketmq.Send;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -2,13 +2,13 @@ package io.github.raftns.bench.outage;
 
 import io.github.raftns.bench.cluster.Launcher;
 import io.github.raftns.bench.cluster.Server;
-import io.github.raftns.bench.lab.process.DueTime;
 import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Resources;
 import io.github.raftns.bench.scenario.Rounds;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.bench.scenario.Setup;
 import io.github.raftns.bench.scenario.Timeline;
+import io.github.raftns.lab.process.DueTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.github.raftns.bench.outage;
 
 import io.github.raftns.bench.cluster.Server;
-import io.github.raftns.bench.lab.process.DueTime;
+import io.github.raftns.lab.process.DueTime;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
 import java.util.OptionalLong;

@@ -2,7 +2,7 @@ package io.github.raftns.bench.micro;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.e2e.Group;
+import io.github.raftns.testkit.Group;
 import java.util.Collection;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,10 +2,10 @@ package io.github.raftns.bench.outage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.bench.lab.rocketmq.Receipt;
-import io.github.raftns.bench.lab.rocketmq.Send;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Value;
+import io.github.raftns.lab.rocketmq.Receipt;
+import io.github.raftns.lab.rocketmq.Send;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,0 @@
-package io.github.raftns.bench.lab.traffic;
-
-/** Holds a response as it came over the wire. */
-public record RawResponse(int code, String header, String body) {}

@@ -1,0 +1,227 @@
+package io.github.raftns.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.github.raftns.lab.process.Command;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.TestJvm;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Drives a headless Chromium through ChromeDriver, both found on the PATH. It can reach only 127.0.0.1. */
+public final class Browser implements AutoCloseable {
+    /** WebDriver's codes for keys. */
+    public static final String TAB = "\ue004";
+
+    public static final String ENTER = "\ue007";
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final JsonFactory JSON = new JsonFactory();
+    private static final List<String> FLAGS = List.of(
+            "--headless",
+            "--disable-gpu",
+            "--disable-quic",
+            "--no-first-run",
+            "--no-proxy-server",
+            "--disable-background-networking",
+            "--disable-component-update",
+            "--disable-sync",
+            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
+
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .proxy(HttpClient.Builder.NO_PROXY)
+            .build();
+    private final Path screenshots;
+    private final Process driver;
+    private String base;
+
+    private Browser(Lab lab) throws IOException {
+        int port = lab.freePort();
+        base = "http://127.0.0.1:" + port;
+        screenshots = Files.createDirectories(TestJvm.buildDirectory().resolve("screenshots"));
+        driver = new ProcessBuilder(onPath("chromedriver"), "--port=" + port)
+                .redirectErrorStream(true)
+                .redirectOutput(
+                        lab.directory("browser").resolve("chromedriver.log").toFile())
+                .start();
+    }
+
+    public static Browser start(Lab lab) throws IOException, InterruptedException {
+        Browser browser = new Browser(lab);
+        boolean started = false;
+        try {
+            browser.openSession(lab.directory("browser").resolve("profile"));
+            started = true;
+            return browser;
+        } finally {
+            if (!started) {
+                browser.close();
+            }
+        }
+    }
+
+    private void openSession(Path profile) throws IOException, InterruptedException {
+        List<String> flags = new ArrayList<>(FLAGS);
+        flags.add("--user-data-dir=" + profile);
+        if (Command.run("id", "-u").strip().equals("0")) {
+            flags.add("--no-sandbox"); // Chromium does not start as root otherwise
+        }
+        await("ChromeDriver")
+                .atMost(PATIENCE)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> send(HttpRequest.newBuilder(URI.create(base + "/status")))
+                        .contains("\"ready\":true"));
+        String session = post(
+                "/session",
+                "{\"capabilities\":{\"alwaysMatch\":{\"goog:loggingPrefs\":{\"browser\":\"SEVERE\"},"
+                        + "\"goog:chromeOptions\":{\"binary\":" + quoted(onPath("chromium")) + ",\"args\":"
+                        + array(flags) + "}}}}");
+        base += "/session/" + field(session, "sessionId");
+        resize(1280, 860);
+    }
+
+    private static String onPath(String program) {
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
+                .map(directory -> Path.of(directory, program))
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(
+                        program + " is not on the PATH; on Debian, install chromium and chromium-driver"))
+                .toString();
+    }
+
+    public void open(String url) throws IOException, InterruptedException {
+        post("/url", "{\"url\":" + quoted(url) + "}");
+    }
+
+    /** Returns the value of a JavaScript expression as text. */
+    public String evaluate(String expression, String... arguments) throws IOException, InterruptedException {
+        String script = quoted("return String(" + expression + ")");
+        return field(
+                post("/execute/sync", "{\"script\":" + script + ",\"args\":" + array(List.of(arguments)) + "}"),
+                "value");
+    }
+
+    /** Returns the visible text of the first element that matches, with each run of white space as one space. */
+    public String text(String selector) throws IOException, InterruptedException {
+        return evaluate("document.querySelector(arguments[0])?.innerText ?? ''", selector)
+                .replaceAll("\\s+", " ");
+    }
+
+    public void awaitText(String selector, String... parts) {
+        await(selector).atMost(PATIENCE).untilAsserted(() -> assertThat(text(selector))
+                .contains(parts));
+    }
+
+    public void awaitTrue(String expression) {
+        await(expression).atMost(PATIENCE).until(() -> evaluate(expression).equals("true"));
+    }
+
+    public void click(String selector) throws IOException, InterruptedException {
+        String found = post("/element", "{\"using\":\"css selector\",\"value\":" + quoted(selector) + "}");
+        post("/element/" + field(found, "element-6066-11e4-a52e-4f735466cecf") + "/click", "{}");
+    }
+
+    /** Presses these keys one after another, wherever the focus is. */
+    public void type(String keys) throws IOException, InterruptedException {
+        String actions = keys.codePoints()
+                .mapToObj(key -> quoted(Character.toString(key)))
+                .map(key -> "{\"type\":\"keyDown\",\"value\":" + key + "},{\"type\":\"keyUp\",\"value\":" + key + "}")
+                .collect(Collectors.joining(","));
+        post("/actions", "{\"actions\":[{\"type\":\"key\",\"id\":\"keyboard\",\"actions\":[" + actions + "]}]}");
+    }
+
+    public void resize(int width, int height) throws IOException, InterruptedException {
+        emulate(
+                "setDeviceMetricsOverride",
+                "{\"width\":" + width + ",\"height\":" + height + ",\"deviceScaleFactor\":1,\"mobile\":false}");
+    }
+
+    /** @param scheme light or dark */
+    public void prefer(String scheme) throws IOException, InterruptedException {
+        emulate(
+                "setEmulatedMedia",
+                "{\"features\":[{\"name\":\"prefers-color-scheme\",\"value\":\"" + scheme + "\"}]}");
+    }
+
+    private void emulate(String command, String parameters) throws IOException, InterruptedException {
+        post("/goog/cdp/execute", "{\"cmd\":\"Emulation." + command + "\",\"params\":" + parameters + "}");
+    }
+
+    /** Writes a picture to {@code target/screenshots}. */
+    public void screenshot(String name) throws IOException, InterruptedException {
+        String picture = field(send(HttpRequest.newBuilder(URI.create(base + "/screenshot"))), "value");
+        Files.write(screenshots.resolve(name + ".png"), Base64.getDecoder().decode(picture));
+    }
+
+    /** Fails if a script has thrown or the content security policy was violated. Failed requests do not count. */
+    public void assertNoScriptErrors() throws IOException, InterruptedException {
+        assertThat(post("/se/log", "{\"type\":\"browser\"}")).doesNotContainPattern("\"source\":\"(?!network)");
+    }
+
+    private String post(String path, String json) throws IOException, InterruptedException {
+        return send(HttpRequest.newBuilder(URI.create(base + path)).POST(HttpRequest.BodyPublishers.ofString(json)));
+    }
+
+    private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        HttpResponse<String> response =
+                http.send(request.timeout(PATIENCE).build(), HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body();
+    }
+
+    /** Returns the first text with this field name, at any depth. */
+    private static String field(String json, String name) throws IOException {
+        try (JsonParser parser = JSON.createParser(json)) {
+            while (parser.nextToken() != null) {
+                if (parser.hasToken(JsonToken.VALUE_STRING) && name.equals(parser.currentName())) {
+                    return parser.getText();
+                }
+            }
+        }
+        throw new AssertionError("ChromeDriver's answer has no " + name + ": " + json);
+    }
+
+    private static String array(List<String> texts) {
+        return texts.stream().map(Browser::quoted).collect(Collectors.joining(",", "[", "]"));
+    }
+
+    private static String quoted(String text) {
+        return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+    }
+
+    @Override
+    public void close() {
+        List<ProcessHandle> processes = Stream.concat(driver.descendants(), Stream.of(driver.toHandle()))
+                .toList();
+        try {
+            if (base.contains("/session/")) { // lets Chromium remove its temporary files
+                HttpRequest quit = HttpRequest.newBuilder(URI.create(base))
+                        .DELETE()
+                        .timeout(PATIENCE)
+                        .build();
+                http.sendAsync(quit, HttpResponse.BodyHandlers.discarding()).join();
+            }
+        } finally {
+            processes.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+}

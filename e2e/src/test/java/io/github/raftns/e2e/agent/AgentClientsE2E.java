@@ -1,0 +1,221 @@
+package io.github.raftns.e2e.agent;
+
+import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
+import static io.github.raftns.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.it.AgentScenario.awaitState;
+import static io.github.raftns.it.AgentScenario.sendsSince;
+import static io.github.raftns.it.AgentScenario.startReady;
+import static io.github.raftns.it.BrokerScenario.createTopic;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.e2e.Jdks;
+import io.github.raftns.it.AgentScenario;
+import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.TestJvm;
+import io.github.raftns.lab.rocketmq.ApplicationSpec;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
+import io.github.raftns.lab.rocketmq.Send;
+import io.github.raftns.lab.rocketmq.SendMode;
+import io.github.raftns.lab.rocketmq.StockApplication;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the agent with the releases of the client, and with the kinds of topic that need care. */
+@Tag(Group.COMPAT)
+@Timeout(300)
+final class AgentClientsE2E {
+    private static final int PER_SECOND = 40;
+
+    private static Lab serversLab;
+    private static TwoBrokers servers;
+    private static StockBroker busy;
+
+    private final Lab lab = Lab.open("agent-client");
+
+    @BeforeAll
+    static void startServers() throws InterruptedException {
+        serversLab = Lab.open("agent-clients", Duration.ofMinutes(30));
+        servers = TwoBrokers.start(
+                serversLab, 1, (name, nodes) -> TwoBrokers.master(name, nodes).with("autoCreateTopicEnable", "true"));
+        // A broker without a free write buffer refuses every send as SYSTEM_BUSY.
+        BrokerSpec withoutBuffers = TwoBrokers.master(
+                        "broker-busy", servers.cluster().nameServers())
+                .with("transientStorePoolEnable", "true")
+                .with("transientStorePoolSize", "0");
+        busy = BrokerScenario.awaitRegistered(StockBroker.start(serversLab, withoutBuffers), servers.cluster());
+    }
+
+    @AfterEach
+    void stopApplications() throws IOException {
+        lab.close();
+    }
+
+    @AfterAll
+    static void stopServers() throws IOException {
+        serversLab.close();
+    }
+
+    /** The long form has each minor release, and both sides of each change that matters to the agent. */
+    static Stream<String> clients() {
+        String more = " 4.3.0 4.4.0 4.5.2 4.6.1 4.8.0 4.9.0 4.9.1 4.9.2 5.0.0 5.1.0 5.1.4 5.2.0 5.3.0 5.3.3 5.4.0";
+        return Stream.of(("4.3.2 4.7.1 4.9.7 5.5.1" + (TestJvm.isFullForm() ? more : "")).split(" "));
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void aClientFollowsPushedRoutesAndRetriesOnlyUnorderedSendsThatABusyBrokerRefused(String client) throws Exception {
+        String growing = servers.newTopic(servers.a());
+        String halfBusy = servers.newTopic(servers.a(), busy);
+        String ordered = servers.newTopic(servers.a(), busy);
+        StockApplication application = startReady(
+                lab,
+                servers.application(client)
+                        .onJava(Jdks.java8())
+                        .withAgent("poll=30s")
+                        .sending(SendMode.SYNC, growing, PER_SECOND)
+                        .consuming(ConsumeMode.PUSH, growing, growing)
+                        .sending(SendMode.SYNC, halfBusy, PER_SECOND)
+                        .consuming(ConsumeMode.PUSH, halfBusy, halfBusy)
+                        .sending(SendMode.ORDERED, ordered, PER_SECOND)
+                        .consuming(ConsumeMode.PUSH, ordered, ordered));
+        awaitSendsTo(application, halfBusy, "broker-a");
+        long warm = System.currentTimeMillis();
+
+        servers.addBrokerAndAwaitSends(application, growing);
+
+        awaitAllConsumed(application, application);
+        assertThat(System.currentTimeMillis() - warm)
+                .as("milliseconds, far fewer than until a poll")
+                .isLessThan(15_000);
+        assertThat(sendsSince(application, halfBusy, warm)).isNotEmpty().noneMatch(Send::failed);
+        assertThat(sendsSince(application, ordered, warm))
+                .filteredOn(Send::failed)
+                .isNotEmpty()
+                .allMatch(send -> send.failure().contains("CODE: 2 "));
+        assertThat(servers.cluster().nodes().get(0).meters().of("raftns_watched_topics"))
+                .isPositive();
+        assertThat(application.agentLog()).singleElement().asString().contains("is active");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"4.7.1", "5.5.1"})
+    void aBroadcastingConsumerSkipsNothingInQueuesThatLeftItsRouteForAWhile(String client) throws Exception {
+        String topic = servers.newTopic(servers.a(), servers.b());
+        Path offsets = lab.directory("offsets");
+        StockApplication consumer = startReady(
+                lab,
+                servers.application(client)
+                        .withAgent()
+                        .withFlags("-Drocketmq.client.localOffsetStoreDir=" + offsets)
+                        .consuming(ConsumeMode.BROADCASTING, topic, topic));
+        StockApplication producer =
+                startReady(lab, servers.application(client).sending(SendMode.SYNC, topic, PER_SECOND));
+        awaitOffsetsWritten(offsets);
+
+        BrokerScenario.updateTopic(servers.b(), topic, false);
+        awaitOffsetsWritten(offsets);
+        BrokerScenario.updateTopic(servers.b(), topic, true);
+
+        awaitAllConsumed(producer, consumer);
+    }
+
+    private static void awaitOffsetsWritten(Path directory) {
+        long since = System.currentTimeMillis();
+        await("a new offset file")
+                .atMost(AgentScenario.TIMEOUT)
+                .ignoreException(UncheckedIOException.class)
+                .until(() -> {
+                    try (Stream<Path> files = Files.walk(directory)) {
+                        return files.anyMatch(file ->
+                                file.endsWith("offsets.json") && file.toFile().lastModified() > since);
+                    }
+                });
+    }
+
+    @Test
+    void optionsLeaveATopicAndABusyBrokerToTheClient() throws Exception {
+        String excluded = servers.newTopic(servers.a());
+        String included = servers.newTopic(servers.a(), busy);
+        StockApplication application = startReady(
+                lab,
+                servers.application("4.7.1")
+                        .withAgent("retryBusy=false,exclude=" + excluded)
+                        .sending(SendMode.ORDERED, excluded, PER_SECOND)
+                        .sending(SendMode.SYNC, included, PER_SECOND));
+        awaitSendsTo(application, excluded, "broker-a");
+
+        createTopic(servers.b(), excluded);
+        createTopic(servers.b(), included);
+
+        String failed = "";
+        awaitSendsTo(application, included, "broker-a", "broker-b", failed);
+        awaitSendsTo(application, excluded, "broker-a");
+    }
+
+    @Test
+    void aTopicThatSendsCreateStillComesToExistOnEveryBroker() throws Exception {
+        // At this rate, the first broker has registered the topic before the second gets a message.
+        String topic = "created-by-sends";
+        StockApplication application =
+                startReady(lab, servers.application("4.7.1").withAgent().sending(SendMode.ORDERED, topic, 1));
+
+        awaitState(application, "twelve sends", () -> application.sends().size() >= 12);
+
+        assertThat(application.sends()).extracting(Send::broker).contains("broker-a", "broker-b");
+    }
+
+    @Test
+    void aRefusedWatchIsLoggedOnceAndReplacedByPolling() throws Exception {
+        String topic = servers.newTopic(servers.a());
+        String tooLongForAWatch = "x".repeat(600);
+        StockApplication application = startReady(
+                lab,
+                servers.application("4.7.1")
+                        .withAgent("poll=1s")
+                        .consuming(ConsumeMode.PUSH, tooLongForAWatch, topic)
+                        .sending(SendMode.SYNC, topic, PER_SECOND));
+
+        servers.addBrokerAndAwaitSends(application, topic);
+
+        assertThat(application.agentLog()).hasSize(2).last().asString().contains("polls for routes");
+    }
+
+    @Test
+    void fiftyInstancesCheckTheirNodeOnceASecond() throws Exception {
+        String topic = servers.newTopic(servers.a());
+        ApplicationSpec spec = servers.application("4.9.7").withAgent();
+        for (int instance = 0; instance < 50; instance++) {
+            spec = spec.sending(SendMode.SYNC, topic, 1);
+        }
+        startReady(lab, spec);
+        RaftnsNode node = servers.cluster().nodes().get(0);
+        await("fifty watches of one topic")
+                .atMost(AgentScenario.TIMEOUT)
+                .until(() -> node.meters().of("raftns_watched_topics") == 100);
+
+        String checks = "raftns_request_duration_seconds_count{request=\"kv_read\"}";
+        long before = node.meters().of(checks);
+        await("six more checks")
+                .between(Duration.ofSeconds(4), Duration.ofSeconds(10))
+                .until(() -> node.meters().of(checks) >= before + 6);
+    }
+}

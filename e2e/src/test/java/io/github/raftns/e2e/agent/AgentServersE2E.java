@@ -1,0 +1,208 @@
+package io.github.raftns.e2e.agent;
+
+import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
+import static io.github.raftns.it.AgentScenario.awaitLeft;
+import static io.github.raftns.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.it.AgentScenario.awaitState;
+import static io.github.raftns.it.AgentScenario.startReady;
+import static io.github.raftns.it.BrokerScenario.createTopic;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.e2e.Jdks;
+import io.github.raftns.it.AgentScenario;
+import io.github.raftns.lab.node.NsProxy;
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.PropertiesFile;
+import io.github.raftns.lab.rocketmq.ApplicationSpec;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.SendMode;
+import io.github.raftns.lab.rocketmq.StockApplication;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.rocketmq.StockCredentials;
+import io.github.raftns.lab.rocketmq.StockNameServer;
+import io.github.raftns.rpc.auth.Credentials;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the agent against stock NameServers, secured nodes, nodes without a leader, and a connection that goes silent. */
+@Tag(Group.COMPAT)
+@Timeout(300)
+final class AgentServersE2E {
+    private static final String TOPIC = "orders";
+    private static final int PER_SECOND = 40;
+
+    private final Lab lab = Lab.open("agent-servers");
+
+    @AfterEach
+    void close() throws IOException {
+        lab.close();
+    }
+
+    @Test
+    void withStockServersItPollsAndLeavesAHungOne() throws Exception {
+        StockNameServer hung = StockNameServer.start(lab, RocketmqVersion.V4_9_7);
+        StockNameServer other = StockNameServer.start(lab, RocketmqVersion.V5_5_0);
+        hung.awaitReady();
+        other.awaitReady();
+        String both = hung.address() + ";" + other.address();
+        StockBroker a = StockBroker.startWithTopics(lab, TwoBrokers.master("broker-a", both), List.of(TOPIC));
+        StockBroker b = StockBroker.start(
+                lab, TwoBrokers.master("broker-b", other.address().toString()));
+        a.awaitKnownTo(hung.address());
+        b.awaitKnownTo(other.address());
+        StockApplication application = startReady(
+                lab, oldClient(both).startingOn(hung.address().toString()).sending(SendMode.SYNC, TOPIC, PER_SECOND));
+        awaitSendsTo(application, TOPIC, "broker-a");
+        assertThat(application.nameServers()).containsExactly(hung.address().toString());
+
+        hung.process().pause();
+        await().atMost(Duration.ofSeconds(3))
+                .until(() -> application.nameServers().contains(other.address().toString()));
+        createTopic(b, TOPIC);
+
+        awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
+    }
+
+    @Test
+    void itStaysOnANodeWithoutALeaderUntilAnotherHasOne() throws Exception {
+        // A second cluster stands for the side of a partition that has the quorum.
+        try (Lab otherLab = Lab.open("agent-quorum")) {
+            RaftnsNode withLeader = TwoBrokers.startCluster(otherLab, 1).nodes().get(0);
+            withLeader.process().pause();
+            RaftnsCluster cluster = TwoBrokers.startCluster(lab, 3);
+            RaftnsNode alone = cluster.nodes().get(0);
+            StockApplication application = startReady(
+                    lab,
+                    oldClient(cluster.nameServers() + ";" + withLeader.address())
+                            .startingOn(alone.address().toString())
+                            .consuming(ConsumeMode.PUSH, TOPIC, "lab-group"));
+
+            cluster.without(alone).killAll();
+            // This outlasts the moment at which the isolated node closes its connections.
+            await().during(Duration.ofSeconds(16))
+                    .atMost(Duration.ofSeconds(18))
+                    .until(application::nameServers, Set.of(alone.address().toString())::equals);
+
+            withLeader.process().resume();
+            awaitState(application, "the move", () -> application.agentLog().stream()
+                    .anyMatch(line -> line.endsWith("which has no leader, to " + withLeader.address() + ".")));
+            awaitLeft(application, alone.address().toString());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void withOneAddressItReplacesConnectionsThatWentSilent(boolean pushes) throws Exception {
+        TwoBrokers servers = TwoBrokers.start(lab, 1);
+        String topic = servers.newTopic(servers.a());
+        HostPort server = servers.cluster().nodes().get(0).address();
+        if (!pushes) {
+            NsProxy proxy = NsProxy.start(lab, server.toString());
+            proxy.awaitReady();
+            server = proxy.address();
+        }
+        try (LoadBalancer balancer = new LoadBalancer(server)) {
+            // With 4.9.0 the producer and the consumer have a connection each, and neither closes it after a timeout.
+            StockApplication application = startReady(
+                    lab,
+                    ApplicationSpec.of("4.9.0", balancer.address())
+                            .withoutTimers()
+                            .withAgent()
+                            .sending(SendMode.SYNC, topic, PER_SECOND)
+                            .consuming(ConsumeMode.PUSH, topic, topic));
+            awaitSendsTo(application, topic, "broker-a");
+
+            balancer.silencePresentConnections();
+
+            servers.addBrokerAndAwaitSends(application, topic);
+            awaitAllConsumed(application, application);
+        }
+    }
+
+    @Test
+    void itUsesTheTlsTheKeyAndTheNamespaceOfTheApplication() throws Exception {
+        Credentials reader = new Credentials("application", "the-secret-of-the-application");
+        Credentials brokerKey = new Credentials("brokers", "the-secret-of-the-brokers");
+        Path policy = PropertiesFile.write(
+                lab.directory("policy").resolve("access.properties"),
+                Map.of(
+                        "mode",
+                        "enforce",
+                        "anonymous",
+                        "none",
+                        "members.key",
+                        "nodes",
+                        "key.nodes.role",
+                        "operator",
+                        "key.nodes.secret",
+                        "the-secret-of-the-nodes",
+                        "key.application.role",
+                        "reader",
+                        "key.application.secret",
+                        reader.secret(),
+                        "key.brokers.role",
+                        "broker",
+                        "key.brokers.secret",
+                        brokerKey.secret()));
+        RaftnsCluster cluster = RaftnsCluster.start(
+                lab,
+                1,
+                new ReadyzLeaderLookup(),
+                Map.of("raft.accessPolicy", policy.toString()),
+                List.of("-Dtls.server.mode=enforcing"));
+        cluster.awaitReady(AgentScenario.TIMEOUT);
+        StockBroker broker = StockBroker.start(
+                lab,
+                BrokerSpec.master(RocketmqVersion.V5_5_0, "broker-a", cluster.nameServers())
+                        .withLocalUsers()
+                        .with("innerClientAuthenticationCredentials", StockCredentials.json(brokerKey))
+                        .withFlag("-Dtls.enable=true")
+                        .withFlag("-Dtls.server.mode=permissive"));
+        broker.awaitReady();
+
+        for (String client : List.of("4.7.1", "4.9.7", "5.5.1")) {
+            String namespace = "tenant" + client.replace(".", "");
+            ApplicationSpec secured = ApplicationSpec.of(client, cluster.nameServers())
+                    .onJava(Jdks.java8())
+                    .withoutTimers()
+                    .withFlags("-Dtls.enable=true")
+                    .signingWith(reader)
+                    .inNamespace(namespace);
+            StockApplication producer = startReady(lab, secured.sending(SendMode.SYNC, TOPIC, PER_SECOND));
+            StockApplication consumer =
+                    startReady(lab, secured.withAgent("poll=30s").consuming(ConsumeMode.PUSH, TOPIC, "lab-group"));
+
+            createTopic(broker, namespace + "%" + TOPIC);
+
+            awaitSendsTo(producer, TOPIC, "broker-a");
+            await("a message before the agent's first poll")
+                    .atMost(Duration.ofSeconds(10))
+                    .until(() -> !consumer.receipts().isEmpty());
+            assertThat(consumer.agentLog()).singleElement().asString().contains("is active");
+            producer.child().kill();
+            consumer.child().kill();
+        }
+    }
+
+    private static ApplicationSpec oldClient(String nameServers) {
+        return ApplicationSpec.of("4.7.1", nameServers).withoutTimers().withAgent();
+    }
+}

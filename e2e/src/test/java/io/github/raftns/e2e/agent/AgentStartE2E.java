@@ -1,0 +1,153 @@
+package io.github.raftns.e2e.agent;
+
+import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
+import static io.github.raftns.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.it.AgentScenario.startReady;
+import static io.github.raftns.it.BrokerScenario.createTopic;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.e2e.Jdks;
+import io.github.raftns.it.AgentScenario;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.rocketmq.ApplicationSpec;
+import io.github.raftns.lab.rocketmq.Send;
+import io.github.raftns.lab.rocketmq.SendMode;
+import io.github.raftns.lab.rocketmq.StockApplication;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Starts the agent in each of its three ways, and checks that it leaves nothing behind and stays out when it must. */
+@Tag(Group.COMPAT)
+@Timeout(600)
+final class AgentStartE2E {
+    private static Lab serversLab;
+    private static TwoBrokers servers;
+
+    private final Lab lab = Lab.open("agent-start");
+    private String topic;
+
+    @BeforeAll
+    static void startServers() throws InterruptedException {
+        serversLab = Lab.open("agent-starts", Duration.ofMinutes(30));
+        servers = TwoBrokers.start(serversLab, 1);
+    }
+
+    @BeforeEach
+    void createItsTopic() throws IOException {
+        topic = servers.newTopic(servers.a());
+    }
+
+    @AfterEach
+    void stopApplications() throws IOException {
+        lab.close();
+    }
+
+    @AfterAll
+    static void stopServers() throws IOException {
+        serversLab.close();
+    }
+
+    @Test
+    void aStaticCallServesAProducerThatHasAlreadyStarted() throws Exception {
+        StockApplication application =
+                startReady(lab, servers.application("4.7.1").callingAgent().sending(SendMode.SYNC, topic, 40));
+
+        servers.addBrokerAndAwaitSends(application, topic);
+
+        assertThat(application.agentLog()).singleElement().asString().contains("is active");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.3.12.RELEASE, 2.1.1", "3.5.16, 2.3.5"})
+    void aSpringBootJarHasItByTheFlagByADependencyOrByBoth(String boot, String rocketmqSpring) throws Exception {
+        ApplicationSpec spec =
+                servers.application("spring").onJava(boot.startsWith("2.") ? Jdks.java8() : Jdks.newest());
+        Path unchanged = SpringBootJar.build(lab, boot, rocketmqSpring, false);
+        Path withDependency = SpringBootJar.build(lab, boot, rocketmqSpring, true);
+
+        assertPushesReach(unchanged, spec.withAgent().withFlags("-Draftns.agent.options=poll=30s"));
+        assertPushesReach(withDependency, spec.withFlags("-Draftns.agent.options=poll=30s"));
+        assertPushesReach(withDependency, spec.withAgent("poll=30s"));
+    }
+
+    private void assertPushesReach(Path jar, ApplicationSpec spec) throws Exception {
+        String growing = servers.newTopic(servers.a());
+        StockApplication application = StockApplication.startJar(
+                lab,
+                spec.withFlags(
+                        "-Dlab.topic=" + growing,
+                        "-Drocketmq.name-server=" + servers.cluster().nameServers(),
+                        "-Drocketmq.producer.group=lab-producer"),
+                jar);
+        application.awaitReady();
+        awaitSendsTo(application, growing, "broker-a");
+
+        createTopic(servers.b(), growing);
+
+        await("a message from the new broker, long before any poll")
+                .atMost(Duration.ofSeconds(5))
+                .until(() -> application.receipts().stream()
+                        .anyMatch(receipt -> receipt.broker().equals("broker-b")));
+        awaitAllConsumed(application, application);
+        assertThat(application.agentLog()).singleElement().asString().contains("is active", "poll=30s");
+        application.child().kill();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "4.7.1, '', is active",
+        "4.7.1, exclud=orders, is not active: the option 'exclud=orders' is not valid",
+        "4.7.1, enabled=false, is not active: it has the option enabled=false",
+        "4.2.0, '', is not active: RocketMQ client 4.2.0 is not supported"
+    })
+    void theApplicationSendsAndItsJvmEndsAfterOneLineOfTheAgent(String client, String options, String line)
+            throws Exception {
+        StockApplication application = StockApplication.start(
+                lab,
+                servers.application(client)
+                        .onJava(Jdks.java8())
+                        .withAgent(options)
+                        .running("OneSend", topic));
+
+        assertThat(application.child().awaitExit(AgentScenario.TIMEOUT))
+                .as("%s", application.child())
+                .isZero();
+        assertThat(application.sends()).extracting(Send::broker).containsExactly("broker-a");
+        assertThat(application.agentLog()).singleElement().asString().contains(line);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aClassLoaderIsCollectedOnceItsClientsHaveShutDown(boolean byFlag) throws Exception {
+        RaftnsNode node = servers.cluster().nodes().get(0);
+        await("no watch").until(() -> node.meters().of("raftns_watched_topics") == 0);
+        Path undeploy = lab.directory("container").resolve("undeploy");
+        // The thread of RocketMQ's own logger would keep the loader alive.
+        ApplicationSpec spec = servers.application("4.9.7")
+                .withFlags("-Drocketmq.client.logUseSlf4j=true", "-XX:SoftRefLRUPolicyMSPerMB=0")
+                .running("Container", topic, undeploy.toString());
+        StockApplication application = StockApplication.start(lab, byFlag ? spec.withAgent() : spec.callingAgent());
+        await("the agent's watch")
+                .atMost(AgentScenario.TIMEOUT)
+                .until(() -> node.meters().of("raftns_watched_topics") > 0);
+
+        Files.createFile(undeploy);
+
+        application.child().awaitLine("a collected class loader", "UNLOADED"::equals, Duration.ofMinutes(1));
+    }
+}

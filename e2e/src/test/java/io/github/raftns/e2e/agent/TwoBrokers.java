@@ -1,0 +1,80 @@
+package io.github.raftns.e2e.agent;
+
+import static io.github.raftns.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.it.BrokerScenario.createTopic;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.it.AgentScenario;
+import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.rocketmq.ApplicationSpec;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.StockApplication;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.traffic.RawClient;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+
+/** Runs a raftns cluster with the masters {@code broker-a} and {@code broker-b}. */
+record TwoBrokers(Lab lab, RaftnsCluster cluster, StockBroker a, StockBroker b) {
+    private static final AtomicInteger TOPICS = new AtomicInteger();
+
+    static TwoBrokers start(Lab lab, int nodes) throws InterruptedException {
+        return start(lab, nodes, TwoBrokers::master);
+    }
+
+    /** @param specs describes a broker, given its name and the NameServers */
+    static TwoBrokers start(Lab lab, int nodes, BiFunction<String, String, BrokerSpec> specs)
+            throws InterruptedException {
+        RaftnsCluster cluster = startCluster(lab, nodes);
+        StockBroker a = StockBroker.start(lab, specs.apply("broker-a", cluster.nameServers()));
+        StockBroker b = StockBroker.start(lab, specs.apply("broker-b", cluster.nameServers()));
+        return new TwoBrokers(
+                lab, cluster, BrokerScenario.awaitRegistered(a, cluster), BrokerScenario.awaitRegistered(b, cluster));
+    }
+
+    static RaftnsCluster startCluster(Lab lab, int nodes) throws InterruptedException {
+        RaftnsCluster cluster = RaftnsCluster.start(lab, nodes, new ReadyzLeaderLookup());
+        cluster.awaitReady(AgentScenario.TIMEOUT);
+        return cluster;
+    }
+
+    static BrokerSpec master(String name, String nameServers) {
+        return BrokerSpec.master(RocketmqVersion.V4_9_7, name, nameServers);
+    }
+
+    /** Creates a topic with a new name on these brokers, and waits until every node routes it to them. */
+    String newTopic(StockBroker... brokers) throws IOException {
+        String topic = "topic-" + TOPICS.incrementAndGet();
+        for (StockBroker broker : brokers) {
+            createTopic(broker, topic);
+            for (RaftnsNode node : cluster.nodes()) {
+                await().atMost(AgentScenario.TIMEOUT).until(() -> routes(node, topic, broker));
+            }
+        }
+        return topic;
+    }
+
+    static boolean routes(RaftnsNode node, String topic, StockBroker broker) throws IOException {
+        return RawClient.route(node.address(), topic, AgentScenario.TIMEOUT)
+                .body()
+                .contains(broker.address().toString());
+    }
+
+    /** Returns an application that hears of no change without the agent. */
+    ApplicationSpec application(String client) {
+        return ApplicationSpec.of(client, cluster.nameServers()).withoutTimers();
+    }
+
+    /** Adds {@code broker-b} to a topic of {@code broker-a}, and waits until the application sends to it. */
+    void addBrokerAndAwaitSends(StockApplication application, String topic) throws IOException {
+        awaitSendsTo(application, topic, "broker-a");
+        createTopic(b, topic);
+        awaitSendsTo(application, topic, "broker-a", "broker-b");
+    }
+}

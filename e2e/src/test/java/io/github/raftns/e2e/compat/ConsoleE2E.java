@@ -1,0 +1,349 @@
+package io.github.raftns.e2e.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.bench.load.BrokerTable;
+import io.github.raftns.client.NameServerClient;
+import io.github.raftns.client.registration.BrokerProfile;
+import io.github.raftns.e2e.Browser;
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.lab.process.JavaProgram;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.RestartableProcess;
+import io.github.raftns.lab.process.TestJvm;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.lab.traffic.SimulatedBrokers;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.Permission;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicConfig;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.DrainRequest;
+import io.github.raftns.testkit.Group;
+import io.github.raftns.testkit.JsonFrame;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Uses the web console of real nodes in Chromium. It leaves pictures in {@code target/screenshots}. */
+@Tag(Group.COMPAT)
+@Timeout(400)
+final class ConsoleE2E {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsoleE2E.class);
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final String NO_SIDEWAYS_SCROLLING = "document.documentElement.scrollWidth <= innerWidth";
+
+    @AutoClose
+    private final Lab lab = Lab.open("console");
+
+    private Browser browser;
+    private RaftnsCluster cluster;
+    private NameServerClient client;
+    private int brokers;
+
+    @BeforeEach
+    void openBrowser() throws IOException, InterruptedException {
+        browser = Browser.start(lab);
+    }
+
+    @AfterEach
+    void closeBrowserAndClient() throws IOException, InterruptedException {
+        if (client != null) {
+            client.close();
+        }
+        try (Browser closing = browser) {
+            if (closing != null) {
+                closing.assertNoScriptErrors();
+            }
+        }
+    }
+
+    @Test
+    void aFollowerShowsEveryPanelAndThenTheLossOfNodes() throws Exception {
+        startCluster(3);
+        RaftnsNode leader = cluster.awaitLeader(PATIENCE);
+        List<RaftnsNode> followers = cluster.without(leader).nodes();
+        RaftnsNode shown = followers.get(0);
+        open(shown, "");
+        browser.awaitText("#attention", "No broker is registered");
+
+        RestartableProcess hanging = startBrokerProcess();
+        for (String name : List.of("broker-a", "broker-b", "broker-c", "broker-d")) {
+            register("DefaultCluster", name, name.equals("broker-a") ? "west" : "east", "orders", "payments", name);
+        }
+        hanging.pause();
+        DrainRequest drain =
+                DrainRequest.newBuilder().setBroker("broker-c").setDrain(true).build();
+        ask(leader, RequestCode.DRAIN_BROKER, Map.of(), drain.toByteArray());
+        ask(leader, RequestCode.WIPE_WRITE_PERMISSION, Map.of("brokerName", "broker-d"), new byte[0]);
+
+        checkOverview(shown, leader);
+        checkBrokers();
+        checkTopicsByKeyboard();
+        checkRefresh();
+        checkEvents();
+        checkLostNodes(shown, leader, followers.get(1));
+    }
+
+    private void checkOverview(RaftnsNode shown, RaftnsNode leader) throws Exception {
+        await("a fence").atMost(PATIENCE).until(() -> {
+            for (int i = 0; i < 20; i++) {
+                RawClient.route(shown.address(), "orders", PATIENCE);
+            }
+            return browser.text("#attention").contains("billing-0 master fenced");
+        });
+        browser.awaitText("#cluster-tiles", "Leader Node " + leader.id(), "Failures tolerated 1");
+        browser.awaitText("#members", leader.id() + " leader active", shown.id() + " (this node) follower active 0");
+        browser.awaitText("#table-tiles", "Brokers 5 2 live, 1 fenced, 1 drained, 1 wiped", "Topics 7");
+        browser.awaitText("#latest-events", "broker-fenced billing-0");
+        assertThat(browser.text("#traffic figure")).containsPattern("Lookups at this node .* peak [1-9]");
+        browser.screenshot("overview");
+        String light = browser.evaluate("getComputedStyle(document.body).backgroundColor");
+        browser.prefer("dark");
+        assertThat(browser.evaluate("getComputedStyle(document.body).backgroundColor"))
+                .isNotEqualTo(light);
+        browser.screenshot("overview-dark");
+        browser.prefer("light");
+        browser.resize(420, 860);
+        browser.awaitTrue(NO_SIDEWAYS_SCROLLING);
+        browser.screenshot("overview-narrow");
+        browser.resize(1280, 860);
+    }
+
+    private void checkBrokers() throws Exception {
+        browser.click("#to-brokers");
+        browser.awaitText("#broker-list", "broker-a master live", "broker-c master drained", "broker-d master wiped");
+        browser.awaitTrue("document.querySelector('#broker-list progress').value > 0");
+        browser.screenshot("brokers");
+        browser.click(".tabs a[href$=fenced]");
+        browser.awaitText("#broker-list", "billing-0", "1 of 1 broker");
+    }
+
+    private void checkTopicsByKeyboard() throws Exception {
+        browser.evaluate("document.getElementById('to-brokers').focus()");
+        browser.type(Browser.TAB + Browser.ENTER);
+        browser.awaitText("#topic-list", "of-billing-0 no route", "7 of 7 topics");
+        browser.type("/ordres" + Browser.ENTER);
+        browser.awaitText("#explanation", "no route", "never-reported", "Did you mean orders");
+        browser.screenshot("topic-unknown");
+
+        browser.click("#explanation .names a");
+        browser.awaitText("#explanation", "writable", "drained broker-c", "wiped broker-d", "8 8 read, write");
+        browser.type("/ord");
+        browser.awaitText("#topic-list", "orders 4 brokers", "1 of 1 topic");
+        browser.screenshot("topic");
+        browser.type(Browser.TAB + "west");
+        browser.awaitText("#explanation", "for a client in zone west", "zone-filtered");
+    }
+
+    private void checkRefresh() throws Exception {
+        browser.evaluate("getSelection().selectAllChildren(document.querySelector('#topic-list bdi'))");
+        browser.evaluate("document.querySelector('#topic-list a').focus()");
+        String state = "[getSelection(), document.activeElement.dataset.key,"
+                + " ...[...document.querySelectorAll('#topics input')].map(input => input.value)]";
+        assertThat(browser.evaluate(state)).isEqualTo("orders,orders,ord,west");
+
+        register("DefaultCluster", "broker-e", "west", "orders", "ordered");
+
+        browser.awaitText("#topic-list", "ordered 1 broker orders 5 brokers");
+        browser.awaitText("#explanation", "broker-e");
+        assertThat(browser.evaluate(state)).isEqualTo("orders,orders,ord,west");
+    }
+
+    private void checkEvents() throws Exception {
+        browser.click("#to-events");
+        browser.awaitText("#event-list", "broker-registered broker-e", "broker-fenced billing-0", "write-wiped");
+        browser.screenshot("events");
+        browser.type("/broker-c");
+        browser.awaitText("#event-list", "broker-drained broker-c", "The latest 2 events");
+    }
+
+    private void checkLostNodes(RaftnsNode shown, RaftnsNode leader, RaftnsNode other) throws Exception {
+        browser.click("#to-overview");
+        other.process().kill();
+        browser.awaitText("#members", other.id() + " follower silent");
+        browser.awaitText("#cluster-tiles", "Failures tolerated 0");
+        leader.process().kill();
+        browser.awaitText("#cluster-tiles", "Leader None", "No quorum");
+        browser.awaitText("#attention", "No leader answers", "billing-0");
+        browser.screenshot("no-quorum");
+
+        shown.process().pause();
+        browser.awaitText("#banner", "Node " + shown.id() + " does not answer");
+        assertThat(browser.text("#attention")).contains("billing-0");
+        browser.screenshot("no-answer");
+
+        shown.process().kill();
+        shown.configure(Map.of("raft.dataDir", lab.directory("new-disk").toString()));
+        shown.process().restart();
+        browser.awaitText("#banner", "Node " + shown.id() + " is not ready");
+        browser.awaitText("#members", "(this node)", "empty");
+        browser.awaitText("#attention", "is not serving");
+        assertThat(browser.text("#table-tiles")).isEmpty();
+        browser.screenshot("waiting");
+    }
+
+    @Test
+    void namesAreShownAsTextWhateverTheyHold() throws Exception {
+        startCluster(1);
+        String markup = "<img src=x onerror=alert(1)>&amp;#?=%\"'";
+        String steering = "a\u202eb\u0007c\nd";
+        String longest = "w".repeat(500);
+        for (String name : List.of(markup, steering, longest)) {
+            register(name, name, name, name);
+        }
+        String[] shown = {markup, "a\\u202eb\\u0007c\\u000ad", longest};
+        for (String view : List.of("overview", "brokers", "events", "topics")) {
+            open(cluster.nodes().get(0), "#" + view);
+            browser.awaitText("#" + view, shown);
+            checkHarmless(view);
+        }
+        for (int i = 0; i < shown.length; i++) {
+            browser.click("#topic-list a:nth-child(" + (i + 1) + ")");
+            browser.awaitText("#explanation h2", shown[i]);
+            browser.awaitText("#explanation table", shown[i]);
+            checkHarmless("explanation-" + i);
+        }
+    }
+
+    @Test
+    void clientsAreListedAndOldOnesAreMarked() throws Exception {
+        startCluster(3);
+        register("DefaultCluster", "broker-a", "west", "orders");
+        RaftnsNode leader = cluster.awaitLeader(PATIENCE);
+        RaftnsNode follower = cluster.without(leader).nodes().get(0);
+        try (Socket old = new Socket(leader.address().host(), leader.address().port());
+                Socket withAgent =
+                        new Socket(follower.address().host(), follower.address().port())) {
+            old.getOutputStream()
+                    .write(JsonFrame.of("{\"code\":106,\"language\":\"JAVA\",\"version\":355}", new byte[0]));
+            withAgent
+                    .getOutputStream()
+                    .write(RawClient.frame(
+                            RequestCode.CLUSTER_INFO, Map.of("raftns", "1", "raftnsAgent", "<img src=x>\u202e")));
+            open(leader, "#clients");
+            browser.awaitText("#client-list", "4.7.1 stays on a hung node", "4.9.7 <img src=x>\\u202e", "broker JAVA");
+            browser.awaitText("#client-tiles", "With the agent 1", "Would stay on a hung node 1");
+            checkHarmless("clients");
+
+            follower.process().pause();
+            browser.type("/4.7");
+            browser.awaitText("#client-list", "The list is incomplete: node " + follower.id(), "1 group");
+            browser.resize(420, 860);
+            browser.awaitTrue(NO_SIDEWAYS_SCROLLING);
+            browser.screenshot("clients-narrow");
+            follower.process().resume();
+        }
+    }
+
+    private void checkHarmless(String picture) throws Exception {
+        browser.screenshot("names-" + picture);
+        assertThat(browser.evaluate("document.querySelector('main img')")).isEqualTo("null");
+        assertThat(browser.text("main")).doesNotContain("\u202e", "\u0007");
+        assertThat(browser.evaluate(NO_SIDEWAYS_SCROLLING)).isEqualTo("true");
+    }
+
+    @Test
+    void aLargeTableIsSearchedOnTheServer() throws Exception {
+        startCluster(1);
+        RaftnsNode node = cluster.nodes().get(0);
+        for (int number = 0; number < 300; number++) {
+            // Each topic is on three brokers.
+            OutgoingRequest table =
+                    BrokerTable.of(number, "team" + number / 3, 1_000).registration();
+            ask(node, table.code(), table.extFields(), table.body().toByteArray());
+        }
+        open(node, "#brokers");
+        browser.awaitText("#broker-list footer", "50 of 300 brokers");
+        browser.click("#broker-list footer a");
+        browser.awaitText("#broker-list footer", "200 of 300 brokers");
+        browser.type("/broker-299");
+        browser.awaitText("#broker-list footer", "1 of 1 broker");
+
+        browser.click("#to-topics");
+        browser.awaitText("#topic-list footer", "50 of 100,000 topics");
+        browser.type("/m77-00099");
+        browser.awaitText("#topic-list footer", "10 of 10 topics");
+        browser.click("#topic-list a");
+        browser.awaitText("#explanation table", "broker-231", "broker-233");
+        browser.screenshot("large");
+
+        String calls = "performance.getEntriesByType('resource').filter(call => call.name.includes('/api/'))";
+        LOG.info(
+                "calls in ms: {}",
+                browser.evaluate(
+                        calls + ".map(call => call.name.split('/api/')[1] + ' ' + Math.round(call.duration))"));
+        assertThat(Double.parseDouble(browser.evaluate("Math.max(..." + calls + ".map(call => call.duration))")))
+                .isLessThan(3_000);
+    }
+
+    private void startCluster(int size) throws InterruptedException {
+        cluster = RaftnsCluster.start(lab, size, new ReadyzLeaderLookup());
+        cluster.awaitReady(PATIENCE);
+        client = NameServerClient.connect(cluster.nameServers());
+    }
+
+    private void open(RaftnsNode node, String fragment) throws IOException, InterruptedException {
+        browser.open("http://" + node.addressServer() + "/" + fragment);
+    }
+
+    /** Starts the broker billing-0, and waits until the leader could fence it. */
+    private RestartableProcess startBrokerProcess() throws InterruptedException {
+        List<String> arguments = List.of(cluster.nameServers(), "1", Integer.toString(lab.freePort()), "billing");
+        RestartableProcess process = new RestartableProcess(
+                lab,
+                "billing",
+                lab.directory("billing"),
+                new JavaProgram(TestJvm.classPath(), List.of("-Xmx64m"), SimulatedBrokers.class.getName(), arguments),
+                Map.of());
+        process.current().awaitLine("its registration", "READY"::equals, PATIENCE);
+        RaftnsNode leader = cluster.awaitLeader(PATIENCE);
+        await("a probe").atMost(PATIENCE).until(() -> RawClient.brokers(leader.address(), PATIENCE)
+                .getBrokers(0)
+                .getPathProven());
+        return process;
+    }
+
+    private void register(String clusterName, String name, String zone, String... topics) {
+        brokers++;
+        BrokerIdentity identity = new BrokerIdentity(
+                new ClusterName(clusterName),
+                new BrokerName(name),
+                new BrokerId(0),
+                new BrokerAddress("127.255.255.255:" + (10_910 + brokers)));
+        List<ReportedTopic> table = Stream.of(topics)
+                .map(topic -> ReportedTopic.of(new TopicConfig(new TopicName(topic), 8, 8, Permission.of(6), 0)))
+                .toList();
+        client.register(BrokerProfile.of(identity).inZone(zone), table, state -> {});
+        RaftnsNode leader = cluster.awaitLeader(PATIENCE);
+        await("the registration")
+                .atMost(PATIENCE)
+                .until(() -> RawClient.brokers(leader.address(), PATIENCE).getBrokersList().stream()
+                        .anyMatch(row -> row.getName().equals(name)));
+    }
+
+    private static void ask(RaftnsNode node, int code, Map<String, String> fields, byte[] body) throws IOException {
+        assertThat(RawClient.ask(node.address(), code, fields, body, PATIENCE).code())
+                .isZero();
+    }
+}

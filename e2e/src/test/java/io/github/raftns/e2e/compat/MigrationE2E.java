@@ -1,0 +1,259 @@
+package io.github.raftns.e2e.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.lab.node.Ns;
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.lab.process.ChildExit;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.MqAdmin;
+import io.github.raftns.lab.rocketmq.Producer;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.rocketmq.StockNameServer;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Follows {@code docs/operations/migration.md} step by step from a stock NameServer to raftns, with a broker of each
+ * version and a producer whose sends must never fail. It also undoes one step, by restarting the stopped stock
+ * NameServer.
+ */
+@Tag(Group.COMPAT)
+@Timeout(570)
+final class MigrationE2E {
+    private static final Path DOCUMENT =
+            Path.of(System.getProperty("raftns.basedir"), "docs", "operations", "migration.md");
+    private static final String STEP = "## Step ";
+
+    private static final String TOPIC = "Orders";
+    private static final int PER_SECOND = 20;
+    /** More than any run takes. */
+    private static final int ENDLESS = 1_000_000;
+    /** Some seconds' worth: its producer has asked for routes meanwhile. */
+    private static final int SOME_MESSAGES = 3 * PER_SECOND;
+
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration ROUTE_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration EQUAL_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration SEND_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    private final List<String> steps = new ArrayList<>();
+    private Lab lab;
+    private StockNameServer stock;
+    private List<StockBroker> brokers;
+    private MqAdmin admin;
+    private RaftnsCluster cluster;
+
+    @Test
+    void everyStepOfTheDocument() throws Exception {
+        try (Lab opened = Lab.open("migration")) {
+            lab = opened;
+            aStockClusterAtWork();
+            Producer unmoved = produce(stock.address().toString());
+
+            startTheCluster();
+            takeOverTheKeyValueConfiguration();
+            addTheNodesToTheBrokersList(unmoved);
+            compare();
+            Producer moved = moveTheClients(unmoved);
+            stopTheStockNameServers(moved);
+            takeThemOffTheBrokersList(moved);
+
+            moved.child().kill();
+            for (Producer producer : List.of(unmoved, moved)) {
+                assertThat(producer.failures()).isEmpty();
+            }
+            assertThat(steps).isEqualTo(headings());
+        }
+    }
+
+    private void aStockClusterAtWork() throws InterruptedException {
+        stock = StockNameServer.start(lab, RocketmqVersion.V5_5_0);
+        stock.awaitReady();
+        String address = stock.address().toString();
+        brokers = List.of(
+                StockBroker.start(lab, broker(RocketmqVersion.V5_5_0, "broker-a", address)),
+                StockBroker.start(lab, broker(RocketmqVersion.V4_9_7, "broker-b", address)));
+        admin = new MqAdmin(lab, RocketmqVersion.V5_5_0);
+        for (StockBroker broker : brokers) {
+            broker.awaitKnownTo(stock.address());
+        }
+        for (StockBroker broker : brokers) {
+            String to = broker.address().toString();
+            succeeds(admin.run("updateTopic", "-n", address, "-b", to, "-t", TOPIC, "-r", "4", "-w", "4"), to);
+            awaitRoute(stock.address(), broker);
+        }
+        succeeds(admin.run("updateKvConfig", "-n", address, "-s", "lab", "-k", "key", "-v", "value"), "success");
+        succeeds(
+                admin.run("updateOrderConf", "-n", address, "-m", "put", "-t", TOPIC, "-v", "broker-a:4;broker-b:4"),
+                "success");
+    }
+
+    private void startTheCluster() throws InterruptedException {
+        step("1: start the cluster");
+        cluster = RaftnsCluster.start(lab, 3, new ReadyzLeaderLookup());
+        cluster.awaitReady(READY_TIMEOUT);
+        succeeds(ns("status"), "LEADER");
+    }
+
+    private void takeOverTheKeyValueConfiguration() throws InterruptedException {
+        step("2: take over the key-value configuration");
+        String file = stock.kvConfig().toString();
+        succeeds(ns("import-kv", file, "--dry-run"), "2 to be written (nothing was written");
+        succeeds(ns("import-kv", file), "2 items: 2 written");
+        succeeds(ns("import-kv", file), "2 items: 2 equal");
+        // the brokers are still missing, and it must say so
+        ChildExit different = ns("compare", "--stock", stock.address().toString());
+        assertThat(different.code()).as(different.output()).isEqualTo(1);
+        assertThat(different.output()).contains("broker-a", "broker-b", TOPIC).doesNotContain(" kv ");
+    }
+
+    private void addTheNodesToTheBrokersList(Producer producer) throws InterruptedException {
+        step("3: add the nodes to the brokers' list");
+        for (StockBroker broker : brokers) {
+            restartWith(broker, stock.address() + ";" + cluster.nameServers());
+            awaitRoute(stock.address(), broker);
+            awaitRouteEverywhere(broker);
+            keepsSending(producer);
+        }
+    }
+
+    private void compare() {
+        step("4: compare");
+        awaitEqual();
+    }
+
+    private Producer moveTheClients(Producer unmoved) throws InterruptedException {
+        step("5: move the clients");
+        Producer moved = produce(cluster.nameServers());
+        keepsSending(moved);
+        keepsSending(unmoved);
+        unmoved.child().kill();
+        return moved;
+    }
+
+    private void stopTheStockNameServers(Producer moved) throws InterruptedException {
+        step("6: stop the stock NameServers");
+        stock.process().terminate(STOP_TIMEOUT);
+        keepsSending(moved);
+
+        // going back
+        stock.process().restart();
+        stock.awaitReady();
+        for (StockBroker broker : brokers) {
+            awaitRoute(stock.address(), broker);
+        }
+        awaitEqual();
+        Producer back = produce(stock.address().toString());
+        keepsSending(back);
+        back.child().kill();
+        assertThat(back.failures()).isEmpty();
+
+        stock.process().terminate(STOP_TIMEOUT);
+        keepsSending(moved);
+    }
+
+    private void takeThemOffTheBrokersList(Producer moved) throws InterruptedException {
+        step("7: take them off the brokers' list");
+        for (StockBroker broker : brokers) {
+            String name = broker.spec().name();
+            succeeds(admin.run("wipeWritePerm", "-n", cluster.nameServers(), "-b", name), "OK, ");
+            succeeds(ns("brokers"), "wiped ");
+            for (RaftnsNode node : cluster.nodes()) {
+                assertThat(node.meters().writeMasks()).isEqualTo(1);
+            }
+            keepsSending(moved);
+            restartWith(broker, cluster.nameServers());
+            awaitRouteEverywhere(broker);
+            keepsSending(moved);
+        }
+        ChildExit table = ns("brokers");
+        succeeds(table, "broker-a");
+        assertThat(table.output()).contains("broker-b").doesNotContain("wiped");
+        succeeds(Ns.verifyDeep(lab, cluster), "equal on 3 nodes");
+    }
+
+    private void step(String heading) {
+        steps.add(heading);
+    }
+
+    private static List<String> headings() throws IOException {
+        return Files.readAllLines(DOCUMENT).stream()
+                .filter(line -> line.startsWith(STEP))
+                .map(line -> line.substring(STEP.length()))
+                .toList();
+    }
+
+    private static BrokerSpec broker(RocketmqVersion version, String name, String nameServers) {
+        return BrokerSpec.master(version, name, nameServers).with("registerNameServerPeriod", "10000");
+    }
+
+    private Producer produce(String nameServers) throws InterruptedException {
+        Producer producer = Producer.start(lab, RocketmqVersion.V5_5_0, nameServers, TOPIC, ENDLESS, PER_SECOND);
+        producer.awaitReady();
+        return producer;
+    }
+
+    private static void keepsSending(Producer producer) throws InterruptedException {
+        producer.awaitSent(producer.sent().size() + SOME_MESSAGES, SEND_TIMEOUT);
+        assertThat(producer.failures()).isEmpty();
+    }
+
+    private static void restartWith(StockBroker broker, String nameServers) throws InterruptedException {
+        broker.listNameServers(nameServers);
+        broker.process().terminate(STOP_TIMEOUT);
+        broker.process().restart();
+        broker.awaitReady();
+    }
+
+    private void awaitRouteEverywhere(StockBroker broker) {
+        cluster.nodes().forEach(node -> awaitRoute(node.address(), broker));
+    }
+
+    private static void awaitRoute(HostPort nameServer, StockBroker broker) {
+        await(nameServer + " to lead to " + broker.spec().name())
+                .atMost(ROUTE_TIMEOUT)
+                .pollInterval(POLL)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> RawClient.route(nameServer, TOPIC, ASK_TIMEOUT)
+                        .body()
+                        .contains(broker.address().toString()));
+    }
+
+    /** A registration reaches one NameServer after the other, so it may take a moment. */
+    private void awaitEqual() {
+        await("the cluster to be equal to stock")
+                .atMost(EQUAL_TIMEOUT)
+                .pollInterval(POLL)
+                .pollInSameThread()
+                .untilAsserted(
+                        () -> succeeds(ns("compare", "--stock", stock.address().toString()), "equal: 2 broker names"));
+    }
+
+    private ChildExit ns(String... command) throws InterruptedException {
+        return Ns.run(lab, cluster, command);
+    }
+
+    private static void succeeds(ChildExit exit, String says) {
+        assertThat(exit.output()).contains(says);
+        assertThat(exit.code()).as(exit.output()).isZero();
+    }
+}

@@ -1,0 +1,132 @@
+package io.github.raftns.e2e.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.PropertiesFile;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.MqAdmin;
+import io.github.raftns.lab.rocketmq.Producer;
+import io.github.raftns.lab.rocketmq.PushConsumer;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.rocketmq.StockCredentials;
+import io.github.raftns.lab.rocketmq.StockProxy;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.rpc.auth.Credentials;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.testkit.Group;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The stock proxy in cluster mode finds its brokers through a cluster of ours, and serves producers that know nothing of either. */
+@Tag(Group.COMPAT)
+@Timeout(420)
+final class ProxyE2E {
+    private static final int NODES = 3;
+    private static final int MESSAGES = 100;
+    private static final String BY_REMOTING = "ByRemoting";
+    private static final String BY_GRPC = "ByGrpc";
+    private static final Credentials BROKER = new Credentials("broker", "secret-of-the-broker");
+    private static final Credentials PROXY = new Credentials("proxy", "secret-of-the-proxy");
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(2);
+
+    @Test
+    void producersThatKnowTheProxyAloneReachTheBroker() throws Exception {
+        try (Lab lab = Lab.open("proxy")) {
+            RaftnsCluster cluster = RaftnsCluster.start(lab, NODES, new ReadyzLeaderLookup());
+            cluster.awaitReady(READY_TIMEOUT);
+            String nameServers = cluster.nameServers();
+            StockBroker broker =
+                    StockBroker.start(lab, BrokerSpec.master(RocketmqVersion.V5_5_0, "broker-a", nameServers));
+            broker.awaitReady();
+            for (RaftnsNode node : cluster.nodes()) {
+                broker.awaitKnownTo(node.address());
+            }
+            MqAdmin admin = new MqAdmin(lab, RocketmqVersion.V5_5_0);
+            admin.createTopic(nameServers, broker, BY_REMOTING);
+            admin.createTopic(nameServers, broker, BY_GRPC);
+            StockProxy proxy = StockProxy.start(lab, nameServers, broker.spec().cluster());
+            proxy.awaitReady();
+
+            everyMessageArrives(
+                    lab,
+                    nameServers,
+                    BY_REMOTING,
+                    Producer.start(lab, RocketmqVersion.V5_5_0, proxy.remoting().toString(), BY_REMOTING, MESSAGES, 0));
+            everyMessageArrives(lab, nameServers, BY_GRPC, Producer.startGrpc(lab, proxy.grpc(), BY_GRPC, MESSAGES));
+        }
+    }
+
+    @Test
+    void aProxyWithAReadersKeyWorksWhereAnonymousCallersMayDoNothing() throws Exception {
+        try (Lab lab = Lab.open("signing-proxy")) {
+            Path policy = lab.directory("security").resolve("access.properties");
+            writePolicy(policy, "audit");
+            RaftnsCluster cluster = RaftnsCluster.start(
+                    lab, 1, new ReadyzLeaderLookup(), Map.of("raft.accessPolicy", policy.toString()));
+            cluster.awaitReady(READY_TIMEOUT);
+            StockBroker broker = StockBroker.startWithTopics(
+                    lab,
+                    BrokerSpec.master(RocketmqVersion.V5_5_0, "broker-a", cluster.nameServers())
+                            .with("innerClientAuthenticationCredentials", StockCredentials.json(BROKER))
+                            .withLocalUsers(),
+                    List.of(BY_REMOTING));
+            broker.awaitReady();
+            Routes.awaitWritable(cluster, BY_REMOTING, broker);
+            writePolicy(policy, "enforce");
+            await("a refusal of anonymous callers")
+                    .atMost(READY_TIMEOUT)
+                    .until(() -> RawClient.clusterInfo(cluster.nodes().get(0).address(), READY_TIMEOUT)
+                                    .code()
+                            == ResponseCode.NO_PERMISSION);
+
+            StockProxy proxy =
+                    StockProxy.start(lab, cluster.nameServers(), broker.spec().cluster(), PROXY);
+            proxy.awaitReady();
+            Producer producer =
+                    Producer.start(lab, RocketmqVersion.V5_5_0, proxy.remoting().toString(), BY_REMOTING, MESSAGES, 0);
+            producer.awaitReady();
+            producer.awaitDone(TRAFFIC_TIMEOUT);
+
+            assertThat(producer.failures()).isEmpty();
+            assertThat(producer.sent()).hasSize(MESSAGES);
+        }
+    }
+
+    private static void writePolicy(Path file, String mode) {
+        PropertiesFile.write(
+                file,
+                Map.of(
+                        "mode", mode,
+                        "anonymous", "none",
+                        "members.key", "nodes",
+                        "key.nodes.role", "operator",
+                        "key.nodes.secret", "secret-of-the-nodes",
+                        "key.broker.role", "broker",
+                        "key.broker.secret", BROKER.secret(),
+                        "key.proxy.role", "reader",
+                        "key.proxy.secret", PROXY.secret()));
+    }
+
+    private static void everyMessageArrives(Lab lab, String nameServers, String topic, Producer producer)
+            throws InterruptedException {
+        producer.awaitReady();
+        producer.awaitDone(TRAFFIC_TIMEOUT);
+        assertThat(producer.failures()).isEmpty();
+        assertThat(producer.sent()).hasSize(MESSAGES);
+        PushConsumer receiver = PushConsumer.start(lab, RocketmqVersion.V5_5_0, nameServers, topic, "of-" + topic);
+        receiver.awaitAll(producer.sent(), TRAFFIC_TIMEOUT);
+        receiver.child().kill();
+    }
+}

@@ -1,0 +1,208 @@
+package io.github.raftns.e2e.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.e2e.Figures;
+import io.github.raftns.e2e.Jdks;
+import io.github.raftns.lab.process.Command;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.Scripts;
+import io.github.raftns.lab.rocketmq.ApplicationBuild;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.testkit.FreePorts;
+import io.github.raftns.testkit.Group;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Installs raftns from the release archive as a new user would. {@code -Draftns.newestJdk=DIR} names the JDK for the
+ * test of new Java versions; the default is the newest one under {@code /usr/lib/jvm}.
+ */
+@Tag(Group.COMPAT)
+@Timeout(400)
+final class ReleaseArchiveE2E {
+    private static final Path THIS_JDK = Path.of(System.getProperty("java.home"));
+    private static final Duration ASK_TIMEOUT = Duration.ofSeconds(10);
+    private static final String RECORDING = "recording the class archive that speeds up node starts ...\n";
+
+    /** All that a healthy node prints. Anything else is an error or a warning of the JVM. */
+    private static final Pattern HEALTHY_LINE = Pattern.compile(
+            "(---- node |load config properties file OK|The Name Server boot success|\\S+ \\S+ (INFO|WARN) ).*");
+
+    @TempDir
+    private Path scratch;
+
+    private UnpackedRelease release;
+
+    @AfterEach
+    void nothingIsLeftRunning() throws IOException, InterruptedException {
+        if (release != null && Files.exists(cluster())) {
+            assertThat(release.run("cluster", "stop").code()).isZero();
+        }
+    }
+
+    @Test
+    void threeNodesServeARealBrokerWithinAMinuteOfUnpacking() throws Exception {
+        RocketmqVersion.V5_5_0.classPath(); // a download of RocketMQ does not count
+        int port = FreePorts.clusterBase(3);
+        List<HostPort> nodes = IntStream.range(port, port + 3)
+                .mapToObj(each -> new HostPort("127.0.0.1", each))
+                .toList();
+        String addresses = nodes.stream().map(HostPort::toString).collect(Collectors.joining(";"));
+        try (Lab lab = Lab.open("release-archive")) {
+            long begun = System.nanoTime();
+            release = UnpackedRelease.unpack(scratch, THIS_JDK);
+            start(3, port);
+            Duration started = Duration.ofNanos(System.nanoTime() - begun);
+            StockBroker broker = StockBroker.startWithTopics(
+                    lab, BrokerSpec.master(RocketmqVersion.V5_5_0, "broker-a", addresses), List.of("Hello"));
+            for (HostPort node : nodes) {
+                await("a route on " + node).atMost(Duration.ofMinutes(2)).until(() -> RawClient.route(
+                                node, "Hello", ASK_TIMEOUT)
+                        .body()
+                        .contains(broker.address().toString()));
+            }
+            Duration served = Duration.ofNanos(System.nanoTime() - begun);
+
+            Figures figures = new Figures("release-archive");
+            figures.time("install", "from unpacking to three ready nodes", started);
+            figures.time("install", "from unpacking to the route on every node", served);
+            figures.round("install", 1, "ready after " + started + ", route after " + served);
+            assertThat(succeeds("ns", "route", "Hello", "--address", addresses))
+                    .contains(broker.address().toString());
+            assertLogsAreHealthy(3);
+            assertThat(served).isLessThan(Duration.ofMinutes(1));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void theNewestJdkPrintsNoWarningAndServesTlsInTestMode(int nodes) throws Exception {
+        release = UnpackedRelease.unpack(scratch, Jdks.newest());
+        int port = FreePorts.clusterBase(nodes);
+        start(nodes, port);
+
+        SSLContext trusting = SSLContext.getInstance("TLS");
+        trusting.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+        try (Socket socket = trusting.getSocketFactory().createSocket("127.0.0.1", port)) {
+            socket.setSoTimeout((int) ASK_TIMEOUT.toMillis());
+            socket.getOutputStream().write(RawClient.frame(RequestCode.LOOKUP_ROUTE, Map.of("topic", "Missing")));
+            assertThat(RawClient.read(socket).header()).contains("Missing");
+        }
+        assertThat(succeeds("ns", "status", "--address", "127.0.0.1:" + port)).contains("LEADER");
+        assertLogsAreHealthy(nodes);
+    }
+
+    @Test
+    void theArchiveIsCompleteAndItsCommandsKnowTheVersion() throws IOException, InterruptedException {
+        release = UnpackedRelease.unpack(scratch, THIS_JDK);
+        Path top = release.directory();
+
+        assertThat(names(top.getParent())).containsExactly("raftns-" + release.version());
+        assertThat(names(top)).containsExactlyInAnyOrder("LICENSE", "THIRD-PARTY.txt", "agent", "bin", "conf", "lib");
+        assertThat(top.resolve("agent").resolve(ApplicationBuild.agentJar().getFileName()))
+                .hasSameBinaryContentAs(ApplicationBuild.agentJar());
+        assertThat(names(top.resolve("conf"))).contains("node.properties", "raftns.service");
+        assertThat(names(top.resolve("conf/monitoring")))
+                .containsExactlyInAnyOrder("alerts.yml", "grafana-dashboard.json");
+        Map<Boolean, List<String>> jars =
+                names(top.resolve("lib")).stream().collect(Collectors.partitioningBy(jar -> jar.startsWith("raftns-")));
+        assertThat(jars.get(true))
+                .map(jar -> jar.replace("-" + release.version() + ".jar", ""))
+                .containsExactlyInAnyOrder("raftns-client", "raftns-namesrv", "raftns-rpc", "raftns-store");
+        List<String> listed = Pattern.compile("(?m)^[\\w.-]+:([\\w.-]+):([\\w.-]+)$")
+                .matcher(Files.readString(top.resolve("THIRD-PARTY.txt")))
+                .results()
+                .map(library -> library.group(1) + "-" + library.group(2))
+                .toList();
+        assertThat(jars.get(false))
+                .allMatch(jar -> listed.stream().anyMatch(jar::startsWith), "has its licence listed");
+        for (String command : List.of("mqnamesrv", "ns", "cluster")) {
+            assertThat(succeeds(command, "--version")).contains(release.version());
+        }
+        assertThat(release.run(Map.of("RAFTNS_RAFT_HTTP_PORT", "7001"), "mqnamesrv", "-DlistenPort=7002", "-p")
+                        .out())
+                .contains("raft.httpPort=7001", "listenPort=7002");
+    }
+
+    @Test
+    void aClusterDirectoryThatCannotBeWrittenIsNotReplacedByAnEmptyOne() throws IOException, InterruptedException {
+        release = UnpackedRelease.unpack(scratch, THIS_JDK);
+        Command.run("chmod", "u+w", release.directory().toString());
+        Path existing = Files.createDirectories(release.directory().resolve("data/cluster"));
+        Command.run("chmod", "-R", "a=rx", existing.getParent().toString());
+
+        Scripts.Result started = release.run("cluster", "start", "--port", "" + FreePorts.clusterBase(3));
+
+        assertThat(started.err()).contains("data/cluster cannot be written");
+        assertThat(started.code()).isEqualTo(1);
+        assertThat(cluster()).doesNotExist();
+    }
+
+    /** The variables are those of a user who also runs a real node. They must reach no node that the scripts start. */
+    private void start(int nodes, int port) throws IOException, InterruptedException {
+        Path elsewhere = release.home().resolve("elsewhere");
+        Map<String, String> variables = Map.of(
+                "RAFTNS_LISTEN_PORT", Integer.toString(FreePorts.one()),
+                "RAFTNS_RAFT_NODE_ID", "other",
+                "RAFTNS_RAFT_DATA_DIR", elsewhere.resolve("data").toString(),
+                "RAFTNS_RAFT_LOG_DIR", elsewhere.resolve("log").toString());
+
+        Scripts.Result started = release.run(variables, "cluster", "start", "--nodes", "" + nodes, "--port", "" + port);
+
+        assertThat(started.err()).isEqualTo(RECORDING);
+        assertThat(started.code()).isZero();
+        assertThat(started.out()).contains("console: http://127.0.0.1:" + (port + 20_000) + "/");
+        assertThat(elsewhere).doesNotExist();
+        assertThat(release.home().resolve(".cache/raftns")).isDirectoryRecursivelyContaining("glob:**/classes.jsa");
+    }
+
+    private String succeeds(String script, String... arguments) throws IOException, InterruptedException {
+        Scripts.Result result = release.run(script, arguments);
+        assertThat(result.err()).isEmpty();
+        assertThat(result.code()).isZero();
+        return result.out();
+    }
+
+    private void assertLogsAreHealthy(int nodes) throws IOException {
+        for (int node = 1; node <= nodes; node++) {
+            assertThat(Files.readAllLines(cluster().resolve("node-" + node).resolve("node.log")))
+                    .isNotEmpty()
+                    .allMatch(HEALTHY_LINE.asMatchPredicate(), "is no error and no warning of the JVM");
+        }
+    }
+
+    private Path cluster() {
+        return release.home().resolve(".local/state/raftns/cluster");
+    }
+
+    private static List<String> names(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> file.getFileName().toString()).toList();
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.github.raftns.e2e.kubernetes;
+
+import io.github.raftns.lab.process.Command;
+import io.github.raftns.lab.process.TestJvm;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Runs {@code helm} on the chart with a list of options. It never contacts a Kubernetes cluster. When {@code helm} fails
+ * or is missing, a method throws {@link IllegalStateException} with what was printed.
+ */
+record Chart(List<String> options) {
+    static final Path DIRECTORY = TestJvm.projectDirectory().resolve("deploy/helm/raftns");
+
+    static final String CLUSTER_ID = "0b7e1c9e-5f0a-4c53-9d55-1d2f6a3b4c5d";
+
+    private static final String RELEASE = "raftns";
+
+    /** Keeps what Helm remembers of an {@link ApiServer} out of the developer's home directory. */
+    private static final Path CACHE = TestJvm.projectDirectory().resolve("e2e/target/kube-cache");
+
+    /** Has only the values that a first installation requires. */
+    static Chart forNewCluster() {
+        return new Chart(List.of("--namespace", "mq"))
+                .set("image.repository=registry.example/raftns")
+                .set("clusterId=" + CLUSTER_ID)
+                .bootstrapFor(Duration.ofHours(1));
+    }
+
+    Chart set(String assignment) {
+        return with("--set", assignment);
+    }
+
+    /** @param left negative for a time that has passed */
+    Chart bootstrapFor(Duration left) {
+        return set("bootstrapUntil=" + Instant.now().plus(left).truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    /** Lets the templates look objects up in this server, as in an upgrade. Leaves out the kinds that it lacks. */
+    Chart against(ApiServer server) {
+        return with("--kube-apiserver", server.url())
+                .with("--dry-run=server", "--disable-openapi-validation", "--take-ownership")
+                .set("podDisruptionBudget.enabled=false,networkPolicy.enabled=false");
+    }
+
+    Chart with(String... more) {
+        List<String> all = new ArrayList<>(options);
+        all.addAll(List.of(more));
+        return new Chart(all);
+    }
+
+    String lint() throws InterruptedException {
+        return helm(List.of(), "lint", "--strict");
+    }
+
+    Manifests render() throws InterruptedException {
+        return new Manifests(YamlNode.parse(helm(List.of(), "template", RELEASE)));
+    }
+
+    /** Only "helm install" prints the notes. It gets no network, so that it cannot reach the developer's cluster. */
+    String notes() throws InterruptedException {
+        String output = helm(List.of("unshare", "-n"), "install", "--dry-run=client", RELEASE);
+        return output.substring(output.indexOf("\nNOTES:"));
+    }
+
+    private String helm(List<String> wrapper, String... command) throws InterruptedException {
+        List<String> words = new ArrayList<>(wrapper);
+        words.addAll(
+                List.of("env", "KUBECONFIG=" + DIRECTORY.resolve("no-such-file"), "KUBECACHEDIR=" + CACHE, "helm"));
+        words.addAll(List.of(command));
+        words.add(DIRECTORY.toString());
+        words.addAll(options);
+        return Command.run(words);
+    }
+}

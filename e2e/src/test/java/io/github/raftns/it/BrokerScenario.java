@@ -1,0 +1,113 @@
+package io.github.raftns.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.lab.node.Ns;
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.process.ChildExit;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.lab.traffic.RawResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** Holds the steps that {@link LeaderKillIT} and {@code NodeKillE2E} share: a stock broker on three node processes. */
+public final class BrokerScenario {
+    public static final int NODES = 3;
+    public static final String TOPIC = "LabTopic";
+
+    private static final int UPDATE_AND_CREATE_TOPIC = 17;
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration ASK_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    private BrokerScenario() {}
+
+    /** Waits until a broker that was just started is known to every node, and returns it. */
+    public static StockBroker awaitRegistered(StockBroker broker, RaftnsCluster cluster) throws InterruptedException {
+        broker.awaitReady();
+        for (RaftnsNode node : cluster.nodes()) {
+            broker.awaitKnownTo(node.address());
+        }
+        return broker;
+    }
+
+    /** Creates a topic with a request to the broker, which saves starting {@code mqadmin}. */
+    public static void createTopic(StockBroker broker, String topic) throws IOException {
+        updateTopic(broker, topic, true);
+    }
+
+    /** Creates or changes a topic. It is writable in any case. */
+    public static void updateTopic(StockBroker broker, String topic, boolean readable) throws IOException {
+        Map<String, String> fields = Map.of(
+                "topic",
+                topic,
+                "defaultTopic",
+                "TBW102",
+                "readQueueNums",
+                "4",
+                "writeQueueNums",
+                "4",
+                "perm",
+                readable ? "6" : "2",
+                "topicFilterType",
+                "SINGLE_TAG",
+                "topicSysFlag",
+                "0",
+                "order",
+                "false");
+        RawResponse response = RawClient.ask(broker.address(), UPDATE_AND_CREATE_TOPIC, fields, ASK_TIMEOUT);
+        assertThat(response.code()).as("%s", response).isZero();
+    }
+
+    /** Kills the leader with SIGKILL, waits for a successor, and returns the killed node. */
+    public static RaftnsNode killLeader(RaftnsCluster cluster) throws InterruptedException {
+        RaftnsNode killed = cluster.awaitLeader(LEADER_TIMEOUT);
+        killed.process().kill();
+        assertThat(cluster.awaitLeader(LEADER_TIMEOUT).id()).isNotEqualTo(killed.id());
+        return killed;
+    }
+
+    /** A master that registers as often as stock allows, so that it also does so during an outage. */
+    public static BrokerSpec spec(RocketmqVersion version, RaftnsCluster cluster) {
+        return BrokerSpec.master(version, "broker-a", cluster.nameServers())
+                .with("registerNameServerPeriod", "10000")
+                .withFlag("-Dtls.server.mode=permissive"); // as it is shipped
+    }
+
+    public static void awaitTopic(List<RaftnsNode> nodes, String topic) {
+        for (RaftnsNode node : nodes) {
+            await("node " + node.id() + " to know " + topic)
+                    .atMost(REGISTRATION_TIMEOUT)
+                    .pollInterval(POLL)
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() ->
+                            RawClient.route(node.address(), topic, ASK_TIMEOUT).code() == 0);
+        }
+    }
+
+    public static void everyNodeHasTheRoute(RaftnsCluster cluster, StockBroker broker) throws IOException {
+        for (RaftnsNode node : cluster.nodes()) {
+            RawResponse route = RawClient.route(node.address(), TOPIC, ASK_TIMEOUT);
+            assertThat(route.code()).as("route by node %s", node.id()).isZero();
+            assertThat(route.body()).contains(broker.address().toString());
+        }
+    }
+
+    public static void allNodesHoldTheSame(Lab lab, RaftnsCluster cluster) throws InterruptedException {
+        printsAndSucceeds(Ns.verifyDeep(lab, cluster), "equal on " + NODES + " nodes");
+    }
+
+    public static void printsAndSucceeds(ChildExit command, String... wanted) {
+        assertThat(command.output()).contains(wanted);
+        assertThat(command.code()).as(command.output()).isZero();
+    }
+}

@@ -1,0 +1,81 @@
+package io.github.raftns.lab.process;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Builds the last release that wrote data directories of format 1 from the repository's history, once, and keeps it in
+ * the {@link BuildCache}.
+ */
+public final class FormatOneRelease {
+    private static final String COMMIT = "3d828f69686d548b3731ebca03b3e1d7d2ed5353";
+    private static final String VERSION = "0.1.0-SNAPSHOT";
+    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
+
+    private FormatOneRelease() {}
+
+    /** Returns the class path of its node. */
+    public static String nodeClassPath() throws InterruptedException {
+        return classPath("namesrv-raft", "raftns-namesrv");
+    }
+
+    /** Returns the class path of its native client. */
+    public static String clientClassPath() throws InterruptedException {
+        return classPath("client", "raftns-client");
+    }
+
+    private static String classPath(String module, String artifact) throws InterruptedException {
+        Path target = BuildCache.alone(FormatOneRelease::built).resolve(module).resolve("target");
+        return target.resolve(artifact + "-" + VERSION + ".jar") + File.pathSeparator + target.resolve("lib/*");
+    }
+
+    private static Path built(Path cache) throws IOException, InterruptedException {
+        Path tree = cache.resolve("raftns-format-1");
+        Path finished = tree.resolve("built-from-" + COMMIT);
+        if (!Files.exists(finished)) {
+            extract(Files.createDirectories(tree));
+            build(tree);
+            Files.createFile(finished);
+        }
+        return tree;
+    }
+
+    private static void extract(Path tree) throws InterruptedException {
+        String archive = tree.resolve("source.tar").toString();
+        try {
+            Command.run("git", "-C", TestJvm.projectDirectory().toString(), "archive", "-o", archive, COMMIT);
+        } catch (IllegalStateException failure) {
+            throw new IllegalStateException(
+                    "Commit " + COMMIT + " cannot be read. Run this test in a clone with the whole history"
+                            + " (git fetch --unshallow).",
+                    failure);
+        }
+        Command.run("tar", "-xf", archive, "-C", tree.toString());
+    }
+
+    private static void build(Path tree) throws InterruptedException {
+        List<String> words = new ArrayList<>(List.of(TestJvm.maven(), "-B", "-ntp"));
+        TestJvm.mavenRepository().ifPresent(repository -> words.add("-Dmaven.repo.local=" + repository));
+        words.addAll(List.of("-DskipTests", "-Dtests.uncompiled=true"));
+        words.addAll(List.of("-Dcheckstyle.skip", "-Dspotless.check.skip", "-Dmdep.analyze.skip"));
+        words.addAll(List.of("-pl", "client,namesrv-raft", "-am", "package"));
+        ChildProcess maven = ChildProcess.start(new ChildSpec(
+                "mvn for commit " + COMMIT,
+                words,
+                tree,
+                Map.of("JAVA_HOME", TestJvm.javaHome().toString()),
+                tree.resolve("build.log"),
+                Optional.empty(),
+                BUILD_TIMEOUT));
+        if (maven.awaitExit(BUILD_TIMEOUT.plusSeconds(10)) != 0) {
+            throw new IllegalStateException("The build failed: " + maven);
+        }
+    }
+}

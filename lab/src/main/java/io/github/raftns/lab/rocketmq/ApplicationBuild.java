@@ -1,0 +1,94 @@
+package io.github.raftns.lab.rocketmq;
+
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.MavenClassPath;
+import io.github.raftns.lab.process.TestJvm;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
+
+/** Compiles the application in {@code lab/src/application} against a release of RocketMQ's client, which Maven fetches. */
+public final class ApplicationBuild {
+    static final String PACKAGE = "io.github.raftns.application";
+
+    private static final Pattern PROJECT_VERSION = Pattern.compile("<version>([^<]+)");
+
+    /** In these releases the hook that signs requests is not part of the client's jar. */
+    private static final Pattern SEPARATE_ACL = Pattern.compile("4\\.[4-9]\\..*|5\\.[0-2]\\..*|5\\.3\\.[0-2]");
+
+    private static final String POM =
+            """
+            <project>
+              <modelVersion>4.0.0</modelVersion>
+              <groupId>io.github.raftns.lab</groupId>
+              <artifactId>application</artifactId>
+              <version>1</version>
+              <packaging>pom</packaging>
+              <dependencies>%s</dependencies>
+            </project>
+            """;
+    private static final String DEPENDENCY =
+            "<dependency><groupId>org.apache.rocketmq</groupId><artifactId>%s</artifactId><version>%s</version></dependency>";
+
+    private ApplicationBuild() {}
+
+    /** Returns the agent's jar as this working tree has built it. */
+    public static Path agentJar() {
+        Path project = TestJvm.projectDirectory();
+        try {
+            String version = PROJECT_VERSION
+                    .matcher(Files.readString(project.resolve("pom.xml")))
+                    .results()
+                    .findFirst()
+                    .orElseThrow()
+                    .group(1);
+            Path jar = project.resolve("agent/target/raftns-agent-" + version + ".jar");
+            if (Files.notExists(jar)) {
+                throw new IllegalStateException(
+                        jar + " is missing; build it with: mvn -DskipTests -pl agent -am package");
+            }
+            return jar;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** Compiles what the specification needs, once for each lab, and returns the application's class path. */
+    static String classPath(Lab lab, ApplicationSpec spec) throws InterruptedException {
+        String libraries = clientClassPath(spec.client());
+        Path classes = lab.directory("application-classes-" + spec.client());
+        for (String name : spec.rootClasses()) {
+            String file = PACKAGE.replace('.', '/') + "/" + name;
+            if (Files.notExists(classes.resolve(file + ".class"))) {
+                compile(file + ".java", libraries, classes);
+            }
+        }
+        return classes + File.pathSeparator + libraries + (spec.callsAgent() ? File.pathSeparator + agentJar() : "");
+    }
+
+    private static String clientClassPath(String release) throws InterruptedException {
+        String acl = SEPARATE_ACL.matcher(release).matches() ? DEPENDENCY.formatted("rocketmq-acl", release) : "";
+        return MavenClassPath.of(
+                "client-" + release, POM.formatted(DEPENDENCY.formatted("rocketmq-client", release) + acl));
+    }
+
+    private static void compile(String file, String libraries, Path classes) {
+        Path sources = TestJvm.projectDirectory().resolve("lab/src/application/java");
+        List<String> words = new ArrayList<>(List.of("--release", "8", "-proc:none", "-d", classes.toString()));
+        words.addAll(List.of("-cp", classes + File.pathSeparator + libraries, "-sourcepath", sources.toString()));
+        words.add(sources.resolve(file).toString());
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        if (ToolProvider.getSystemJavaCompiler().run(null, output, output, words.toArray(String[]::new)) != 0) {
+            throw new IllegalStateException(
+                    "the application does not compile:\n" + output.toString(StandardCharsets.UTF_8));
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.github.raftns.lab.rocketmq;
+
+import io.github.raftns.lab.process.TestJvm;
+import io.github.raftns.rpc.auth.Credentials;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Describes a {@link StockApplication} to start. Its clients have RocketMQ's default settings unless a method says otherwise.
+ *
+ * @param client the release of RocketMQ's client, such as 4.7.1
+ * @param flags for its JVM
+ * @param program the simple name of its main class
+ */
+public record ApplicationSpec(
+        String client, Path javaHome, List<String> flags, String program, List<String> arguments) {
+    private static final String START_AGENT = "-Dlab.startAgent=true";
+
+    public ApplicationSpec {
+        flags = List.copyOf(flags);
+        arguments = List.copyOf(arguments);
+    }
+
+    public static ApplicationSpec of(String client, String nameServers) {
+        return new ApplicationSpec(
+                client, TestJvm.javaHome(), List.of("-Dlab.nameServers=" + nameServers), "Main", List.of());
+    }
+
+    /** Adds a producer. */
+    public ApplicationSpec sending(SendMode mode, String topic, int perSecond) {
+        return running(program, "send:" + mode + ":" + topic + ":" + perSecond);
+    }
+
+    /** Adds a consumer. */
+    public ApplicationSpec consuming(ConsumeMode mode, String topic, String group) {
+        return running(program, "consume:" + mode + ":" + topic + ":" + group);
+    }
+
+    public ApplicationSpec running(String otherProgram, String... moreArguments) {
+        return new ApplicationSpec(client, javaHome, flags, otherProgram, joined(arguments, moreArguments));
+    }
+
+    public ApplicationSpec withAgent() {
+        return withFlags("-javaagent:" + ApplicationBuild.agentJar());
+    }
+
+    public ApplicationSpec withAgent(String options) {
+        return withFlags("-javaagent:" + ApplicationBuild.agentJar() + "=" + options);
+    }
+
+    /** Puts the agent on the class path, and has the application call it. */
+    public ApplicationSpec callingAgent() {
+        return withFlags(START_AGENT);
+    }
+
+    /** Makes all its clients begin on this one of their NameServers, instead of a random one. */
+    public ApplicationSpec startingOn(String nameServer) {
+        return withFlags("-Dlab.firstNameServer=" + nameServer);
+    }
+
+    /** Sets the client's own poll, heartbeat and rebalance to an hour, so that only the agent can bring a change. */
+    public ApplicationSpec withoutTimers() {
+        long hour = Duration.ofHours(1).toMillis();
+        return withFlags("-Dlab.timerMillis=" + hour, "-Drocketmq.client.rebalance.waitInterval=" + hour);
+    }
+
+    public ApplicationSpec signingWith(Credentials key) {
+        return withFlags("-Dlab.accessKey=" + key.accessKey(), "-Dlab.secret=" + key.secret());
+    }
+
+    public ApplicationSpec inNamespace(String namespace) {
+        return withFlags("-Dlab.namespace=" + namespace);
+    }
+
+    public ApplicationSpec onJava(Path otherHome) {
+        return new ApplicationSpec(client, otherHome, flags, program, arguments);
+    }
+
+    public ApplicationSpec withFlags(String... more) {
+        return new ApplicationSpec(client, javaHome, joined(flags, more), program, arguments);
+    }
+
+    boolean callsAgent() {
+        return flags.contains(START_AGENT);
+    }
+
+    /** Returns the classes that it loads by name. The compiler finds the others. */
+    List<String> rootClasses() {
+        boolean litePull = arguments.stream().anyMatch(role -> role.startsWith("consume:" + ConsumeMode.LITE_PULL));
+        return litePull ? List.of(program, "LitePull") : List.of(program);
+    }
+
+    private static List<String> joined(List<String> first, String... more) {
+        return Stream.concat(first.stream(), Stream.of(more)).toList();
+    }
+}

@@ -1,0 +1,22 @@
+package io.github.raftns.lab.rocketmq;
+
+/**
+ * Lists the older RocketMQ releases, of which the lab runs only the broker and {@code mqadmin}. They are not in
+ * {@link RocketmqVersion}, because many tests repeat themselves for each value of that.
+ */
+public enum OldRelease implements StockRelease {
+    /** Has no ACL, and accepts any name for a topic. */
+    V4_3_2("4.3.2"),
+    V4_7_1("4.7.1");
+
+    private final String number;
+
+    OldRelease(String number) {
+        this.number = number;
+    }
+
+    @Override
+    public String number() {
+        return number;
+    }
+}

@@ -1,0 +1,105 @@
+package io.github.raftns.lab.rocketmq;
+
+import io.github.raftns.lab.process.ChildProcess;
+import io.github.raftns.lab.process.JavaProgram;
+import io.github.raftns.lab.process.Lab;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Runs an application with RocketMQ's own producers and consumers in a process of its own, with or without the agent, and
+ * collects what it reports. Written by the child's reader thread, and read by any.
+ */
+public final class StockApplication {
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+
+    private final Queue<Send> sends = new ConcurrentLinkedQueue<>();
+    private final Queue<Receipt> receipts = new ConcurrentLinkedQueue<>();
+    private final Queue<String> agentLog = new ConcurrentLinkedQueue<>();
+    private volatile Set<String> nameServers = Set.of();
+    private final ChildProcess child;
+
+    private StockApplication(Lab lab, ApplicationSpec spec, List<String> launch) {
+        String name = "application-" + spec.client();
+        List<String> words = new ArrayList<>();
+        words.add(spec.javaHome().resolve("bin/java").toString());
+        words.add("-XX:+IgnoreUnrecognizedVMOptions"); // Java 8 has no --add-opens
+        words.addAll(JavaProgram.SMALL);
+        words.add("-Djava.io.tmpdir=" + lab.directory("tmp"));
+        // Every release needs the same flags.
+        words.addAll(StockHome.flags(OldRelease.V4_7_1, lab.directory(name + "-" + UUID.randomUUID()), "256m"));
+        words.addAll(spec.flags());
+        words.addAll(launch);
+        words.addAll(spec.arguments());
+        child = lab.startCommand(name, words, this::read);
+    }
+
+    /** Starts it, and does not wait. */
+    public static StockApplication start(Lab lab, ApplicationSpec spec) throws InterruptedException {
+        return new StockApplication(
+                lab,
+                spec,
+                List.of("-cp", ApplicationBuild.classPath(lab, spec), ApplicationBuild.PACKAGE + "." + spec.program()));
+    }
+
+    /** Starts an executable jar that brings its own client and prints the same lines. */
+    public static StockApplication startJar(Lab lab, ApplicationSpec spec, Path jar) {
+        return new StockApplication(lab, spec, List.of("-jar", jar.toString()));
+    }
+
+    private void read(String line) {
+        String[] words = line.split(" ", 6);
+        switch (words[0]) {
+            case "SENT" -> sends.add(send(words, words[5], ""));
+            case "FAILED" -> sends.add(send(words, "", words[5]));
+            case "RECEIVED" -> receipts.add(new Receipt(words[1], words[2], words[3], Long.parseLong(words[4])));
+            case "NAMESERVERS" -> nameServers =
+                    Stream.of(line.split(" ")).skip(1).collect(Collectors.toUnmodifiableSet());
+            default -> {
+                if (words.length > 1 && words[1].equals("raftns-agent")) {
+                    agentLog.add(line);
+                }
+            }
+        }
+    }
+
+    private static Send send(String[] words, String broker, String failure) {
+        return new Send(words[1], words[2], Long.parseLong(words[3]), Long.parseLong(words[4]), broker, failure);
+    }
+
+    /** Waits until all its clients have started. */
+    public void awaitReady() throws InterruptedException {
+        child.awaitLine("a started application", "READY"::equals, READY_TIMEOUT);
+    }
+
+    /** Returns the finished sends, in the order of their ends. */
+    public List<Send> sends() {
+        return List.copyOf(sends);
+    }
+
+    public List<Receipt> receipts() {
+        return List.copyOf(receipts);
+    }
+
+    /** Returns the addresses of the NameServers that its client instances use now. */
+    public Set<String> nameServers() {
+        return nameServers;
+    }
+
+    /** Returns the lines that the agent has written. */
+    public List<String> agentLog() {
+        return List.copyOf(agentLog);
+    }
+
+    public ChildProcess child() {
+        return child;
+    }
+}

@@ -1,0 +1,246 @@
+package io.github.raftns.lab.rocketmq;
+
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.lab.network.LabNetwork;
+import io.github.raftns.lab.process.JavaProgram;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.PropertiesFile;
+import io.github.raftns.lab.process.RestartableProcess;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.rpc.model.HostPort;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Runs an unmodified RocketMQ broker, configured for small files, in a process of its own. It does not create topics by
+ * itself, unless the specification says so: a producer that was told the wrong thing about its topic then fails instead
+ * of inventing one. Owned by the test thread.
+ */
+public final class StockBroker {
+    private static final String CONFIG = "broker.properties";
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(45);
+    private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    private static final String TOPICS_FILE = "store/config/topics.json";
+    private static final Pattern TOPIC_NAME = Pattern.compile("\"topicName\":\"([^\"]+)\"");
+
+    private final BrokerSpec spec;
+    private final HostPort address;
+    private final Path home;
+    private final RestartableProcess process;
+
+    private StockBroker(BrokerSpec spec, HostPort address, Path home, RestartableProcess process) {
+        this.spec = spec;
+        this.address = address;
+        this.home = home;
+        this.process = process;
+    }
+
+    /** Starts it on loopback; does not wait. */
+    public static StockBroker start(Lab lab, BrokerSpec spec) throws InterruptedException {
+        return start(lab, spec, Optional.empty());
+    }
+
+    /** Starts it on a host of its own; does not wait. */
+    public static StockBroker startOn(Lab lab, LabNetwork.Host host, BrokerSpec spec) throws InterruptedException {
+        return start(lab, spec, Optional.empty(), host.address(), host.wrapper());
+    }
+
+    /** Starts it on loopback under an address of elsewhere; does not wait. */
+    public static StockBroker startAs(Lab lab, String host, BrokerSpec spec) throws InterruptedException {
+        return start(lab, spec, Optional.empty(), host, List.of());
+    }
+
+    /** Starts it with topics already; does not wait. */
+    public static StockBroker startWithTopics(Lab lab, BrokerSpec spec, List<String> topics)
+            throws InterruptedException {
+        return start(lab, spec, Optional.of(topics));
+    }
+
+    private static StockBroker start(Lab lab, BrokerSpec spec, Optional<List<String>> topics)
+            throws InterruptedException {
+        return start(lab, spec, topics, "127.0.0.1", List.of());
+    }
+
+    private static StockBroker start(
+            Lab lab, BrokerSpec spec, Optional<List<String>> topics, String host, List<String> wrapper)
+            throws InterruptedException {
+        HostPort address = new HostPort(host, lab.freeBrokerPort());
+        String name = "broker-" + spec.version().number() + "-" + spec.name() + "-" + spec.id() + "-" + address.port();
+        Path home = lab.directory(name);
+        StockHome.addLogbackFiles(home);
+        Path config = PropertiesFile.write(home.resolve(CONFIG), properties(spec, address, home));
+        if (topics.isPresent()) {
+            writeTopics(home.resolve(TOPICS_FILE), topics.get());
+        }
+        List<String> flags = new ArrayList<>(StockHome.serverFlags(spec.version(), home, "384m"));
+        flags.addAll(spec.flags());
+        JavaProgram program = new JavaProgram(
+                wrapper,
+                spec.version().classPath(),
+                flags,
+                "org.apache.rocketmq.broker.BrokerStartup",
+                List.of("-c", config.toString()));
+        Map<String, String> environment = new TreeMap<>(StockHome.environment(home));
+        environment.putAll(spec.environment());
+        return new StockBroker(spec, address, home, new RestartableProcess(lab, name, home, program, environment));
+    }
+
+    /** As the broker writes it itself. */
+    private static void writeTopics(Path file, List<String> topics) {
+        String table = topics.stream()
+                .map(topic -> ("\"%1$s\":{\"attributes\":{},\"order\":false,\"perm\":6,\"readQueueNums\":4,"
+                                + "\"topicFilterType\":\"SINGLE_TAG\",\"topicName\":\"%1$s\",\"topicSysFlag\":0,\"writeQueueNums\":4}")
+                        .formatted(topic))
+                .collect(Collectors.joining(",\n", "{", "}"));
+        try {
+            Files.createDirectories(file.getParent());
+            Files.writeString(
+                    file,
+                    "{\"dataVersion\":{\"counter\":1,\"stateVersion\":0,\"timestamp\":1},\"topicConfigTable\":" + table
+                            + "}");
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private static Map<String, String> properties(BrokerSpec spec, HostPort address, Path home) {
+        Path store = home.resolve("store");
+        Map<String, String> properties = new TreeMap<>();
+        properties.put("brokerClusterName", spec.cluster());
+        properties.put("brokerName", spec.name());
+        properties.put("brokerId", Long.toString(spec.id()));
+        properties.put("brokerRole", spec.id() == 0 ? "ASYNC_MASTER" : "SLAVE");
+        properties.put("namesrvAddr", spec.nameServers());
+        properties.put("brokerIP1", address.host());
+        properties.put("brokerIP2", address.host());
+        properties.put("listenPort", Integer.toString(address.port()));
+        properties.put("storePathRootDir", store.toString());
+        properties.put("storePathCommitLog", store.resolve("commitlog").toString());
+        properties.put("mappedFileSizeCommitLog", "16777216");
+        properties.put("mappedFileSizeConsumeQueue", "600000");
+        // 4.3 spells these two keys differently
+        properties.put("mapedFileSizeCommitLog", "16777216");
+        properties.put("mapedFileSizeConsumeQueue", "600000");
+        properties.put("maxHashSlotNum", "5000");
+        properties.put("maxIndexNum", "20000");
+        properties.put("timerWheelEnable", "false");
+        properties.put("diskMaxUsedSpaceRatio", "95");
+        // 5.x keeps a core busy until this time has passed for the first time (TransactionMetricsFlushService)
+        properties.put("transactionMetricFlushInterval", "200");
+        properties.put("autoCreateTopicEnable", "false");
+        // on a loaded machine a broker that refuses quickly would look like a NameServer's fault
+        properties.put("waitTimeMillsInSendQueue", "5000");
+        properties.put("osPageCacheBusyTimeOutMills", "10000");
+        properties.putAll(spec.properties());
+        return properties;
+    }
+
+    /** Up, and the line that says so; it need not have registered yet: 5.x may skip its first registration and then does so ten seconds later. */
+    public String awaitReady() throws InterruptedException {
+        return process.current()
+                .awaitLine(
+                        "a started broker",
+                        line -> line.startsWith("The broker[") && line.contains("boot success"),
+                        READY_TIMEOUT);
+    }
+
+    /** Waits until that NameServer, stock or ours, lists this broker. */
+    public void awaitKnownTo(HostPort nameServer) {
+        await(nameServer + " to know " + spec.name())
+                .atMost(REGISTRATION_TIMEOUT)
+                .pollInterval(POLL)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() ->
+                        RawClient.clusterInfo(nameServer, ASK_TIMEOUT).body().contains(address.toString()));
+    }
+
+    /** Writes another list of NameServers into its configuration file, which holds from its next start on. */
+    public void listNameServers(String nameServers) {
+        configure("namesrvAddr", nameServers);
+    }
+
+    /** Writes its configuration file as specified but for this key, which holds from its next start on. */
+    public void configure(String key, String value) {
+        PropertiesFile.write(home.resolve(CONFIG), properties(spec.with(key, value), address, home));
+    }
+
+    /** Waits until a broker of 5.x has logged such a text since it was first started. */
+    public void awaitLogged(Pattern text, Duration timeout) {
+        Path log = home.resolve("logs/rocketmqlogs/broker.log");
+        await("'" + text + "' in " + log)
+                .atMost(timeout)
+                .pollInterval(POLL)
+                .ignoreExceptionsInstanceOf(NoSuchFileException.class)
+                .until(() -> text.matcher(Files.readString(log)).find());
+    }
+
+    /** The names of its topics, as it has written them down. */
+    public List<String> topics() throws IOException {
+        return TOPIC_NAME
+                .matcher(topicsFile())
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+
+    /** What it has written down of its topics. */
+    public String topicsFile() throws IOException {
+        return Files.readString(home.resolve(TOPICS_FILE));
+    }
+
+    /** Waits until its log files hold that many such lines. */
+    public void awaitLogged(Pattern text, long lines, Duration timeout) {
+        await(lines + " times '" + text + "' in the logs of " + address)
+                .atMost(timeout)
+                .pollInterval(POLL)
+                .until(() -> linesLogged(text) >= lines);
+    }
+
+    /** How many lines its log files hold that match. */
+    public long linesLogged(Pattern text) throws IOException {
+        return logged(text).size();
+    }
+
+    /** The lines of its log files that match. */
+    public List<String> logged(Pattern text) throws IOException {
+        List<String> lines = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(home.resolve("logs"))) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".log")).toList()) {
+                try (Stream<String> all = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+                    all.filter(text.asPredicate()).forEach(lines::add);
+                }
+            }
+        }
+        return lines;
+    }
+
+    public BrokerSpec spec() {
+        return spec;
+    }
+
+    public HostPort address() {
+        return address;
+    }
+
+    public RestartableProcess process() {
+        return process;
+    }
+}

@@ -1,0 +1,15 @@
+package io.github.raftns.testkit;
+
+/** Names the groups of end-to-end tests, as tags. {@code mvn verify -Pe2e -Dgroups=NAME} runs one group. */
+public final class Group {
+    /** Stock brokers, clients, proxies and tools work with raftns as they do with a stock NameServer. */
+    public static final String COMPAT = "compat";
+
+    /** Nodes and brokers are killed, paused and cut off. Needs root. */
+    public static final String FAULTS = "faults";
+
+    /** Large tables, floods, many watchers, and a short run of each benchmark. */
+    public static final String SCALE = "scale";
+
+    private Group() {}
+}
