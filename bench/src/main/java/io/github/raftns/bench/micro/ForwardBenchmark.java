@@ -1,5 +1,6 @@
 package io.github.raftns.bench.micro;
 
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.ReplicationNotStarted;
 import io.github.raftns.namesrv.replication.apply.StateListener;
@@ -157,8 +158,7 @@ public class ForwardBenchmark {
                     new InetSocketAddress(
                             config.self().raft().host(), config.self().raft().port()),
                     this);
-            replication = new RaftReplication(
-                    config, RocksStore.opener(RocksSettings.defaults()), watch, time, time, network);
+            replication = new RaftReplication(config, new FeatureGate(config::supportedLevel), RocksStore.opener(RocksSettings.defaults()), watch, time, time, network);
             watch.onChange(belief -> belief.leader().ifPresent(leader::complete));
         }
 

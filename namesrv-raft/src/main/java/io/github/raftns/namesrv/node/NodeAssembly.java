@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.broker.controller.Controller;
 import io.github.raftns.namesrv.broker.controller.ControllerLimits;
 import io.github.raftns.namesrv.broker.controller.PendingTables;
@@ -163,7 +164,7 @@ final class NodeAssembly {
         workers = new WorkerPool("raftns-worker", Math.max(2, cores), WORKER_QUEUE_CAPACITY);
 
         replication = new RaftReplication(
-                ConfiguredLimits.replication(config, disk, context.options().supportedLevel()),
+                ConfiguredLimits.replication(config, disk, context.options().supportedLevel()), new FeatureGate(() -> views.view().configuration().membership().featureLevelOrFirst()),
                 context.options().stores(),
                 leadership,
                 time,

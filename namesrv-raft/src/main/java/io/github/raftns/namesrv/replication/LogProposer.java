@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.replication;
 
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
+import java.util.Optional;
 import com.alipay.sofa.jraft.entity.Task;
 import io.github.raftns.namesrv.replication.apply.Proposal;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
@@ -35,6 +37,7 @@ final class LogProposer implements Proposer {
     private static final int CHUNKS_IN_WINDOW = 8 * TopicChunk.BUCKETS;
 
     private final LiveNode node;
+    private final FeatureGate gate;
     private final int entryBytesMax;
     private final int chunkBytesMin;
     private final ProposalWindow window;
@@ -43,8 +46,9 @@ final class LogProposer implements Proposer {
     private final Executor completion;
     private final Supplier<String> leader;
 
-    LogProposer(LiveNode node, ReplicationConfig config, Timers timers, Executor completion, Supplier<String> leader) {
+    LogProposer(LiveNode node, ReplicationConfig config, FeatureGate gate, Timers timers, Executor completion, Supplier<String> leader) {
         this.node = node;
+this.gate = gate;
         this.entryBytesMax = config.limits().entryBytesMax();
         this.chunkBytesMin = config.limits().unappliedBytesMax() / CHUNKS_IN_WINDOW;
         this.window = new ProposalWindow(
@@ -81,6 +85,10 @@ final class LogProposer implements Proposer {
         byte[] entry = OriginCodec.append(encoded, origin);
         if (!node.isLeader()) {
             return CompletableFuture.completedFuture(new Outcome.NotLeader(leader.get()));
+        }
+        Optional<String> tooNew = gate.whyRefused(command);
+        if (tooNew.isPresent()) {
+            return CompletableFuture.completedFuture(new Outcome.Refused(Refusal.FEATURE_LEVEL_TOO_LOW, tooNew.get()));
         }
         int counted = Math.max(entry.length, chunksOf(command) * chunkBytesMin);
         Proposal proposal = new Proposal(completion, () -> window.leave(counted), leader);

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.replication;
 
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.core.NodeImpl;
@@ -112,8 +113,7 @@ public final class RaftReplication implements AutoCloseable {
 
     /** @param stores opens the state's store */
     public RaftReplication(
-            ReplicationConfig config,
-            StoreOpener stores,
+            ReplicationConfig config, FeatureGate gate, StoreOpener stores,
             LeadershipWatch watch,
             MonotonicClock clock,
             Timers timers,
@@ -129,7 +129,7 @@ public final class RaftReplication implements AutoCloseable {
         this.live = new LiveNode(node);
         this.indexes = new AppliedIndexes(completion, timers, config.limits().waitersMax());
         this.commits = new CommitNotifier(indexes::applied, commitWorker);
-        this.proposer = new LogProposer(live, config, timers, completion, this::leaderHint);
+        this.proposer = new LogProposer(live, config, gate, timers, completion, this::leaderHint);
         this.timedProposer = new TimedProposer(proposer, commitDurations, clock);
         this.barrier = new RaftReadBarrier(live, indexes, completion, timers);
         this.contact = new LeaderContact(
@@ -138,7 +138,7 @@ public final class RaftReplication implements AutoCloseable {
                 indexes::applied,
                 config.timing().electionTimeout().multipliedBy(2));
         this.client = network.newAddressClient();
-        this.forwarder = new PeerForwarder(client, config, completion, timers, contact);
+        this.forwarder = new PeerForwarder(client, config, gate, completion, timers, contact);
         this.group = new RaftGroup(node, live, raftMetrics, timers, completion);
         this.leadership = new LeadershipEvents(watch, addresses, config.self());
     }

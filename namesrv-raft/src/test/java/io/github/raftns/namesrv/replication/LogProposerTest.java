@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.replication;
 
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,7 +40,8 @@ class LogProposerTest {
 
     private final List<Task> log = new ArrayList<>();
     private final ManualTimers timers = new ManualTimers();
-    private final LogProposer proposer = proposer(ONE_AT_A_TIME);
+    private int level = Membership.NEWEST_FEATURE_LEVEL;
+private final LogProposer proposer = proposer(ONE_AT_A_TIME);
 
     private LogProposer proposer(ReplicationLimits limits) {
         Node node = (Node) Proxy.newProxyInstance(
@@ -59,7 +62,7 @@ class LogProposerTest {
                 Path.of("data"),
                 ReplicationTiming.DEFAULT,
                 limits);
-        return new LogProposer(live, config, timers, Runnable::run, () -> "");
+        return new LogProposer(live, config, new FeatureGate(() -> level), timers, Runnable::run, () -> "");
     }
 
     @Test
@@ -128,4 +131,18 @@ class LogProposerTest {
         assertThat(next).isCompleted();
         assertThat(proposer.inFlight()).isZero();
     }
+
+@Test
+void aCommandAboveTheFeatureLevelStaysOutOfTheLogUntilTheLevelRises() {
+ Command command = Brokers.register("first");
+ level = command.requiredLevel() - 1;
+
+ assertThat(proposer.propose(command, Origin.NONE)).isCompletedWithValue(new Outcome.Refused(Refusal.FEATURE_LEVEL_TOO_LOW,
+  "RegisterBroker needs feature level 1, but the cluster runs at level 0;" + " upgrade all members and run \"ns upgrade finalize\""));
+ assertThat(log).isEmpty();
+
+ level++;
+ proposer.propose(command, Origin.NONE);
+ assertThat(log).hasSize(1);
+}
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.replication;
 
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
@@ -56,7 +57,7 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
         this.time = new SystemTime("timers-" + config.self().id());
         this.network = new PeerNetwork(
                 config.dataDirectory(), config.timing(), config.limits(), links, PeerTls.disabled(), time);
-        this.replication = new RaftReplication(config, stores, watch, time, time, network);
+        this.replication = new RaftReplication(config, new FeatureGate(config::supportedLevel), stores, watch, time, time, network);
     }
 
     void start() throws ReplicationNotStarted {

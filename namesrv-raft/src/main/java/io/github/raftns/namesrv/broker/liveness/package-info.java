@@ -28,6 +28,6 @@
  *
  * <p>One timer thread, the liveness thread ({@code owner} in the code), owns the state. Event loops and the threads of
  * the Raft port reach it through thread-safe buffers and tasks. The package may depend on {@code command},
- * {@code leadership}, {@code metrics}, {@code probe}, {@code read}, {@code rpc.model} and {@code rpc.time}.
+ * {@code leadership}, {@code metrics}, {@code probe}, {@code health}, {@code rpc.model} and {@code rpc.time}.
  */
 package io.github.raftns.namesrv.broker.liveness;

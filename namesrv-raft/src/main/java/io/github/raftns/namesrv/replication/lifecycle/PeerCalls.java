@@ -6,7 +6,12 @@ import io.github.raftns.rpc.wire.AdminRequest;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Calls other nodes at their Raft addresses. Never blocks; every call completes, with empty if there is no answer. */
+/**
+ * Calls other nodes at their Raft addresses. Never blocks; every call completes, with empty if there is no answer.
+ *
+ * <p>These calls must always need only feature level 1, because they are how a node learns the cluster's level. So a
+ * receiver ignores the fields that it does not know.
+ */
 public interface PeerCalls {
     CompletionStage<Optional<HelloReply>> hello(HostPort address, Hello hello);
 

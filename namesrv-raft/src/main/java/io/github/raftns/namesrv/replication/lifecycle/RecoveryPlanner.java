@@ -183,7 +183,7 @@ final class RecoveryPlanner {
                 Founding.Source.OWN_DIRECTORY,
                 Stream.concat(Stream.of(ClusterMember.expected(self.node(), MemberRole.VOTER)), others)
                         .toList(),
-                Math.max(Membership.FIRST_FEATURE_LEVEL, membership.featureLevel()),
+                membership.featureLevelOrFirst(),
                 true);
     }
 

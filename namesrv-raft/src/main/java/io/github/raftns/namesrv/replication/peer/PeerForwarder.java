@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.replication.peer;
 
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
+import io.github.raftns.namesrv.state.cluster.FeatureGated;
 import com.alipay.remoting.rpc.exception.InvokeServerBusyException;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
@@ -43,6 +45,7 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
     private static final int ENVELOPE_BYTES_MAX = 64 << 10; // its fields, the class names and bolt's header
 
     private final RpcClient client;
+    private final FeatureGate gate;
     private final String historyId;
     private final int frameBytesMax;
     private final Duration connectTimeout;
@@ -56,8 +59,9 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
     private final LeaderContact contact;
 
     public PeerForwarder(
-            RpcClient client, ReplicationConfig config, Executor completion, Timers timers, LeaderContact contact) {
+            RpcClient client, ReplicationConfig config, FeatureGate gate, Executor completion, Timers timers, LeaderContact contact) {
         this.client = client;
+this.gate = gate;
         this.historyId = config.historyId().toString();
         this.frameBytesMax = config.limits().frameBytesMax();
         this.connectTimeout = config.timing().connectTimeout();
@@ -91,8 +95,12 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
             }
 
             @Override
-            void notSent() {
-                outcome.complete(new Outcome.NotLeader(""));
+            void tooNew(String why) {
+ outcome.complete(new Outcome.Refused(Refusal.FEATURE_LEVEL_TOO_LOW, why));
+ }
+
+ @Override
+ void notSent() { outcome.complete(new Outcome.NotLeader(""));
             }
 
             @Override
@@ -103,7 +111,7 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
                                 : new Outcome.Unknown("no response from the leader: " + failure.getMessage()));
             }
         };
-        sending.begin();
+        sending.begin(write);
         return outcome.whenComplete((result, never) -> free.release());
     }
 
@@ -126,7 +134,7 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
                         return result;
                     }
                 };
-        return call.answer();
+        return call.send(report);
     }
 
     @Override
@@ -148,7 +156,7 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
                         return Optional.of(livenessReply);
                     }
                 };
-        return call.answer();
+        return call.send(query);
     }
 
     @Override
@@ -196,12 +204,17 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
 
         abstract void answered(Object reply);
 
-        /** It certainly did not reach the peer. */
+        /** It was not sent, because the feature level does not allow it. */
+abstract void tooNew(String why);
+
+/** It certainly did not reach the peer. */
         abstract void notSent();
 
         abstract void lost(Throwable failure);
 
-        void begin() {
+        void begin(FeatureGated content) {
+ Optional<String> refused = gate.whyRefused(content);
+ if (refused.isPresent()) { end(() -> tooNew(refused.get())); return; }
             // for the case that bolt forgets us: it does when it cannot read a reply
             guard = timers.after(longest(), () -> end(() -> lost(new TimeoutException("no response in " + timeout))));
             queue.await(peer, this);
@@ -270,8 +283,7 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
         /** @throws IllegalArgumentException when it cannot be read */
         abstract T decode(PeerReply reply);
 
-        CompletionStage<T> answer() {
-            begin();
+        CompletionStage<T> send(FeatureGated content) { begin(content);
             return answer;
         }
 
@@ -297,8 +309,13 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
         }
 
         @Override
-        void notSent() {
-            answer.complete(none);
+        void tooNew(String why) {
+ LOG.error("a message to another node was not sent: {}", why);
+ answer.complete(none);
+ }
+
+ @Override
+ void notSent() { answer.complete(none);
         }
 
         @Override

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param members sorted by id
  */
 public record Membership(long revision, int featureLevel, boolean established, List<ClusterMember> members) {
-    /** The level of a cluster that was migrated from format 1. */
+    /** The level of release 0.2.0, which every later release supports. */
     public static final int FIRST_FEATURE_LEVEL = 1;
 
     /** The newest feature level that this release can run. */
@@ -35,6 +35,11 @@ public record Membership(long revision, int featureLevel, boolean established, L
             throw new IllegalArgumentException(
                     "revision " + revision + " or feature level " + featureLevel + " is negative");
         }
+    }
+
+    /** Returns the feature level, or the first one if no membership is known. */
+    public int featureLevelOrFirst() {
+        return Math.max(FIRST_FEATURE_LEVEL, featureLevel);
     }
 
     public Optional<ClusterMember> member(NodeId id) {

@@ -16,4 +16,9 @@ public record ChangeMembership(Membership next) implements Command {
     public <R> R accept(CommandHandler<R> handler) {
         return handler.on(this);
     }
+
+    @Override
+    public int requiredLevel() {
+        return Membership.FIRST_FEATURE_LEVEL;
+    }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.command;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -20,5 +21,10 @@ public record ChangeSettings(SortedMap<ClusterSetting, Boolean> values, boolean 
     @Override
     public <R> R accept(CommandHandler<R> handler) {
         return handler.on(this);
+    }
+
+    @Override
+    public int requiredLevel() {
+        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.command;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.SessionId;
 import java.util.Objects;
 
@@ -12,5 +13,10 @@ public record CloseSession(SessionId session) implements Command {
     @Override
     public <R> R accept(CommandHandler<R> handler) {
         return handler.on(this);
+    }
+
+    @Override
+    public int requiredLevel() {
+        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

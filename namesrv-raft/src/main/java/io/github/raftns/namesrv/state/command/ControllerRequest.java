@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.state.command;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.cluster.FeatureGated;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.Registration;
@@ -9,7 +11,7 @@ import java.util.Objects;
  * Represents a request to the controller on the leader, before it is validated. A request may be forwarded once. Most
  * requests hold a command that is proposed as it is; a registration is first reduced to a difference.
  */
-public sealed interface ControllerRequest
+public sealed interface ControllerRequest extends FeatureGated
         permits ControllerRequest.Register,
                 ControllerRequest.Update,
                 ControllerRequest.Offer,
@@ -37,6 +39,11 @@ public sealed interface ControllerRequest
         public Register(Registration registration) {
             this(registration, null);
         }
+
+    @Override
+    public int requiredLevel() {
+        return Membership.FIRST_FEATURE_LEVEL;
+    }
     }
 
     /**
@@ -56,6 +63,11 @@ public sealed interface ControllerRequest
         public Update(Registration changes, Epoch epoch) {
             this(changes, epoch, Arrival.USUAL);
         }
+
+    @Override
+    public int requiredLevel() {
+        return Membership.FIRST_FEATURE_LEVEL;
+    }
     }
 
     /**
@@ -67,6 +79,11 @@ public sealed interface ControllerRequest
         public Offer {
             Objects.requireNonNull(broker, "broker");
         }
+
+    @Override
+    public int requiredLevel() {
+        return Membership.FIRST_FEATURE_LEVEL;
+    }
     }
 
     /**
@@ -87,6 +104,11 @@ public sealed interface ControllerRequest
         public Confirm(BrokerKey broker, Epoch epoch) {
             this(broker, epoch, false);
         }
+
+    @Override
+    public int requiredLevel() {
+        return Membership.FIRST_FEATURE_LEVEL;
+    }
     }
 
     /**
@@ -108,5 +130,10 @@ public sealed interface ControllerRequest
         public Origin origin(long leaderTimeMillis) {
             return requester.isEmpty() ? Origin.NONE : new Origin(leaderTimeMillis, requester, "");
         }
+
+    @Override
+    public int requiredLevel() {
+        return command.requiredLevel();
+    }
     }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.command;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Objects;
@@ -18,5 +19,10 @@ public record DeleteTopic(TopicName topic, ClusterName cluster) implements Write
     @Override
     public <R> R accept(CommandHandler<R> handler) {
         return handler.on(this);
+    }
+
+    @Override
+    public int requiredLevel() {
+        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

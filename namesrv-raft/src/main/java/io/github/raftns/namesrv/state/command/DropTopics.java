@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.command;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;
@@ -38,5 +39,10 @@ public record DropTopics(BrokerKey broker, Base base, List<TopicName> topics, bo
     @Override
     public <R> R accept(CommandHandler<R> handler) {
         return handler.on(this);
+    }
+
+    @Override
+    public int requiredLevel() {
+        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.command;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.Term;
@@ -21,5 +22,10 @@ public record EvictSession(SessionId session, LogIndex used, Term term) implemen
     @Override
     public <R> R accept(CommandHandler<R> handler) {
         return handler.on(this);
+    }
+
+    @Override
+    public int requiredLevel() {
+        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

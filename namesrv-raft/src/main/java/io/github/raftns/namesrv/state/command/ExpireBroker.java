@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.command;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
@@ -29,5 +30,10 @@ public record ExpireBroker(BrokerKey broker, Epoch epoch, Term term, DataVersion
     @Override
     public <R> R accept(CommandHandler<R> handler) {
         return handler.on(this);
+    }
+
+    @Override
+    public int requiredLevel() {
+        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.command;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
 /**
  * Marks a log index at which the nodes' states can be compared, and changes nothing. Every node keeps a read handle on
  * its state at this entry's index for a while, so that all can be recounted and compared at one index.
@@ -8,5 +9,10 @@ public record MarkState() implements Command {
     @Override
     public <R> R accept(CommandHandler<R> handler) {
         return handler.on(this);
+    }
+
+    @Override
+    public int requiredLevel() {
+        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

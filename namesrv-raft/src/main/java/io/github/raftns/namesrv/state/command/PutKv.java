@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.command;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvValue;
 import java.util.Objects;
@@ -14,5 +15,10 @@ public record PutKv(KvKey item, KvValue value) implements Write {
     @Override
     public <R> R accept(CommandHandler<R> handler) {
         return handler.on(this);
+    }
+
+    @Override
+    public int requiredLevel() {
+        return Membership.FIRST_FEATURE_LEVEL;
     }
 }

@@ -34,7 +34,9 @@ public enum Refusal {
     /** The leader needs the whole registration, of which it was sent only a difference or an offer. */
     BODY_REQUIRED(10),
     /** An unregistration or a new epoch may have overtaken the registration. A running broker's is sent again. */
-    OVERTAKEN(11);
+    OVERTAKEN(11),
+    /** The request needs a higher feature level than the cluster has. It was neither forwarded nor proposed. */
+    FEATURE_LEVEL_TOO_LOW(12);
 
     private final int number;
 

@@ -14,4 +14,9 @@ public record SequencedWrite(WriteNumber number, Write write) implements Command
     public <R> R accept(CommandHandler<R> handler) {
         return handler.on(this);
     }
+
+    @Override
+    public int requiredLevel() {
+        return write.requiredLevel();
+    }
 }

@@ -1,5 +1,9 @@
 package io.github.raftns.namesrv.replication.peer;
 
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -48,7 +52,8 @@ class PeerForwarderTest {
     private final LivenessReply reply = new LivenessReply(other.id(), List.of());
     private final StuckClient client = new StuckClient(
             PeerNetwork.endpointOf(dead.raft()), new LivenessQueryReply("", LivenessQueryCodec.encode(reply)));
-    private final PeerForwarder forwarder = new PeerForwarder(
+    private int level = Membership.NEWEST_FEATURE_LEVEL;
+private final PeerForwarder forwarder = new PeerForwarder(
             client,
             new ReplicationConfig(
                     UUID.randomUUID(),
@@ -59,7 +64,7 @@ class PeerForwarderTest {
                     Path.of("none"),
                     ReplicationTiming.DEFAULT,
                     ReplicationLimits.DEFAULT),
-            Runnable::run,
+            new FeatureGate(() -> level), Runnable::run,
             timers,
             new LeaderContact(now::get, () -> false, () -> LogIndex.NONE, Duration.ofSeconds(1)));
 
@@ -145,4 +150,17 @@ class PeerForwarderTest {
         assertThat(replyOf(ask(third))).isEmpty();
         assertThat(replyOf(ask(other))).contains(reply);
     }
+
+@Test
+void noMessageAboveTheFeatureLevelIsSent() {
+ level = Membership.FIRST_FEATURE_LEVEL - 1;
+
+ assertThat(forwarder.forward(other, new ControllerRequest.Direct(new MarkState()), TIMEOUT)).isCompletedWithValueMatching(outcome -> outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.FEATURE_LEVEL_TOO_LOW);
+ assertThat(forwarder.report(other, new HeartbeatReport(self.id(), List.of(), List.of()), TIMEOUT)).isCompletedWithValue(HeartbeatReportResult.NOT_ACCEPTED);
+ assertThat(replyOf(ask(other))).isEmpty();
+ assertThat(client.sent()).isZero();
+
+ level++;
+ assertThat(replyOf(ask(other))).contains(reply);
+}
 }

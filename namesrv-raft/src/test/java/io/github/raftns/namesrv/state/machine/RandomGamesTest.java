@@ -175,11 +175,11 @@ class RandomGamesTest {
             }
         });
 
-        // what is too large or offered never reaches the machine, and a small world fills no table;
+        // what is too large, too new or offered never reaches the machine, and a small world fills no table;
         // the simulation delays registrations and records unregistrations
         assertThat(refusals)
                 .isEqualTo(EnumSet.complementOf(
-                        EnumSet.of(Refusal.TOO_LARGE, Refusal.BODY_REQUIRED, Refusal.TABLE_FULL, Refusal.OVERTAKEN)));
+                        EnumSet.of(Refusal.TOO_LARGE, Refusal.BODY_REQUIRED, Refusal.TABLE_FULL, Refusal.OVERTAKEN, Refusal.FEATURE_LEVEL_TOO_LOW)));
         // the games change routes; the membership is one row that no other command reads
         assertThat(changes)
                 .containsExactlyInAnyOrderElementsOf(Stream.of(RouteChange.class.getPermittedSubclasses())
