@@ -168,12 +168,12 @@ final class FoundingRules {
         if (promise.isEmpty()) {
             return new Step.StorePromise(Optional.of(new Promise(self.id(), ids.get())));
         }
-        List<NodeReport> promised = present.stream()
+        long promised = present.stream()
                 .filter(report -> report.disk().promise().equals(promise))
-                .toList();
-        return promised.size() < needed
+                .count();
+return promised < needed
                 ? new Step.Wait("founding the cluster: waiting for the other nodes to agree")
-                : new Step.Found(founding(self, promise.get().historyId(), members, promised));
+                : new Step.Found(founding(survey, promise.get().historyId(), members));
     }
 
     private static Step keepOrWithdraw(Survey survey, Promise promise) {
@@ -196,10 +196,11 @@ final class FoundingRules {
         return new Step.Wait("waiting for node " + founder + " to found the cluster");
     }
 
-    private Founding founding(NodeReport self, UUID historyId, List<Member> members, List<NodeReport> promised) {
+    private Founding founding(Survey survey, UUID historyId, List<Member> members) {
+NodeReport self = survey.self();
         History history = History.first(historyId);
         Founding.Source source = Founding.Source.NOTHING;
-        int level = promised.stream().mapToInt(NodeReport::supportedLevel).min().orElseThrow();
+        int level = levelOfFirstStart(survey, members);
         if (self.is(DiskState.Condition.FORMAT_ONE)) {
             history = self.disk().history().orElseThrow().successor(historyId);
             source = Founding.Source.OWN_DIRECTORY;
@@ -220,7 +221,12 @@ final class FoundingRules {
                 members.size() == 1);
     }
 
-    private static String otherClusters(Survey survey) {
+    /** A node that has not been heard may run any release, and must still be able to join. */
+private static int levelOfFirstStart(Survey survey, List<Member> members) {
+ return members.stream().mapToInt(member -> survey.of(member.id()).map(NodeReport::supportedLevel).orElse(Membership.FIRST_FEATURE_LEVEL)).min().orElseThrow();
+}
+
+private static String otherClusters(Survey survey) {
         return survey.otherClusters().isEmpty()
                 ? ""
                 : "; the nodes at " + survey.otherClusters() + " have another raft.clusterId";

@@ -91,11 +91,15 @@ public final class FirstState {
     /**
      * Drops the write sessions and the records of unregistrations, whose indexes belong to the old history. Then
      * replaces the membership, recounts the digest and moves the state to this entry.
+     *
+     * <p>The feature level never falls below that of the rows. A recovery may have replayed an entry that raises it, of
+     * which the recovery plan knew nothing.
      */
     public AppliedPoint finish(LogIndex index, Term term, Membership membership) {
         writeConvertedTopics();
-        put(RowKeys.membership(), RowValues.of(membership));
-        flush();
+ flush();
+ int level = Math.max(membership.featureLevel(), StateRows.membership(store).featureLevel());
+ put(RowKeys.membership(), RowValues.of(new Membership(membership.revision(), level, membership.established(), membership.members())));
         for (Table table : List.of(Table.SESSION, Table.UNREGISTER)) {
             store.scan(RowKeys.table(table), (key, value) -> {
                 batch.delete(key);
