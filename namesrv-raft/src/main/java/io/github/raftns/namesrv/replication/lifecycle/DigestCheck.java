@@ -15,6 +15,9 @@ import java.util.TreeMap;
 /**
  * Compares this node's state digest with those that the other nodes report for the same log index. A mismatch is
  * remembered until that node agrees or no longer answers, because a round may find no index that both know.
+ *
+ * <p>Only nodes of the same release can prove this state damaged. Two releases may apply an entry differently, and then
+ * the majority need not be the one that is right.
  */
 final class DigestCheck {
     private final SortedMap<String, String> mismatches = new TreeMap<>(); // the alarm for each peer
@@ -22,14 +25,15 @@ final class DigestCheck {
     /**
      * Records the digests of one round.
      *
-     * @return why this node's state counts as damaged, if a majority of the voters agrees on another digest
+     * @return why this node's state counts as damaged, if a majority of the voters runs its release and agrees on
+     *     another digest
      */
     Optional<String> compare(NodeReport self, long index, Optional<StateDigest> own, Collection<HelloReply> replies) {
         History history = self.disk().history().orElseThrow();
-        Map<Peer, Optional<StateDigest>> answered = new HashMap<>();
+        Map<Peer, HelloReply> answered = new HashMap<>();
         for (HelloReply reply : replies) {
             if (reply.report().isIn(history)) {
-                reply.report().peer().ifPresent(peer -> answered.put(peer, reply.digest()));
+                reply.report().peer().ifPresent(peer -> answered.put(peer, reply));
             }
         }
         mismatches
@@ -39,15 +43,15 @@ final class DigestCheck {
             return Optional.empty();
         }
         Map<StateDigest, List<Peer>> differing = new HashMap<>();
-        answered.forEach((peer, reported) -> reported.ifPresent(digest -> {
+        answered.forEach((peer, reply) -> reply.digest().ifPresent(digest -> {
             if (digest.equals(own.get())) {
                 mismatches.remove(peer.toString());
             } else {
-                differing.computeIfAbsent(digest, none -> new ArrayList<>()).add(peer);
-                mismatches.putIfAbsent(
-                        peer.toString(),
-                        "the state digest at index " + index + " is " + own.get() + " here but " + digest + " on node "
-                                + peer.id() + "; run \"ns verify --deep\" to see the rows that differ");
+                String release = reply.report().version();
+ boolean sameRelease = release.equals(self.version());
+ if (sameRelease) { differing.computeIfAbsent(digest, none -> new ArrayList<>()).add(peer); }
+ String releases = sameRelease ? "" : ", which runs release " + release + " and not " + self.version() + "; do not go on with the upgrade";
+ mismatches.putIfAbsent(peer.toString(), "the state digest at index " + index + " is " + own.get() + " here but " + digest + " on node " + peer.id() + releases + "; run \"ns verify --deep\" to see the rows that differ");
             }
         }));
         return differing.entrySet().stream()

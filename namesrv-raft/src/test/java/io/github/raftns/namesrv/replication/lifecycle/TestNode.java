@@ -38,6 +38,7 @@ final class TestNode {
     private Optional<Promise> promise = Optional.empty();
     private long lastIndex = 10;
     private int level = 1;
+private String release = "1.0";
     private boolean leading;
 
     private TestNode(int number) {
@@ -107,7 +108,9 @@ final class TestNode {
         return this;
     }
 
-    NodeReport report() {
+    TestNode running(String value) { release = value; return this; }
+
+NodeReport report() {
         LogPosition last = lastIndex == 0 ? LogPosition.NONE : new LogPosition(2, lastIndex);
         DiskState disk = condition == DiskState.Condition.EMPTY
                 ? DiskState.empty(promise)
@@ -124,7 +127,7 @@ final class TestNode {
         return new NodeReport(
                 Optional.of(CLUSTER),
                 member(number),
-                "1.0",
+                release,
                 level,
                 listed.stream().map(TestNode::id).toList(),
                 backup,
@@ -142,7 +145,7 @@ final class TestNode {
                 listed.stream().map(TestNode::member).toList(),
                 bootstrap,
                 Duration.ofSeconds(1),
-                "1.0",
+                release,
                 level);
     }
 
