@@ -48,10 +48,10 @@ record DataOnDisk(Path directory) {
         Files.write(largest, bytes);
     }
 
-    /** Fills the directory from one of the archives in {@code format-1}. */
-    void unpackFormatOne(String name) throws IOException {
+    /** Fills the directory from a zip file among the resources, which is named without its ending. */
+    void unpack(String name) throws IOException {
         try (ZipInputStream zip =
-                new ZipInputStream(DataOnDisk.class.getResourceAsStream("/format-1/" + name + ".zip"))) {
+                new ZipInputStream(DataOnDisk.class.getResourceAsStream("/" + name + ".zip"))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path target = directory.resolve(entry.getName());
                 Files.createDirectories(target.getParent());
