@@ -12,7 +12,7 @@ import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.ChildProcess;
-import io.github.raftns.lab.process.FormatOneRelease;
+import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.JavaProgram;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
@@ -49,19 +49,16 @@ final class FormatOneUpgradeE2E {
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration DISK_POLL = Duration.ofMillis(1);
 
-    /** The keys that the client of the former release has had acknowledged. */
-    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
-
     @Test
     void aMigrationThatIsKilledLosesNothingAndKeepsTheWayBack() throws Exception {
-        String formerNode = FormatOneRelease.nodeClassPath();
+        String formerNode = FormerRelease.V0_1_0.nodeClassPath();
         try (Lab lab = Lab.open("format-1-upgrade")) {
             RaftnsCluster cluster = RaftnsCluster.startRelease(
                     lab, 3, new ReadyzLeaderLookup(), Map.of("raft.snapshotInterval", "10s"), formerNode);
             cluster.awaitReady(PATIENCE);
-            ChildProcess formerClient = startFormerClient(lab, cluster);
-            String route = fillAndKill(cluster);
-            Set<String> beforeUpgrade = Set.copyOf(acknowledged);
+            FormerClient formerClient = new FormerClient(lab, FormerRelease.V0_1_0, cluster);
+            String route = fillAndKill(cluster, formerClient);
+            Set<String> beforeUpgrade = formerClient.acknowledged();
 
             cluster.nodes().forEach(node -> node.process().useClassPath(TestJvm.classPath()));
             killDuringMigration(cluster);
@@ -70,9 +67,9 @@ final class FormatOneUpgradeE2E {
 
             assertThat(Lifecycle.keys(cluster)).containsAll(beforeUpgrade);
             assertEveryNodeHas(route, cluster);
-            awaitMoreWrites();
-            formerClient.kill();
-            assertThat(Lifecycle.keys(cluster)).containsAll(acknowledged);
+            // For 40 s that client takes another history for another cluster.
+formerClient.awaitMoreWrites(); formerClient.kill();
+            assertThat(Lifecycle.keys(cluster)).containsAll(formerClient.acknowledged());
             try (NameServerClient client = NameServerClient.connect(cluster.nameServers())) {
                 Lifecycle.put(client, "after-upgrade");
             }
@@ -91,35 +88,16 @@ final class FormatOneUpgradeE2E {
         }
     }
 
-    private ChildProcess startFormerClient(Lab lab, RaftnsCluster cluster)
-            throws InterruptedException, URISyntaxException {
-        Path testClasses = Path.of(KvWriterMain.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI());
-        JavaProgram program = new JavaProgram(
-                FormatOneRelease.clientClassPath() + File.pathSeparator + testClasses,
-                List.of("-Xmx64m"),
-                KvWriterMain.class.getName(),
-                List.of(cluster.nameServers(), Lifecycle.NAMESPACE));
-        return lab.start("former-client", lab.directory("former-client"), program, Map.of(), line -> {
-            if (line.startsWith("WROTE ")) {
-                acknowledged.add(line.substring("WROTE ".length()));
-            }
-        });
-    }
-
     /** Leaves a snapshot on every node, and a log tail that the first node lacks. Returns the route of one topic. */
-    private String fillAndKill(RaftnsCluster cluster) throws IOException, InterruptedException {
+    private String fillAndKill(RaftnsCluster cluster, FormerClient formerClient) throws IOException, InterruptedException {
         RaftnsNode last = cluster.nodes().get(2);
         LiveBrokers broker = LiveBrokers.register(last.address(), List.of(BrokerTable.of(0, TOPIC_PREFIX, TOPICS)));
         try (broker) {
-            awaitMoreWrites();
+            formerClient.awaitMoreWrites();
             cluster.awaitSnapshots(PATIENCE);
             String route = route(last);
             cluster.nodes().get(0).process().kill();
-            awaitMoreWrites();
+            formerClient.awaitMoreWrites();
             cluster.killAll();
             return route;
         }
@@ -166,12 +144,6 @@ final class FormatOneUpgradeE2E {
                 .as("directories of format 1 among %s", Lifecycle.setAside(node))
                 .hasSize(1);
         return found.get(0);
-    }
-
-    /** After the migration this takes 40 s, for which that client takes another history for another cluster. */
-    private void awaitMoreWrites() {
-        int wanted = acknowledged.size() + 10;
-        await("writes of the former client").atMost(PATIENCE).until(() -> acknowledged.size() >= wanted);
     }
 
     private static void assertEveryNodeHas(String route, RaftnsCluster cluster) throws IOException {

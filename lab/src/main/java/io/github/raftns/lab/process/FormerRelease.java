@@ -10,35 +10,39 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Builds the last release that wrote data directories of format 1 from the repository's history, once, and keeps it in
- * the {@link BuildCache}.
- */
-public final class FormatOneRelease {
-    private static final String COMMIT = "3d828f69686d548b3731ebca03b3e1d7d2ed5353";
-    private static final String VERSION = "0.1.0-SNAPSHOT";
+/** Builds a former release from the repository's history, once, and keeps it in the {@link BuildCache}. */
+public enum FormerRelease {
+    /** The last release that wrote data directories of format 1. */
+    V0_1_0("0.1.0-SNAPSHOT", "3d828f69686d548b3731ebca03b3e1d7d2ed5353"),
+    V0_2_0("0.2.0", "f6944b29fc7c64b3bdc31032a5b7219c6223f3e7");
+
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
 
-    private FormatOneRelease() {}
+    private final String version;
+private final String commit;
+
+FormerRelease(String version, String commit) { this.version = version; this.commit = commit; }
+
+public String version() { return version; }
 
     /** Returns the class path of its node. */
-    public static String nodeClassPath() throws InterruptedException {
+    public String nodeClassPath() throws InterruptedException {
         return classPath("namesrv-raft", "raftns-namesrv");
     }
 
     /** Returns the class path of its native client. */
-    public static String clientClassPath() throws InterruptedException {
+    public String clientClassPath() throws InterruptedException {
         return classPath("client", "raftns-client");
     }
 
-    private static String classPath(String module, String artifact) throws InterruptedException {
-        Path target = BuildCache.alone(FormatOneRelease::built).resolve(module).resolve("target");
-        return target.resolve(artifact + "-" + VERSION + ".jar") + File.pathSeparator + target.resolve("lib/*");
+    private String classPath(String module, String artifact) throws InterruptedException {
+        Path target = BuildCache.alone(this::built).resolve(module).resolve("target");
+        return target.resolve(artifact + "-" + version + ".jar") + File.pathSeparator + target.resolve("lib/*");
     }
 
-    private static Path built(Path cache) throws IOException, InterruptedException {
-        Path tree = cache.resolve("raftns-format-1");
-        Path finished = tree.resolve("built-from-" + COMMIT);
+    private Path built(Path cache) throws IOException, InterruptedException {
+        Path tree = cache.resolve("raftns-" + version);
+        Path finished = tree.resolve("built-from-" + commit);
         if (!Files.exists(finished)) {
             extract(Files.createDirectories(tree));
             build(tree);
@@ -47,27 +51,27 @@ public final class FormatOneRelease {
         return tree;
     }
 
-    private static void extract(Path tree) throws InterruptedException {
+    private void extract(Path tree) throws InterruptedException {
         String archive = tree.resolve("source.tar").toString();
         try {
-            Command.run("git", "-C", TestJvm.projectDirectory().toString(), "archive", "-o", archive, COMMIT);
+            Command.run("git", "-C", TestJvm.projectDirectory().toString(), "archive", "-o", archive, commit);
         } catch (IllegalStateException failure) {
             throw new IllegalStateException(
-                    "Commit " + COMMIT + " cannot be read. Run this test in a clone with the whole history"
+                    "Commit " + commit + " cannot be read. Run this test in a clone with the whole history"
                             + " (git fetch --unshallow).",
                     failure);
         }
         Command.run("tar", "-xf", archive, "-C", tree.toString());
     }
 
-    private static void build(Path tree) throws InterruptedException {
+    private void build(Path tree) throws InterruptedException {
         List<String> words = new ArrayList<>(List.of(TestJvm.maven(), "-B", "-ntp"));
         TestJvm.mavenRepository().ifPresent(repository -> words.add("-Dmaven.repo.local=" + repository));
         words.addAll(List.of("-DskipTests", "-Dtests.uncompiled=true"));
         words.addAll(List.of("-Dcheckstyle.skip", "-Dspotless.check.skip", "-Dmdep.analyze.skip"));
         words.addAll(List.of("-pl", "client,namesrv-raft", "-am", "package"));
         ChildProcess maven = ChildProcess.start(new ChildSpec(
-                "mvn for commit " + COMMIT,
+                "mvn for commit " + commit,
                 words,
                 tree,
                 Map.of("JAVA_HOME", TestJvm.javaHome().toString()),
