@@ -78,7 +78,6 @@
     <errorprone.version>2.42.0</errorprone.version>
     <checkstyle.version>10.21.4</checkstyle.version>
     <palantir-java-format.version>2.50.0</palantir-java-format.version>
-    <surefire-tree-reporter.version>1.4.0</surefire-tree-reporter.version>
 
     <maven-clean-plugin.version>3.4.1</maven-clean-plugin.version>
     <maven-resources-plugin.version>3.3.1</maven-resources-plugin.version>
@@ -96,6 +95,7 @@
     <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
     <spotless-maven-plugin.version>2.44.3</spotless-maven-plugin.version>
     <protobuf-maven-plugin.version>0.6.1</protobuf-maven-plugin.version>
+    <build-helper-maven-plugin.version>3.6.1</build-helper-maven-plugin.version>
     <os-maven-plugin.version>1.7.1</os-maven-plugin.version>
 
     <!-- How many test classes run at a time. Integration tests wait more than they compute. -->
@@ -104,9 +104,9 @@
     <!-- true skips the unit tests and leaves the integration tests; skipTests skips both -->
     <skipUnitTests>${skipTests}</skipUnitTests>
     <skipTests>false</skipTests>
-    <!-- -Dtest and -Dit.test name a class of one module; the other modules have no match. -->
-    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+    <!-- The output has the failures and a total for each module. true adds each test class with its time. -->
+    <surefire.printSummary>false</surefire.printSummary>
+    <failsafe.printSummary>false</failsafe.printSummary>
 
     <!-- What a node's JVM needs, in tests as in production; see docs/operations/install.md. -->
     <node.jvm.flags>-Dcom.google.protobuf.use_unsafe_pre22_gencode=true --add-opens=java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</node.jvm.flags>
@@ -441,25 +441,12 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${maven-surefire-plugin.version}</version>
-          <dependencies>
-            <dependency>
-              <groupId>me.fabriciorby</groupId>
-              <artifactId>maven-surefire-junit5-tree-reporter</artifactId>
-              <version>${surefire-tree-reporter.version}</version>
-            </dependency>
-          </dependencies>
           <configuration>
             <skipTests>${skipUnitTests}</skipTests>
             <forkCount>${test.forks}</forkCount>
             <!-- These JVMs are short-lived, so the optimising compiler would cost more CPU time than it saves. -->
             <argLine>${test.jvm.flags} -XX:TieredStopAtLevel=1 -XX:+UseParallelGC</argLine>
-            <reportFormat>plain</reportFormat>
-            <consoleOutputReporter>
-              <disable>true</disable>
-            </consoleOutputReporter>
-            <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5StatelessTestsetInfoTreeReporter">
-              <theme>ASCII</theme>
-            </statelessTestsetInfoReporter>
+            <failIfNoTests>${surefire.failIfNoSpecifiedTests}</failIfNoTests>
             <trimStackTrace>false</trimStackTrace>
             <useManifestOnlyJar>false</useManifestOnlyJar>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -469,25 +456,12 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${maven-surefire-plugin.version}</version>
-          <dependencies>
-            <dependency>
-              <groupId>me.fabriciorby</groupId>
-              <artifactId>maven-surefire-junit5-tree-reporter</artifactId>
-              <version>${surefire-tree-reporter.version}</version>
-            </dependency>
-          </dependencies>
           <configuration>
             <forkCount>${it.forks}</forkCount>
             <!-- Child JVMs get this class path, so it names the classes and not the jar. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <argLine>${test.jvm.flags}</argLine>
-            <reportFormat>plain</reportFormat>
-            <consoleOutputReporter>
-              <disable>true</disable>
-            </consoleOutputReporter>
-            <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5StatelessTestsetInfoTreeReporter">
-              <theme>ASCII</theme>
-            </statelessTestsetInfoReporter>
+            <failIfNoTests>${failsafe.failIfNoSpecifiedTests}</failIfNoTests>
             <trimStackTrace>false</trimStackTrace>
             <useManifestOnlyJar>false</useManifestOnlyJar>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -589,6 +563,22 @@
                   </excludes>
                 </bannedDependencies>
               </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>${build-helper-maven-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>selected-tests</id>
+            <goals>
+              <goal>bsh-property</goal>
+            </goals>
+            <configuration>
+              <source>source(session.getRequest().getMultiModuleProjectDirectory() + "/etc/selected-tests.bsh");</source>
             </configuration>
           </execution>
         </executions>
@@ -715,6 +705,7 @@
         <skipUnitTests>true</skipUnitTests>
         <!-- Some of these tests measure how soon a process reacts, so nothing else may run beside them. -->
         <it.forks>1</it.forks>
+        <failsafe.printSummary>true</failsafe.printSummary>
       </properties>
       <build>
         <plugins>
