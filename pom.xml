@@ -698,7 +698,7 @@
   </build>
 
   <profiles>
-    <!-- mvn verify -Pe2e [-Dgroups=compat|faults|scale] runs the long tests with real processes, and no others. -->
+    <!-- mvn verify -Pe2e [-Dgroups=compat|faults|scale|simulation] runs the long tests, and no others. -->
     <profile>
       <id>e2e</id>
       <properties>

@@ -11,5 +11,8 @@ public final class Group {
     /** Large tables, floods, many watchers, and a short run of each benchmark. */
     public static final String SCALE = "scale";
 
+    /** Thousands of seeds of the simulations, and the bugs that they must find. */
+    public static final String SIMULATION = "simulation";
+
     private Group() {}
 }

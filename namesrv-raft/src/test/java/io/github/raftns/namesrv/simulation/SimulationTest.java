@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** Runs the first hundred seeds of the simulation with the unit tests. {@link SimulationIT} runs thousands. */
+/** Runs the first hundred seeds of the simulation with the unit tests. {@link SimulationE2E} runs thousands. */
 class SimulationTest {
     private static final int SEEDS = 100;
+private static final int NATIVE_SEEDS = 30;
 
     @Test
     void noInvariantIsViolatedInAHundredSeedsThatInjectEveryKindOfFault() {
@@ -18,4 +19,11 @@ class SimulationTest {
             assertThat(coverage.faults(kind)).as("faults of kind %s", kind).isPositive();
         }
     }
+
+@Test
+void noInvariantIsViolatedWhenBrokersUseTheNativeClient() {
+ Coverage coverage = SeedRunner.range(1, NATIVE_SEEDS, OptionalInt.empty(), SeedRunner.NATIVE_BROKERS, false);
+
+ assertThat(coverage.faults()).isGreaterThan(NATIVE_SEEDS);
+}
 }

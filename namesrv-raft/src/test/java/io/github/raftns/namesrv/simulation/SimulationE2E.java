@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.testkit.Group;
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.metrics.Transition;
@@ -14,7 +16,8 @@ import org.junit.jupiter.api.Test;
  * Checks the invariants of liveness under a hundred thousand faults. A failure names its seed, which {@code bin/sim
  * --seed N --trace} replays.
  */
-class SimulationIT {
+@Tag(Group.SIMULATION)
+class SimulationE2E {
     private static final long FAULTS = 100_000;
     private static final int RUNS = 3_000;
     private static final long PAIRS = 50;

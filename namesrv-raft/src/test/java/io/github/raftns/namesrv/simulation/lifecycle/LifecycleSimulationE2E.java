@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.simulation.lifecycle;
 
+import io.github.raftns.testkit.Group;
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.simulation.LoggedErrors;
@@ -12,7 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks the invariants of the lifecycle. {@code bin/sim --lifecycle --seed N --trace} replays a failing seed. */
-class LifecycleSimulationIT {
+@Tag(Group.SIMULATION)
+class LifecycleSimulationE2E {
     private static final int SEEDS = 400;
     private static final int REPEATED_SEEDS = 15;
     private static final long OCCURRENCES_MIN = 5;

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.testkit.Group;
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
@@ -13,7 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that the simulation finds every {@link PlantedBug}. */
-class PlantedFaultsIT {
+@Tag(Group.SIMULATION)
+class PlantedFaultsE2E {
     private static final int SEEDS_MAX = 200;
     private static final int STARTS = 3;
 
