@@ -111,7 +111,7 @@ final class Catalog {
         return outages.keySet().stream().filter(outage -> results.containsKey(outage.name()));
     }
 
-    /** They run in pairs, so each stands beside one that takes about as long. */
+    /** The hangs run in pairs, so each stands beside one that takes about as long. */
     private void addOutages() {
         for (boolean earlyFence : List.of(false, true)) {
             outages.put(new Outage(Event.BROKER_HANGS, earlyFence), atMost(1));
@@ -119,7 +119,6 @@ final class Catalog {
         }
         outages.put(new Outage(Event.BROKER_KILLED, false), NONE);
         outages.put(new Outage(Event.DRAIN, false), atMost(1));
-        // The broker comes first, so that its JVM does not start while the new topic is measured.
         outages.put(new Outage(Event.NEW_BROKER, false), atMost(5));
         outages.put(new Outage(Event.NEW_TOPIC, false), atMost(5));
         outages.keySet().forEach(outage -> add(outage, "outage"));

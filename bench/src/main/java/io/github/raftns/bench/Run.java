@@ -14,7 +14,7 @@ import java.util.Map;
 
 /**
  * Runs benchmarks one after another and holds their results. One that fails does not keep the others from running.
- * Outages consist mostly of waiting, so they run, and fail, in pairs.
+ * Outages that consist of minutes of waiting run, and fail, in pairs.
  *
  * @param results by the name of the benchmark, in their order
  * @param failures the name and the reason of each benchmark that could not be completed
@@ -52,7 +52,7 @@ record Run(Map<String, Rounds> results, List<String> failures, Duration took) {
         Deque<Scenario> left = new ArrayDeque<>(scenarios);
         while (!left.isEmpty()) {
             Scenario next = left.remove();
-            if (next instanceof Outage first && left.peek() instanceof Outage second) {
+            if (next instanceof Outage first && first.waitsForMinutes() && left.peek() instanceof Outage second && second.waitsForMinutes()) {
                 left.remove();
                 steps.add(new Step(
                         first.name() + " and " + second.name(),

@@ -53,8 +53,11 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
         return event.title() + (earlyFence ? ", fenceAfter=5s" : "");
     }
 
-    @Override
-    public Rounds run(Setup setup) throws InterruptedException {
+    /** The other outages are over in seconds, which the JVMs of a second one would distort on a small machine. */
+public boolean waitsForMinutes() { return event == Event.BROKER_HANGS || event == Event.HOST_HANGS; }
+
+@Override
+public Rounds run(Setup setup) throws InterruptedException {
         return runTogether(List.of(this), setup).get(name());
     }
 
