@@ -111,6 +111,8 @@
     <!-- What a node's JVM needs, in tests as in production; see docs/operations/install.md. -->
     <node.jvm.flags>-Dcom.google.protobuf.use_unsafe_pre22_gencode=true --add-opens=java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</node.jvm.flags>
     <test.jvm.flags>${node.jvm.flags} -Xmx2g "-Djdk.net.hosts.file=${maven.multiModuleProjectDirectory}/etc/test-hosts" "-Dmaven.home=${maven.home}" "-Draftns.basedir=${maven.multiModuleProjectDirectory}"</test.jvm.flags>
+    <!-- These JVMs are short-lived, so the optimising compiler would cost more CPU time than it saves. .mvn/jvm.config says the same for Maven. -->
+    <test.jvm.tuning>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC</test.jvm.tuning>
   </properties>
 
   <dependencyManagement>
@@ -444,8 +446,7 @@
           <configuration>
             <skipTests>${skipUnitTests}</skipTests>
             <forkCount>${test.forks}</forkCount>
-            <!-- These JVMs are short-lived, so the optimising compiler would cost more CPU time than it saves. -->
-            <argLine>${test.jvm.flags} -XX:TieredStopAtLevel=1 -XX:+UseParallelGC</argLine>
+            <argLine>${test.jvm.flags} ${test.jvm.tuning}</argLine>
             <failIfNoTests>${surefire.failIfNoSpecifiedTests}</failIfNoTests>
             <trimStackTrace>false</trimStackTrace>
             <useManifestOnlyJar>false</useManifestOnlyJar>
@@ -460,7 +461,7 @@
             <forkCount>${it.forks}</forkCount>
             <!-- Child JVMs get this class path, so it names the classes and not the jar. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-            <argLine>${test.jvm.flags}</argLine>
+            <argLine>${test.jvm.flags} ${test.jvm.tuning}</argLine>
             <failIfNoTests>${failsafe.failIfNoSpecifiedTests}</failIfNoTests>
             <trimStackTrace>false</trimStackTrace>
             <useManifestOnlyJar>false</useManifestOnlyJar>
@@ -705,6 +706,7 @@
         <skipUnitTests>true</skipUnitTests>
         <!-- Some of these tests measure how soon a process reacts, so nothing else may run beside them. -->
         <it.forks>1</it.forks>
+        <test.jvm.tuning/>
         <failsafe.printSummary>true</failsafe.printSummary>
       </properties>
       <build>

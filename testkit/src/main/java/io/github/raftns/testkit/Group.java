@@ -11,7 +11,7 @@ public final class Group {
     /** Large tables, floods, many watchers, and a short run of each benchmark. */
     public static final String SCALE = "scale";
 
-    /** Thousands of seeds of the simulations, and the bugs that they must find. */
+    /** Thousands of seeds of the simulations, the bugs that they must find, and all interleavings of short scripts. */
     public static final String SIMULATION = "simulation";
 
     private Group() {}

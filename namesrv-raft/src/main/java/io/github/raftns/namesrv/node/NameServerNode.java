@@ -174,7 +174,7 @@ public final class NameServerNode implements AutoCloseable {
                         config.lifecycle().bootstrap(),
                         config.electionTimeout(),
                         NodeAssembly.version(),
-                        options.supportedLevel()),
+                        options.supportedLevel(), options.listenBeforeFounding()),
                 new NodeLifecycle.Ports(
                         directory,
                         new ConfiguredBackup(config.lifecycle().restoreFrom()),

@@ -1,5 +1,8 @@
 package io.github.raftns.namesrv.it;
 
+import io.github.raftns.namesrv.replication.peer.LinkFilter;
+import static org.awaitility.Awaitility.await;
+import io.github.raftns.namesrv.node.config.NodeConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.node.NodeConnection;
@@ -107,7 +110,7 @@ public final class Cluster implements AutoCloseable {
         Cluster cluster = prepare(root, count, settings);
         boolean started = false;
         try {
-            cluster.numbers().forEach(cluster::start);
+            cluster.numbers().forEach(node -> cluster.launch(node, TestNodes::startQuickly));
             cluster.stabilise();
             started = true;
             return cluster;
@@ -265,7 +268,15 @@ public final class Cluster implements AutoCloseable {
         launch(node, Membership.NEWEST_FEATURE_LEVEL);
     }
 
-    private void launch(int node, int featureLevel) {
+    private interface Starter {
+ NameServerNode start(NodeConfig config, NameServerNode.FatalErrorHandler fatal, LinkFilter filter) throws StartRefused;
+}
+
+private void launch(int node, int featureLevel) {
+ launch(node, (config, fatal, filter) -> TestNodes.start(config, fatal, filter, featureLevel));
+}
+
+private void launch(int node, Starter starter) {
         NameServerNode.FatalErrorHandler record = (reason, cause) -> {
             if (cause instanceof StartRefused) {
                 refusals.put(node, reason);
@@ -275,7 +286,7 @@ public final class Cluster implements AutoCloseable {
         };
         try {
             Files.createDirectories(dataDirectory(node));
-            running.put(node, TestNodes.start(files.configuration(node), record, links.of(member(node)), featureLevel));
+            running.put(node, starter.start(files.configuration(node), record, links.of(member(node))));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         } catch (StartRefused refused) {

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -209,7 +210,7 @@ class WatchdogOfNodeIT {
         // a leader that hangs alone is a fault in the end: a process would exit, and this one does not
         NameServerNode node = NameServerNode.start(
                 config,
-                new NodeOptions(LinkFilter.OPEN, stores, Membership.NEWEST_FEATURE_LEVEL),
+                new NodeOptions(LinkFilter.OPEN, stores, Membership.NEWEST_FEATURE_LEVEL, Duration.ZERO, false),
                 (reason, cause) -> {});
         node.serving().toCompletableFuture().get(60, TimeUnit.SECONDS);
         return node;

@@ -24,12 +24,6 @@ import java.util.function.Supplier;
  * reports show it. A node holds one promise at a time, and withdraws it only after its founder has.
  */
 final class FoundingRules {
-    /**
-     * Longer than the interval at which the members of an existing cluster greet each other. That is half a second, plus
-     * a second by default while any host is silent, as this node's host may have been until now.
-     */
-    private static final Duration LISTEN_BEFORE_FOUNDING = Duration.ofSeconds(2);
-
     private static final Comparator<NodeReport> BEST_FOUNDER_FIRST = Comparator.comparing(
                     (NodeReport report) -> report.backup().isEmpty())
             .thenComparing(NodeReport::lastLog, Comparator.reverseOrder())
@@ -140,7 +134,7 @@ final class FoundingRules {
 
     /** The listed nodes may be the wiped first nodes of a cluster that has grown since, whose other members greet them. */
     private boolean isStillListening() {
-        return clock.nanoTime() - listeningSinceNanos.orElseThrow() < LISTEN_BEFORE_FOUNDING.toNanos();
+        return clock.nanoTime() - listeningSinceNanos.orElseThrow() < settings.listenBeforeFounding().toNanos();
     }
 
     private Step agree(Survey survey, List<Member> members, int needed, String rule) {

@@ -12,6 +12,7 @@ import java.util.UUID;
  *
  * @param listed the nodes of {@code raft.peers}, this one included
  * @param supportedLevel the newest feature level that this node can run
+ * @param listenBeforeFounding how long an empty founder listens for members of an existing cluster
  */
 public record LifecycleSettings(
         Optional<UUID> clusterId,
@@ -20,7 +21,15 @@ public record LifecycleSettings(
         Bootstrap bootstrap,
         Duration electionTimeout,
         String version,
-        int supportedLevel) {
+        int supportedLevel, Duration listenBeforeFounding) {
+
+    /**
+     * Longer than the interval at which the members of an existing cluster greet each other. That is half a second, plus
+     * a second by default while any host is silent, as this node's host may have been until now.
+     */
+    public static final Duration LISTEN_BEFORE_FOUNDING = Duration.ofSeconds(2);
+
+
     public LifecycleSettings {
         listed = List.copyOf(listed);
     }

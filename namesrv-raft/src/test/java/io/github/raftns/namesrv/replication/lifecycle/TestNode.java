@@ -145,8 +145,7 @@ NodeReport report() {
                 listed.stream().map(TestNode::member).toList(),
                 bootstrap,
                 Duration.ofSeconds(1),
-                release,
-                level);
+                release, level, LifecycleSettings.LISTEN_BEFORE_FOUNDING);
     }
 
     /** Returns this node's survey of a round in which these nodes answered. */

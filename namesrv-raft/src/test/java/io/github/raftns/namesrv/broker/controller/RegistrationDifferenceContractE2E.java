@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.broker.controller;
 
+import io.github.raftns.testkit.Group;
+import org.junit.jupiter.api.Tag;
 import io.github.raftns.namesrv.state.command.AppliedPoint;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.RouteChange;
@@ -13,10 +15,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** The difference that the controller proposes, under the state machine's own contract for differences. */
-class RegistrationDifferenceContractTest implements DifferenceContract {
+@Tag(Group.SIMULATION)
+class RegistrationDifferenceContractE2E implements DifferenceContract {
     @Override
     public RegistrationDiffer differ() {
-        return RegistrationDifferenceContractTest::difference;
+        return RegistrationDifferenceContractE2E::difference;
     }
 
     private static Optional<RegisterBroker> difference(
