@@ -77,7 +77,7 @@
 
     <errorprone.version>2.42.0</errorprone.version>
     <checkstyle.version>10.21.4</checkstyle.version>
-    <palantir-java-format.version>2.50.0</palantir-java-format.version>
+    <palantir-java-format.version>2.89.0</palantir-java-format.version>
 
     <maven-clean-plugin.version>3.4.1</maven-clean-plugin.version>
     <maven-resources-plugin.version>3.3.1</maven-resources-plugin.version>
@@ -93,7 +93,7 @@
     <license-maven-plugin.version>2.5.0</license-maven-plugin.version>
     <maven-enforcer-plugin.version>3.6.1</maven-enforcer-plugin.version>
     <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
-    <spotless-maven-plugin.version>2.44.3</spotless-maven-plugin.version>
+    <spotless-maven-plugin.version>3.0.0</spotless-maven-plugin.version>
     <protobuf-maven-plugin.version>0.6.1</protobuf-maven-plugin.version>
     <build-helper-maven-plugin.version>3.6.1</build-helper-maven-plugin.version>
     <os-maven-plugin.version>1.7.1</os-maven-plugin.version>

@@ -1,8 +1,5 @@
 package io.github.raftns;
 
-import com.tngtech.archunit.library.Architectures;
-import java.util.List;
-import java.util.stream.Stream;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -22,11 +19,14 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.library.Architectures;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks the dependencies between packages and the coding rules that {@code docs/design/architecture.md} describes. */
@@ -39,10 +39,13 @@ class ArchitectureTest {
             .importPackages("io.github.raftns");
 
     /** The layers of the node, from the top. The generated messages lie below them all. */
-    private static final List<String> LAYERS = List.of("node", "server", "broker", "request", "replication", "state", "metrics", "wire");
+    private static final List<String> LAYERS =
+            List.of("node", "server", "broker", "request", "replication", "state", "metrics", "wire");
 
     /** The part of the replication layer that runs JRaft. */
-    private static final String[] RAFT = Stream.of("", ".apply", ".config", ".disk", ".peer").map(name -> ROOT + "namesrv.replication" + name).toArray(String[]::new);
+    private static final String[] RAFT = Stream.of("", ".apply", ".config", ".disk", ".peer")
+            .map(name -> ROOT + "namesrv.replication" + name)
+            .toArray(String[]::new);
 
     /** For each of our packages, the other packages of ours that it may use. Every package must be listed. */
     private static final Map<String, Set<String>> ALLOWED = new TreeMap<>();
@@ -79,36 +82,290 @@ class ArchitectureTest {
         allow("namesrv.broker");
         allow("namesrv.state");
         allow("namesrv.state.cluster", "rpc.model");
-        allow("namesrv.replication.lifecycle", "namesrv.state.cluster", "namesrv.state.command", "rpc.model", "rpc.time", "rpc.wire");
-        allow("namesrv.request.access", "namesrv.state.cluster", "rpc.auth", "rpc.message", "rpc.model", "rpc.server", "rpc.time");
-        allow("namesrv.server.admin", "namesrv.replication.lifecycle", "namesrv.request", "namesrv.request.access", "rpc.model", "rpc.wire");
-        allow("namesrv.replication.backup", "namesrv.replication.leadership", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.machine", "rpc.model", "rpc.time", "rpc.wire", "store");
-        allow("namesrv.replication.disk", "namesrv.replication.backup", "namesrv.replication.config", "namesrv.replication.lifecycle", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.machine", "rpc.model", "rpc.time", "store", "store.checkpoint", "store.rocksdb");
+        allow(
+                "namesrv.replication.lifecycle",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "rpc.model",
+                "rpc.time",
+                "rpc.wire");
+        allow(
+                "namesrv.request.access",
+                "namesrv.state.cluster",
+                "rpc.auth",
+                "rpc.message",
+                "rpc.model",
+                "rpc.server",
+                "rpc.time");
+        allow(
+                "namesrv.server.admin",
+                "namesrv.replication.lifecycle",
+                "namesrv.request",
+                "namesrv.request.access",
+                "rpc.model",
+                "rpc.wire");
+        allow(
+                "namesrv.replication.backup",
+                "namesrv.replication.leadership",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "namesrv.state.machine",
+                "rpc.model",
+                "rpc.time",
+                "rpc.wire",
+                "store");
+        allow(
+                "namesrv.replication.disk",
+                "namesrv.replication.backup",
+                "namesrv.replication.config",
+                "namesrv.replication.lifecycle",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "namesrv.state.machine",
+                "rpc.model",
+                "rpc.time",
+                "store",
+                "store.checkpoint",
+                "store.rocksdb");
         allow("namesrv.state.command", "namesrv.state.cluster", "namesrv.wire", "rpc.model");
         allow("namesrv.request.admission", "namesrv.metrics", "rpc.time");
-        allow("namesrv.replication.leadership", "namesrv.metrics", "namesrv.state.cluster", "namesrv.state.command", "rpc.model");
+        allow(
+                "namesrv.replication.leadership",
+                "namesrv.metrics",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "rpc.model");
         allow("namesrv.broker.probe", "rpc.client", "rpc.message", "rpc.model", "rpc.time");
-        allow("namesrv.broker.liveness", "namesrv.broker.probe", "namesrv.metrics", "namesrv.replication.leadership", "namesrv.request.health", "namesrv.state.cluster", "namesrv.state.command", "rpc.model", "rpc.time");
-        allow("namesrv.state.machine", "namesrv.state.cluster", "namesrv.state.command", "namesrv.wire", "rpc.model", "store");
-        allow("namesrv.state.view", "namesrv.state.cluster", "namesrv.state.command", "rpc.codec", "rpc.message", "rpc.model");
-        allow("namesrv.state.inspect", "namesrv.state.command", "namesrv.state.view", "rpc.codec", "rpc.inspect", "rpc.message", "rpc.model", "rpc.wire");
+        allow(
+                "namesrv.broker.liveness",
+                "namesrv.broker.probe",
+                "namesrv.metrics",
+                "namesrv.replication.leadership",
+                "namesrv.request.health",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "rpc.model",
+                "rpc.time");
+        allow(
+                "namesrv.state.machine",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "namesrv.wire",
+                "rpc.model",
+                "store");
+        allow(
+                "namesrv.state.view",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "rpc.codec",
+                "rpc.message",
+                "rpc.model");
+        allow(
+                "namesrv.state.inspect",
+                "namesrv.state.command",
+                "namesrv.state.view",
+                "rpc.codec",
+                "rpc.inspect",
+                "rpc.message",
+                "rpc.model",
+                "rpc.wire");
         allow("namesrv.replication.config", "namesrv.replication.leadership", "namesrv.state.cluster", "rpc.model");
-        allow("namesrv.replication.apply", "namesrv.metrics", "namesrv.replication.config", "namesrv.replication.leadership", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.machine", "rpc.model", "rpc.time", "store", "store.checkpoint");
-        allow("namesrv.replication.peer", "namesrv.replication.config", "namesrv.replication.leadership", "namesrv.replication.lifecycle", "namesrv.state.cluster", "namesrv.state.command", "namesrv.wire", "rpc.model", "rpc.time", "rpc.tls", "rpc.transport", "rpc.wire");
-        allow("namesrv.replication", "namesrv.metrics", "namesrv.replication.apply", "namesrv.replication.config", "namesrv.replication.disk", "namesrv.replication.leadership", "namesrv.replication.peer", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.machine", "rpc.model", "rpc.time", "store");
-        allow("namesrv.request", "namesrv.replication.leadership", "namesrv.request.access", "namesrv.request.session", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.view", "rpc.codec", "rpc.message", "rpc.model", "rpc.server", "rpc.time");
-        allow("namesrv.request.health", "namesrv.metrics", "namesrv.replication.leadership", "namesrv.request", "namesrv.state.cluster", "rpc.server", "rpc.time");
-        allow("namesrv.replication.forwarding", "namesrv.metrics", "namesrv.replication.leadership", "namesrv.state.cluster", "namesrv.state.command", "rpc.model", "rpc.time");
-        allow("namesrv.broker.controller", "namesrv.broker.liveness", "namesrv.metrics", "namesrv.replication.leadership", "namesrv.request", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.view", "rpc.model", "rpc.time");
-        allow("namesrv.broker.registration", "namesrv.broker.controller", "namesrv.broker.liveness", "namesrv.metrics", "namesrv.replication.forwarding", "namesrv.replication.leadership", "namesrv.request", "namesrv.request.access", "namesrv.request.admission", "namesrv.request.health", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.view", "rpc.codec", "rpc.message", "rpc.model", "rpc.server", "rpc.time");
-        allow("namesrv.server.handler", "namesrv.broker.controller", "namesrv.broker.liveness", "namesrv.broker.registration", "namesrv.metrics", "namesrv.replication.forwarding", "namesrv.replication.leadership", "namesrv.request", "namesrv.request.access", "namesrv.request.admission", "namesrv.request.health", "namesrv.server.watch", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.inspect", "namesrv.state.view", "rpc.codec", "rpc.message", "rpc.model", "rpc.server", "rpc.time", "rpc.transport", "rpc.wire");
-        allow("namesrv.server.watch", "namesrv.metrics", "namesrv.state.command", "namesrv.state.view", "rpc.message", "rpc.model", "rpc.server", "rpc.time", "rpc.transport", "rpc.wire");
-        allow("namesrv.broker.notify", "namesrv.metrics", "namesrv.replication.leadership", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.view", "rpc.client", "rpc.message", "rpc.model", "rpc.time");
-        allow("namesrv.request.session", "namesrv.metrics", "namesrv.replication.leadership", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.view", "rpc.model", "rpc.time");
-        allow("namesrv.server.addresses", "namesrv.replication.leadership", "namesrv.state.cluster", "rpc.client", "rpc.message", "rpc.model", "rpc.time", "rpc.wire");
-        allow("namesrv.server.http", "namesrv.metrics", "namesrv.replication.leadership", "namesrv.request", "namesrv.request.access", "namesrv.state.cluster", "namesrv.state.view", "rpc.model", "rpc.time", "rpc.tls");
-        allow("namesrv.server.console", "namesrv.request.access", "namesrv.server.http", "namesrv.state.cluster", "namesrv.state.command", "namesrv.state.view", "rpc.client", "rpc.codec", "rpc.inspect", "rpc.message", "rpc.model", "rpc.time", "rpc.wire");
-        allow("namesrv.node.config", "namesrv.replication.leadership", "namesrv.request.access", "namesrv.state.cluster", "namesrv.state.command", "rpc.auth", "rpc.model", "rpc.tls");
+        allow(
+                "namesrv.replication.apply",
+                "namesrv.metrics",
+                "namesrv.replication.config",
+                "namesrv.replication.leadership",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "namesrv.state.machine",
+                "rpc.model",
+                "rpc.time",
+                "store",
+                "store.checkpoint");
+        allow(
+                "namesrv.replication.peer",
+                "namesrv.replication.config",
+                "namesrv.replication.leadership",
+                "namesrv.replication.lifecycle",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "namesrv.wire",
+                "rpc.model",
+                "rpc.time",
+                "rpc.tls",
+                "rpc.transport",
+                "rpc.wire");
+        allow(
+                "namesrv.replication",
+                "namesrv.metrics",
+                "namesrv.replication.apply",
+                "namesrv.replication.config",
+                "namesrv.replication.disk",
+                "namesrv.replication.leadership",
+                "namesrv.replication.peer",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "namesrv.state.machine",
+                "rpc.model",
+                "rpc.time",
+                "store");
+        allow(
+                "namesrv.request",
+                "namesrv.replication.leadership",
+                "namesrv.request.access",
+                "namesrv.request.session",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "namesrv.state.view",
+                "rpc.codec",
+                "rpc.message",
+                "rpc.model",
+                "rpc.server",
+                "rpc.time");
+        allow(
+                "namesrv.request.health",
+                "namesrv.metrics",
+                "namesrv.replication.leadership",
+                "namesrv.request",
+                "namesrv.state.cluster",
+                "rpc.server",
+                "rpc.time");
+        allow(
+                "namesrv.replication.forwarding",
+                "namesrv.metrics",
+                "namesrv.replication.leadership",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "rpc.model",
+                "rpc.time");
+        allow(
+                "namesrv.broker.controller",
+                "namesrv.broker.liveness",
+                "namesrv.metrics",
+                "namesrv.replication.leadership",
+                "namesrv.request",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "namesrv.state.view",
+                "rpc.model",
+                "rpc.time");
+        allow(
+                "namesrv.broker.registration",
+                "namesrv.broker.controller",
+                "namesrv.broker.liveness",
+                "namesrv.metrics",
+                "namesrv.replication.forwarding",
+                "namesrv.replication.leadership",
+                "namesrv.request",
+                "namesrv.request.access",
+                "namesrv.request.admission",
+                "namesrv.request.health",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "namesrv.state.view",
+                "rpc.codec",
+                "rpc.message",
+                "rpc.model",
+                "rpc.server",
+                "rpc.time");
+        allow(
+                "namesrv.server.handler",
+                "namesrv.broker.controller",
+                "namesrv.broker.liveness",
+                "namesrv.broker.registration",
+                "namesrv.metrics",
+                "namesrv.replication.forwarding",
+                "namesrv.replication.leadership",
+                "namesrv.request",
+                "namesrv.request.access",
+                "namesrv.request.admission",
+                "namesrv.request.health",
+                "namesrv.server.watch",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "namesrv.state.inspect",
+                "namesrv.state.view",
+                "rpc.codec",
+                "rpc.message",
+                "rpc.model",
+                "rpc.server",
+                "rpc.time",
+                "rpc.transport",
+                "rpc.wire");
+        allow(
+                "namesrv.server.watch",
+                "namesrv.metrics",
+                "namesrv.state.command",
+                "namesrv.state.view",
+                "rpc.message",
+                "rpc.model",
+                "rpc.server",
+                "rpc.time",
+                "rpc.transport",
+                "rpc.wire");
+        allow(
+                "namesrv.broker.notify",
+                "namesrv.metrics",
+                "namesrv.replication.leadership",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "namesrv.state.view",
+                "rpc.client",
+                "rpc.message",
+                "rpc.model",
+                "rpc.time");
+        allow(
+                "namesrv.request.session",
+                "namesrv.metrics",
+                "namesrv.replication.leadership",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "namesrv.state.view",
+                "rpc.model",
+                "rpc.time");
+        allow(
+                "namesrv.server.addresses",
+                "namesrv.replication.leadership",
+                "namesrv.state.cluster",
+                "rpc.client",
+                "rpc.message",
+                "rpc.model",
+                "rpc.time",
+                "rpc.wire");
+        allow(
+                "namesrv.server.http",
+                "namesrv.metrics",
+                "namesrv.replication.leadership",
+                "namesrv.request",
+                "namesrv.request.access",
+                "namesrv.state.cluster",
+                "namesrv.state.view",
+                "rpc.model",
+                "rpc.time",
+                "rpc.tls");
+        allow(
+                "namesrv.server.console",
+                "namesrv.request.access",
+                "namesrv.server.http",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "namesrv.state.view",
+                "rpc.client",
+                "rpc.codec",
+                "rpc.inspect",
+                "rpc.message",
+                "rpc.model",
+                "rpc.time",
+                "rpc.wire");
+        allow(
+                "namesrv.node.config",
+                "namesrv.replication.leadership",
+                "namesrv.request.access",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "rpc.auth",
+                "rpc.model",
+                "rpc.tls");
         allow("client.api", "rpc.message", "rpc.model");
         allow("client.leader", "rpc.model");
         allow(
@@ -225,13 +482,7 @@ class ArchitectureTest {
                 "rpc.wire",
                 "testkit");
         allow("lab.node", "lab.network", "lab.process", "lab.traffic", "rpc.model");
-        allow(
-                "lab.rocketmq",
-                "lab.network",
-                "lab.process",
-                "lab.traffic",
-                "rpc.auth",
-                "rpc.model");
+        allow("lab.rocketmq", "lab.network", "lab.process", "lab.traffic", "rpc.auth", "rpc.model");
         allow(
                 "bench.cluster",
                 "rpc.auth",
@@ -245,13 +496,7 @@ class ArchitectureTest {
                 "rpc.wire",
                 "store");
         allow("bench.scenario", "rpc.auth", "rpc.tls", "bench.cluster", "bench.load", "rpc.message", "rpc.model");
-        allow(
-                "bench.outage",
-                "bench.cluster",
-                "lab.process",
-                "lab.rocketmq",
-                "bench.scenario",
-                "rpc.model");
+        allow("bench.outage", "bench.cluster", "lab.process", "lab.rocketmq", "bench.scenario", "rpc.model");
         allow("bench.report", "bench.scenario");
         allow(
                 "bench",
@@ -360,12 +605,15 @@ class ArchitectureTest {
 
     @Test
     void everyClassOfTheNodeIsInALayerAndUsesNoneAboveIt() {
-        Architectures.LayeredArchitecture rule = Architectures.layeredArchitecture().consideringOnlyDependenciesInLayers().ensureAllClassesAreContainedInArchitecture();
+        Architectures.LayeredArchitecture rule = Architectures.layeredArchitecture()
+                .consideringOnlyDependenciesInLayers()
+                .ensureAllClassesAreContainedInArchitecture();
         for (String layer : LAYERS) {
             rule = rule.layer(layer).definedBy(ROOT + "namesrv." + layer + "..");
         }
         for (int depth = 0; depth < LAYERS.size(); depth++) {
-            rule = rule.whereLayer(LAYERS.get(depth)).mayOnlyAccessLayers(LAYERS.subList(depth, LAYERS.size()).toArray(String[]::new));
+            rule = rule.whereLayer(LAYERS.get(depth))
+                    .mayOnlyAccessLayers(LAYERS.subList(depth, LAYERS.size()).toArray(String[]::new));
         }
         rule.check(CLASSES.that(resideInAnyPackage(ROOT + "namesrv..")));
     }
@@ -437,7 +685,10 @@ class ArchitectureTest {
                 .resideOutsideOfPackages(
                         ROOT + "namesrv.state.machine",
                         ROOT + "namesrv.replication.backup",
-                        ROOT + "namesrv.node", ROOT + "bench..").and().resideOutsideOfPackages(RAFT)
+                        ROOT + "namesrv.node",
+                        ROOT + "bench..")
+                .and()
+                .resideOutsideOfPackages(RAFT)
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(ROOT + "namesrv.state.machine");
@@ -474,14 +725,16 @@ class ArchitectureTest {
                                 "java.util.random..",
                                 "org.slf4j..",
                                 "io.micrometer..")
-                        .or(describe("threads, randomness and identity", type -> Set.of(
-                                        "java.util.Random",
-                                        "java.security.SecureRandom",
-                                        "java.util.IdentityHashMap",
-                                        "java.lang.Thread",
-                                        "java.util.concurrent.ThreadLocalRandom",
-                                        "java.util.concurrent.ExecutorService")
-                                .contains(type.getName()))));
+                        .or(describe(
+                                "threads, randomness and identity",
+                                type -> Set.of(
+                                                "java.util.Random",
+                                                "java.security.SecureRandom",
+                                                "java.util.IdentityHashMap",
+                                                "java.lang.Thread",
+                                                "java.util.concurrent.ThreadLocalRandom",
+                                                "java.util.concurrent.ExecutorService")
+                                        .contains(type.getName()))));
         rule.check(CLASSES);
     }
 
@@ -529,7 +782,8 @@ class ArchitectureTest {
     void onlyEntryPointsUseTheProcessEnvironment() {
         ArchRule rule = noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT + "namesrv.node", ROOT + "client.cli", ROOT + "bench..", ROOT + "lab..", ROOT + "testkit")
+                .resideOutsideOfPackages(
+                        ROOT + "namesrv.node", ROOT + "client.cli", ROOT + "bench..", ROOT + "lab..", ROOT + "testkit")
                 .and()
                 .resideOutsideOfPackages(RAFT) // JRaft and bolt are configured by system properties
                 .should()
@@ -593,7 +847,9 @@ class ArchitectureTest {
         ArchRule rule = methods()
                 .that()
                 .areDeclaredInClassesThat()
-                .resideOutsideOfPackages(ROOT + "rpc.wire", ROOT + "namesrv.wire").and().resideOutsideOfPackages(RAFT)
+                .resideOutsideOfPackages(ROOT + "rpc.wire", ROOT + "namesrv.wire")
+                .and()
+                .resideOutsideOfPackages(RAFT)
                 .and()
                 .arePublic()
                 .should()

@@ -75,9 +75,10 @@ final class InstanceTracker {
         managed.keySet().removeIf(instance -> !instance.isRunning());
         for (ClientInstance instance : instances) {
             if (instance.isRunning()) {
-                agent.log.guard("serve a client instance", () -> managed.computeIfAbsent(
-                                instance, started -> new ManagedInstance(agent, started, workers))
-                        .poll());
+                agent.log.guard(
+                        "serve a client instance",
+                        () -> managed.computeIfAbsent(instance, started -> new ManagedInstance(agent, started, workers))
+                                .poll());
             }
         }
         return !managed.isEmpty() || keepsThread();

@@ -52,7 +52,10 @@ record Run(Map<String, Rounds> results, List<String> failures, Duration took) {
         Deque<Scenario> left = new ArrayDeque<>(scenarios);
         while (!left.isEmpty()) {
             Scenario next = left.remove();
-            if (next instanceof Outage first && first.waitsForMinutes() && left.peek() instanceof Outage second && second.waitsForMinutes()) {
+            if (next instanceof Outage first
+                    && first.waitsForMinutes()
+                    && left.peek() instanceof Outage second
+                    && second.waitsForMinutes()) {
                 left.remove();
                 steps.add(new Step(
                         first.name() + " and " + second.name(),

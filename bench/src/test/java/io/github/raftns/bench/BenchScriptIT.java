@@ -1,8 +1,8 @@
 package io.github.raftns.bench;
 
-import io.github.raftns.lab.process.Scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.lab.process.Scripts;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -59,8 +59,9 @@ final class VersusE2E {
                                 new TreeMap<>())
                         .text())
                 .doesNotContain("not measured");
-        assertThat(catalog.rows(run.results())).isNotEmpty().allMatch(row -> row.ours()
-                .isPresent());
+        assertThat(catalog.rows(run.results()))
+                .isNotEmpty()
+                .allMatch(row -> row.ours().isPresent());
     }
 
     @Test

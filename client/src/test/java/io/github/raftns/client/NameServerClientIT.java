@@ -81,12 +81,14 @@ class NameServerClientIT {
             client.putKv("n", "k", "v");
             assertThat(sessions.applied).containsExactly("v");
 
-            CompletableFuture<String> broker = client.async().lookup("T").thenApply(answer -> answer.value()
-                    .orElseThrow()
-                    .queues()
-                    .get(0)
-                    .broker()
-                    .value());
+            CompletableFuture<String> broker = client.async()
+                    .lookup("T")
+                    .thenApply(answer -> answer.value()
+                            .orElseThrow()
+                            .queues()
+                            .get(0)
+                            .broker()
+                            .value());
             assertThat(broker.get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS)).isEqualTo("broker-a");
         }
         await().untilAsserted(() -> assertThat(sessions.open).isEmpty());
@@ -141,8 +143,9 @@ class NameServerClientIT {
             assertThat(answer.value()).isPresent();
             assertThat(client.statistics().keptServed()).isEqualTo(1);
             assertThatThrownBy(() -> client.lookup("U"))
-                    .isInstanceOfSatisfying(NameServerException.class, failure -> assertThat(failure.reason())
-                            .isEqualTo(Reason.NO_ANSWER))
+                    .isInstanceOfSatisfying(
+                            NameServerException.class,
+                            failure -> assertThat(failure.reason()).isEqualTo(Reason.NO_ANSWER))
                     .hasMessageContaining("no answer within 300 ms");
         }
     }
@@ -222,8 +225,9 @@ class NameServerClientIT {
         client.close();
         assertThatThrownBy(() -> lookup.get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS))
                 .cause()
-                .isInstanceOfSatisfying(NameServerException.class, failure -> assertThat(failure.reason())
-                        .isEqualTo(Reason.CLOSED));
+                .isInstanceOfSatisfying(
+                        NameServerException.class,
+                        failure -> assertThat(failure.reason()).isEqualTo(Reason.CLOSED));
         assertThatThrownBy(() -> client.lookup("T")).hasMessageContaining("closed");
     }
 
@@ -262,9 +266,11 @@ class NameServerClientIT {
                 () -> client.watch(List.of("T"), update -> {}),
                 () -> client.watchAll(update -> {}),
                 () -> client.serveStockClients(anyPort));
-        assertThat(beginnings).allSatisfy(beginning -> assertThatThrownBy(beginning)
-                .isInstanceOfSatisfying(NameServerException.class, failure -> assertThat(failure.reason())
-                        .isEqualTo(Reason.CLOSED)));
+        assertThat(beginnings)
+                .allSatisfy(beginning -> assertThatThrownBy(beginning)
+                        .isInstanceOfSatisfying(
+                                NameServerException.class,
+                                failure -> assertThat(failure.reason()).isEqualTo(Reason.CLOSED)));
     }
 
     @Test

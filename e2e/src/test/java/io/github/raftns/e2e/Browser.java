@@ -127,8 +127,9 @@ public final class Browser implements AutoCloseable {
     }
 
     public void awaitText(String selector, String... parts) {
-        await(selector).atMost(PATIENCE).untilAsserted(() -> assertThat(text(selector))
-                .contains(parts));
+        await(selector)
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(text(selector)).contains(parts));
     }
 
     public void awaitTrue(String expression) {

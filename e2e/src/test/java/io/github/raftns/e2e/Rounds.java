@@ -28,7 +28,8 @@ public final class Rounds {
 
     /** Every version, in every round. */
     static Stream<Arguments> ofEveryVersion() {
-        return numbers().boxed().flatMap(round -> Stream.of(RocketmqVersion.values())
-                .map(version -> Arguments.of(version, round)));
+        return numbers()
+                .boxed()
+                .flatMap(round -> Stream.of(RocketmqVersion.values()).map(version -> Arguments.of(version, round)));
     }
 }

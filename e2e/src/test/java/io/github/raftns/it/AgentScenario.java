@@ -71,14 +71,18 @@ public final class AgentScenario {
     }
 
     public static void awaitLeft(StockApplication application, String nameServer) {
-        awaitState(application, "all clients to leave " + nameServer, () -> !application
-                .nameServers()
-                .contains(nameServer));
+        awaitState(
+                application,
+                "all clients to leave " + nameServer,
+                () -> !application.nameServers().contains(nameServer));
     }
 
     public static void awaitState(StockApplication application, String what, BooleanSupplier condition) {
-        await(what).atMost(TIMEOUT).pollInterval(POLL).untilAsserted(() -> assertThat(condition.getAsBoolean())
-                .as(() -> application.agentLog() + " " + application.child())
-                .isTrue());
+        await(what)
+                .atMost(TIMEOUT)
+                .pollInterval(POLL)
+                .untilAsserted(() -> assertThat(condition.getAsBoolean())
+                        .as(() -> application.agentLog() + " " + application.child())
+                        .isTrue());
     }
 }

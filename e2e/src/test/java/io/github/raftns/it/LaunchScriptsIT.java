@@ -1,9 +1,9 @@
 package io.github.raftns.it;
 
-import io.github.raftns.lab.process.Scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.lab.process.Command;
+import io.github.raftns.lab.process.Scripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,13 +107,10 @@ class LaunchScriptsIT {
 
     private void installJava(String version) throws IOException {
         Path java = Files.createDirectories(javaHome.resolve("bin")).resolve("java");
-        Files.writeString(
-                java,
-                """
+        Files.writeString(java, """
                 #!/bin/sh
                 if [ "$1" = -version ]; then echo 'openjdk version "VERSION"' >&2; else printf '%s\\n' "$@"; fi
-                """
-                        .replace("VERSION", version));
+                """.replace("VERSION", version));
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
     }
 

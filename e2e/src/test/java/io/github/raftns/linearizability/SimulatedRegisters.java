@@ -140,8 +140,8 @@ final class SimulatedRegisters {
         return switch (other.kind()) {
             case READ -> false;
             case WRITE -> other.ended() >= wrong.begun() && other.begun() <= reader.ended();
-            case PERHAPS_WRITTEN -> other.value().equals(back)
-                    || (other.due() >= wrong.due() && other.due() <= reader.due());
+            case PERHAPS_WRITTEN ->
+                other.value().equals(back) || (other.due() >= wrong.due() && other.due() <= reader.due());
         };
     }
 }

@@ -51,10 +51,11 @@ final class History {
     boolean saysMoreThan4() {
         return asked.stream().anyMatch(ask -> switch (ask.code()) {
             case Codes.REGISTER_TOPIC -> true;
-            case Codes.REGISTER_BROKER -> ask.fields().containsKey("enableActingMaster")
-                    || ask.fields().containsKey("__ZONE_NAME")
-                    || text(ask).contains("currIdMap")
-                    || NEWER_MASTER.matcher(text(ask)).find();
+            case Codes.REGISTER_BROKER ->
+                ask.fields().containsKey("enableActingMaster")
+                        || ask.fields().containsKey("__ZONE_NAME")
+                        || text(ask).contains("currIdMap")
+                        || NEWER_MASTER.matcher(text(ask)).find();
             default -> false;
         });
     }

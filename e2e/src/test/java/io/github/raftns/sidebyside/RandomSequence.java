@@ -185,8 +185,9 @@ final class RandomSequence {
                         .with("topic", prefix + "T" + topic)
                         .body(Corpus.queues(name, 1 + random.nextInt(8), topic % 4));
             }
-            case 1 -> plain(Codes.UPDATE_CONFIG)
-                    .body(SWITCHES.get(random.nextInt(SWITCHES.size())) + "=" + random.nextBoolean() + "\n");
+            case 1 ->
+                plain(Codes.UPDATE_CONFIG)
+                        .body(SWITCHES.get(random.nextInt(SWITCHES.size())) + "=" + random.nextBoolean() + "\n");
             case 2 -> member().heartbeat();
             default -> claim();
         };

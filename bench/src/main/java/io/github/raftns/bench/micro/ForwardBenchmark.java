@@ -1,6 +1,5 @@
 package io.github.raftns.bench.micro;
 
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.ReplicationNotStarted;
 import io.github.raftns.namesrv.replication.apply.StateListener;
@@ -20,6 +19,7 @@ import io.github.raftns.namesrv.replication.lifecycle.PeerCallHandler;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
 import io.github.raftns.namesrv.replication.peer.PeerTls;
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
@@ -158,7 +158,14 @@ public class ForwardBenchmark {
                     new InetSocketAddress(
                             config.self().raft().host(), config.self().raft().port()),
                     this);
-            replication = new RaftReplication(config, new FeatureGate(config::supportedLevel), RocksStore.opener(RocksSettings.defaults()), watch, time, time, network);
+            replication = new RaftReplication(
+                    config,
+                    new FeatureGate(config::supportedLevel),
+                    RocksStore.opener(RocksSettings.defaults()),
+                    watch,
+                    time,
+                    time,
+                    network);
             watch.onChange(belief -> belief.leader().ifPresent(leader::complete));
         }
 

@@ -207,8 +207,8 @@ final class Deployment implements AutoCloseable {
         }
         return switch (event) {
             case BROKER_HANGS, HOST_HANGS, BROKER_KILLED -> observation.untilLast(application.sends(), Send::failed);
-            case DRAIN -> observation.untilLast(
-                    application.sends(), send -> send.broker().equals(AFFECTED));
+            case DRAIN ->
+                observation.untilLast(application.sends(), send -> send.broker().equals(AFFECTED));
             case NEW_BROKER -> observation.untilFirst(application.receipts(), AFFECTED);
             case NEW_TOPIC -> observation.untilFirst(application.receipts(), HEALTHY);
         };

@@ -54,10 +54,12 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
     }
 
     /** The other outages are over in seconds, which the JVMs of a second one would distort on a small machine. */
-public boolean waitsForMinutes() { return event == Event.BROKER_HANGS || event == Event.HOST_HANGS; }
+    public boolean waitsForMinutes() {
+        return event == Event.BROKER_HANGS || event == Event.HOST_HANGS;
+    }
 
-@Override
-public Rounds run(Setup setup) throws InterruptedException {
+    @Override
+    public Rounds run(Setup setup) throws InterruptedException {
         return runTogether(List.of(this), setup).get(name());
     }
 

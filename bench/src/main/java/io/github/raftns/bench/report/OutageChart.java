@@ -24,8 +24,7 @@ public final class OutageChart {
     private static final int PLOT_HEIGHT = 44;
     private static final int AXIS_HEIGHT = 32;
 
-    private static final String STYLE =
-            """
+    private static final String STYLE = """
             <style>
             text { font: 12px -apple-system, "Segoe UI", Helvetica, Arial, sans-serif; fill: #59636e }
             .title, .side { font-size: 14px; font-weight: 600; fill: #1f2328 }

@@ -111,12 +111,14 @@ final class LoadIT {
 
     @Test
     void questionsOfTheServerAreAnsweredAndNotCounted() throws Exception {
-        Load load = connect(1, call -> call.peer()
-                .ask(OutgoingRequest.probe(), Duration.ofSeconds(20))
-                .thenAccept(answer -> {
-                    asked.add(answer);
-                    call.reply(Response.ok());
-                }));
+        Load load = connect(
+                1,
+                call -> call.peer()
+                        .ask(OutgoingRequest.probe(), Duration.ofSeconds(20))
+                        .thenAccept(answer -> {
+                            asked.add(answer);
+                            call.reply(Response.ok());
+                        }));
         try (load) {
             LoadResult result =
                     load.closed(Frames.of(HeaderForm.JSON, lookups("a")).sources(1), 1, Duration.ZERO);

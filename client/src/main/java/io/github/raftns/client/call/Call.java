@@ -93,9 +93,8 @@ public record Call(
     boolean mayChangeRoutes() {
         return switch (code) {
             case RequestCode.OPEN_SESSION, RequestCode.CLOSE_SESSION, RequestCode.QUERY_DATA_VERSION -> false;
-            case RequestCode.PUT_KV, RequestCode.DELETE_KV -> KvNamespace.ORDER_TOPIC_CONFIG
-                    .value()
-                    .equals(fields.get("namespace"));
+            case RequestCode.PUT_KV, RequestCode.DELETE_KV ->
+                KvNamespace.ORDER_TOPIC_CONFIG.value().equals(fields.get("namespace"));
             default -> kind != Kind.READ;
         };
     }
@@ -136,7 +135,7 @@ public record Call(
         String topic =
                 switch (code) {
                     case RequestCode.DELETE_TOPIC, RequestCode.REGISTER_TOPIC -> fields.get("topic");
-                        // of its order configuration, or of none
+                    // of its order configuration, or of none
                     case RequestCode.PUT_KV, RequestCode.DELETE_KV -> fields.get("key");
                     default -> null;
                 };

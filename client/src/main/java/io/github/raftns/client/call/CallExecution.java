@@ -308,8 +308,8 @@ abstract sealed class CallExecution permits HedgedRead, RetriedWrite {
         Stamp stamp = calls.cluster().onResponse(node, response);
         switch (ReplyKind.of(call.kind(), response, stamp, requiredIndex(response))) {
             case ANSWER -> onAnswer(attempt, response, stamp);
-            case UNABLE -> keepAsFallback(
-                    attempt, response, stamp, "code " + response.code() + ": " + response.remark());
+            case UNABLE ->
+                keepAsFallback(attempt, response, stamp, "code " + response.code() + ": " + response.remark());
             case BEHIND -> {
                 onBehind(node);
                 tryAnother(attempt, "behind, at index " + stamp.index());

@@ -36,12 +36,13 @@ enum ReplyKind {
             case ResponseCode.NOT_LEADER -> NOT_LEADER;
             case ResponseCode.BEHIND -> BEHIND;
             case ResponseCode.OTHER_CLUSTER -> FOREIGN;
-                // during an upgrade one node knows it and another does not
+            // during an upgrade one node knows it and another does not
             case ResponseCode.REQUEST_CODE_NOT_SUPPORTED -> UNABLE;
             case ResponseCode.SYSTEM_ERROR -> kind == Call.Kind.READ ? UNABLE : ANSWER;
-            default -> !stamp.isGiven()
-                    ? FOREIGN
-                    : kind == Call.Kind.READ && stamp.index().compareTo(needed) < 0 ? BEHIND : ANSWER;
+            default ->
+                !stamp.isGiven()
+                        ? FOREIGN
+                        : kind == Call.Kind.READ && stamp.index().compareTo(needed) < 0 ? BEHIND : ANSWER;
         };
     }
 }

@@ -46,8 +46,9 @@ record Facts(SortedMap<String, SortedMap<String, String>> things) {
                         facts.addBroker(map(member.getKey(), one));
                     }
                 }
-                case "topicQueueMappingByBroker" -> map(member.getKey(), member.getValue())
-                        .forEach((broker, mapping) -> flatten("mapping", mapping, facts.of(broker)));
+                case "topicQueueMappingByBroker" ->
+                    map(member.getKey(), member.getValue())
+                            .forEach((broker, mapping) -> flatten("mapping", mapping, facts.of(broker)));
                 default -> flatten(member.getKey(), member.getValue(), facts.of(WHOLE));
             }
         }
@@ -64,8 +65,10 @@ record Facts(SortedMap<String, SortedMap<String, String>> things) {
                         facts.addBroker(map(member.getKey(), broker));
                     }
                 }
-                case "clusterAddrTable" -> map(member.getKey(), member.getValue())
-                        .forEach((cluster, names) -> flatten("brokerNames", names, facts.of(CLUSTER_PREFIX + cluster)));
+                case "clusterAddrTable" ->
+                    map(member.getKey(), member.getValue())
+                            .forEach((cluster, names) ->
+                                    flatten("brokerNames", names, facts.of(CLUSTER_PREFIX + cluster)));
                 default -> flatten(member.getKey(), member.getValue(), facts.of(WHOLE));
             }
         }

@@ -111,8 +111,10 @@ final class RouteChangePrinter implements RouteListener {
                         name,
                         Route.permissionText(queues.permission()) + " read=" + queues.read() + " write="
                                 + queues.write()));
-        route.brokers().forEach((name, broker) -> broker.addresses()
-                .forEach((id, address) -> brokers.merge(name, id + "=" + address, (text, more) -> text + " " + more)));
+        route.brokers()
+                .forEach((name, broker) -> broker.addresses()
+                        .forEach((id, address) ->
+                                brokers.merge(name, id + "=" + address, (text, more) -> text + " " + more)));
         return brokers;
     }
 }

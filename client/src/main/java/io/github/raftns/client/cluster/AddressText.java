@@ -67,9 +67,10 @@ public final class AddressText {
     }
 
     private static AddressSource dns(HostPort name, HostResolver resolver) {
-        return () -> resolver.resolve(name.host(), DNS_TIMEOUT).thenApply(found -> found.stream()
-                .map(address -> new HostPort(address.getHostAddress(), name.port()))
-                .toList());
+        return () -> resolver.resolve(name.host(), DNS_TIMEOUT)
+                .thenApply(found -> found.stream()
+                        .map(address -> new HostPort(address.getHostAddress(), name.port()))
+                        .toList());
     }
 
     private static URI page(String text) {

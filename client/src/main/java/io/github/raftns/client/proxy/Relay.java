@@ -111,13 +111,13 @@ final class Relay implements RequestHandler {
                     RequestCode.ADD_WRITE_PERMISSION,
                     RequestCode.DELETE_TOPIC,
                     RequestCode.REGISTER_TOPIC -> pass(call, changes, Kind.WRITE);
-                // it joins no session; made twice, it could undo what another administrator set in between
+            // it joins no session; made twice, it could undo what another administrator set in between
             case RequestCode.UPDATE_CONFIG -> pass(call, calls, Kind.WRITE_ONCE);
             case RequestCode.REGISTER_BROKER,
                     RequestCode.UNREGISTER_BROKER,
                     RequestCode.QUERY_DATA_VERSION,
-                    RequestCode.HEARTBEAT -> call.reply(
-                    Response.error(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, NOT_FOR_BROKERS));
+                    RequestCode.HEARTBEAT ->
+                call.reply(Response.error(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, NOT_FOR_BROKERS));
             default -> call.reply(FrameworkReplies.notSupported(call.header().code()));
         }
     }

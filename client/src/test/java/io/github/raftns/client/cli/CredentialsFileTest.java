@@ -28,10 +28,7 @@ class CredentialsFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             accessKey: ops                                         | has no line
             accessKey: ops;hunter2                                 | tools.yml:2: expected
             accessKey: ops;secretKey:                              | tools.yml:2: expected

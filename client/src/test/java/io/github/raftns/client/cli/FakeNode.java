@@ -209,19 +209,20 @@ final class FakeNode implements RequestHandler, AutoCloseable {
             return switch (call.header().code()) {
                 case RequestCode.NODE_STATUS -> ok(status);
                 case RequestCode.ADMINISTER_CLUSTER -> administer(AdminRequest.parseFrom(body(call)));
-                case RequestCode.DIGEST_AT -> ok(
-                        digestAt(DigestRequest.parseFrom(body(call)).getIndex()));
+                case RequestCode.DIGEST_AT ->
+                    ok(digestAt(DigestRequest.parseFrom(body(call)).getIndex()));
                 case RequestCode.BROKER_TABLE -> ok(brokers);
-                case RequestCode.LIST_CLIENTS -> clients == null
-                        ? Response.error(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "not supported")
-                        : ok(clients);
+                case RequestCode.LIST_CLIENTS ->
+                    clients == null
+                            ? Response.error(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "not supported")
+                            : ok(clients);
                 case RequestCode.EXPLAIN_TOPIC -> ok(explain.apply(ExplainRequest.parseFrom(body(call))));
                 case RequestCode.DRAIN_BROKER -> ok(drain.apply(DrainRequest.parseFrom(body(call))));
                 case RequestCode.LIST_EVENTS -> ok(events(EventQuery.parseFrom(body(call))));
-                case RequestCode.MARK_STATE -> ok(
-                        MarkReply.newBuilder().setIndex(MARK).build());
-                case RequestCode.RECOUNT -> ok(
-                        recount(RecountRequest.parseFrom(body(call)).getIndex()));
+                case RequestCode.MARK_STATE ->
+                    ok(MarkReply.newBuilder().setIndex(MARK).build());
+                case RequestCode.RECOUNT ->
+                    ok(recount(RecountRequest.parseFrom(body(call)).getIndex()));
                 case RequestCode.RECOUNT_BUCKET -> ok(bucket(BucketRequest.parseFrom(body(call))));
                 case RequestCode.LOOKUP_ROUTE -> route((LookupRouteRequest) call.request());
                 case RequestCode.ALL_TOPICS -> Response.ok(EncodedBody.utf8(topics));

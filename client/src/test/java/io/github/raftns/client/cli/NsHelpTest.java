@@ -50,8 +50,7 @@ class NsHelpTest {
     @ParameterizedTest
     @CsvSource({"ns expl, explain", "ns kv d, delete", "ns events --fo, --follow", "ns member add --re, --replica"})
     void bashCompletesCommandsAndOptions(String typed, String completed) throws IOException, InterruptedException {
-        String script = Ns.exactly("completion", "bash").out()
-                + """
+        String script = Ns.exactly("completion", "bash").out() + """
                 compopt() { :; } # the builtin works only under readline
                 COMP_LINE=$1
                 COMP_WORDS=($1)

@@ -179,11 +179,12 @@ class NsProxyIT {
         client.onClose().get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS);
 
         node.restart();
-        await().ignoreExceptions().untilAsserted(() -> assertThat(connect(address)
-                        .send(lookup("another"), Waits.LIMIT)
-                        .get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS)
-                        .isSuccess())
-                .isTrue());
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(connect(address)
+                                .send(lookup("another"), Waits.LIMIT)
+                                .get(Waits.LIMIT_SECONDS, TimeUnit.SECONDS)
+                                .isSuccess())
+                        .isTrue());
     }
 
     private SocketNode node(String id) {

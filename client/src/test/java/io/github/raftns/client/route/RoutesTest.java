@@ -259,14 +259,16 @@ class RoutesTest {
         scene.nodes.forEach(node -> node.answer(ResponseCode.NO_PERMISSION, "not for you"));
         assertThatThrownBy(() -> lookUp("T").join())
                 .cause()
-                .isInstanceOfSatisfying(NameServerException.class, failure -> assertThat(failure.attempts())
-                        .singleElement()
-                        .satisfies(attempt -> {
-                            assertThat(scene.nodes)
-                                    .extracting(node -> node.address)
-                                    .contains(attempt.node());
-                            assertThat(attempt.outcome()).contains("not for you");
-                        }));
+                .isInstanceOfSatisfying(
+                        NameServerException.class,
+                        failure -> assertThat(failure.attempts())
+                                .singleElement()
+                                .satisfies(attempt -> {
+                                    assertThat(scene.nodes)
+                                            .extracting(node -> node.address)
+                                            .contains(attempt.node());
+                                    assertThat(attempt.outcome()).contains("not for you");
+                                }));
     }
 
     @Test
@@ -353,8 +355,10 @@ class RoutesTest {
 
     private static void assertFails(CompletableFuture<?> call, Reason reason) {
         assertThat(call).isCompletedExceptionally();
-        assertThatThrownBy(call::join).cause().isInstanceOfSatisfying(NameServerException.class, failure -> assertThat(
-                        failure.reason())
-                .isEqualTo(reason));
+        assertThatThrownBy(call::join)
+                .cause()
+                .isInstanceOfSatisfying(
+                        NameServerException.class,
+                        failure -> assertThat(failure.reason()).isEqualTo(reason));
     }
 }

@@ -314,9 +314,11 @@ class RouteWatchesTest {
         cluster.refusal = ResponseCode.BEHIND;
         cluster.pin().tell(cluster.pin().message().setEnded(true));
         time.advance(Duration.ofMinutes(1));
-        assertThat(cluster.pins).hasSizeBetween(10, 30).allSatisfy(pin -> assertThat(pin.abandoned)
-                .as("it may be good for others")
-                .isEmpty());
+        assertThat(cluster.pins)
+                .hasSizeBetween(10, 30)
+                .allSatisfy(pin -> assertThat(pin.abandoned)
+                        .as("it may be good for others")
+                        .isEmpty());
 
         cluster.refusal = 0;
         cluster.routes.put("T", "t1");

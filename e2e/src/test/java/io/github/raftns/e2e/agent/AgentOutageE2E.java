@@ -43,8 +43,10 @@ final class AgentOutageE2E {
     void everyClientLeavesTheNodeStopsFailingAtTheFenceAndLosesNoMessage() throws Exception {
         try (Lab lab = Lab.open("agent-outage")) {
             // The lite pull consumer of 5.x sends a request that older brokers do not know.
-            TwoBrokers servers =
-                    TwoBrokers.start(lab, 3, (name, nodes) -> BrokerSpec.master(RocketmqVersion.V5_5_0, name, nodes)
+            TwoBrokers servers = TwoBrokers.start(
+                    lab,
+                    3,
+                    (name, nodes) -> BrokerSpec.master(RocketmqVersion.V5_5_0, name, nodes)
                             .with("transactionCheckInterval", "5000"));
             RaftnsNode hung = servers.cluster().awaitLeader(AgentScenario.TIMEOUT);
             RaftnsNode healthy = servers.cluster().without(hung).nodes().get(0);
@@ -60,19 +62,22 @@ final class AgentOutageE2E {
                             .startingOn(healthy.address().toString())
                             .consuming(ConsumeMode.PUSH, shared, shared));
             awaitSendsOfAll(applications, "broker-a", "broker-b");
-            awaitState(withoutAgent, "its share of the group's messages", () -> !withoutAgent
-                    .receipts()
-                    .isEmpty());
-            assertThat(applications).allSatisfy(application -> assertThat(application.nameServers())
-                    .contains(hung.address().toString()));
+            awaitState(
+                    withoutAgent,
+                    "its share of the group's messages",
+                    () -> !withoutAgent.receipts().isEmpty());
+            assertThat(applications)
+                    .allSatisfy(application -> assertThat(application.nameServers())
+                            .contains(hung.address().toString()));
 
             servers.b().process().pause();
             hung.process().pause();
             await("every client to leave the node")
                     .atMost(Duration.ofSeconds(3))
-                    .until(() -> applications.stream().noneMatch(application -> application
-                            .nameServers()
-                            .contains(hung.address().toString())));
+                    .until(() -> applications.stream()
+                            .noneMatch(application -> application
+                                    .nameServers()
+                                    .contains(hung.address().toString())));
             await("the fence")
                     .atMost(AgentScenario.TIMEOUT)
                     .until(() -> !TwoBrokers.routes(healthy, shared, servers.b()));

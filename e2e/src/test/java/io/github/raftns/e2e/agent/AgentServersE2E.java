@@ -102,8 +102,11 @@ final class AgentServersE2E {
                     .until(application::nameServers, Set.of(alone.address().toString())::equals);
 
             withLeader.process().resume();
-            awaitState(application, "the move", () -> application.agentLog().stream()
-                    .anyMatch(line -> line.endsWith("which has no leader, to " + withLeader.address() + ".")));
+            awaitState(
+                    application,
+                    "the move",
+                    () -> application.agentLog().stream()
+                            .anyMatch(line -> line.endsWith("which has no leader, to " + withLeader.address() + ".")));
             awaitLeft(application, alone.address().toString());
         }
     }

@@ -131,8 +131,9 @@ final class ActingMasterE2E {
             List<RawResponse> members = List.of(
                     RawClient.clusterInfo(node.address(), ASK_TIMEOUT),
                     RawClient.ask(node.address(), MEMBERS_OF_A_GROUP, group, ASK_TIMEOUT));
-            assertThat(members).as("members by node %s", node.id()).allSatisfy(answer -> assertThat(answer.body())
-                    .contains("\"brokerAddrs\":" + itself));
+            assertThat(members)
+                    .as("members by node %s", node.id())
+                    .allSatisfy(answer -> assertThat(answer.body()).contains("\"brokerAddrs\":" + itself));
         }
     }
 

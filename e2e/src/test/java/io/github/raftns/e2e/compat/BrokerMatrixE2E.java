@@ -156,9 +156,10 @@ final class BrokerMatrixE2E {
         Map<Integer, Long> renewals = new QuietLog(cluster).awaitQuiet(QUIET, QUIET_TIMEOUT);
         long repeating =
                 kinds.stream().filter(MatrixBroker::repeatsItsRegistration).count();
-        assertThat(renewals).allSatisfy((node, count) -> assertThat(count)
-                .as("registrations that node %s answered meanwhile", node)
-                .isGreaterThanOrEqualTo(REPEATS * repeating));
+        assertThat(renewals)
+                .allSatisfy((node, count) -> assertThat(count)
+                        .as("registrations that node %s answered meanwhile", node)
+                        .isGreaterThanOrEqualTo(REPEATS * repeating));
     }
 
     private static void everyNodeAnswersTheSame(RaftnsCluster cluster, List<StockBroker> brokers) throws IOException {

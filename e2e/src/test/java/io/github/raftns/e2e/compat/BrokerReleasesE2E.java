@@ -48,8 +48,7 @@ final class BrokerReleasesE2E {
     private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(2);
 
     /** No address is exempt, so the broker refuses every request that is not signed. */
-    private static final String ACCOUNTS =
-            """
+    private static final String ACCOUNTS = """
             accounts:
               - accessKey: lab-admin
                 secretKey: lab-secret

@@ -318,9 +318,11 @@ final class ConsoleE2E {
                 Map.of());
         process.current().awaitLine("its registration", "READY"::equals, PATIENCE);
         RaftnsNode leader = cluster.awaitLeader(PATIENCE);
-        await("a probe").atMost(PATIENCE).until(() -> RawClient.brokers(leader.address(), PATIENCE)
-                .getBrokers(0)
-                .getPathProven());
+        await("a probe")
+                .atMost(PATIENCE)
+                .until(() -> RawClient.brokers(leader.address(), PATIENCE)
+                        .getBrokers(0)
+                        .getPathProven());
         return process;
     }
 

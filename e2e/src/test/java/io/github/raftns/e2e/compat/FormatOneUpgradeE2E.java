@@ -11,18 +11,14 @@ import io.github.raftns.e2e.Lifecycle;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
-import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.FormerRelease;
-import io.github.raftns.lab.process.JavaProgram;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
 import io.github.raftns.store.Disk;
 import io.github.raftns.testkit.Group;
-import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,7 +63,8 @@ final class FormatOneUpgradeE2E {
             assertThat(Lifecycle.keys(cluster)).containsAll(beforeUpgrade);
             assertEveryNodeHas(route, cluster);
             // For 40 s that client takes another history for another cluster.
-formerClient.awaitMoreWrites(); formerClient.kill();
+            formerClient.awaitMoreWrites();
+            formerClient.kill();
             assertThat(Lifecycle.keys(cluster)).containsAll(formerClient.acknowledged());
             try (NameServerClient client = NameServerClient.connect(cluster.nameServers())) {
                 Lifecycle.put(client, "after-upgrade");
@@ -89,7 +85,8 @@ formerClient.awaitMoreWrites(); formerClient.kill();
     }
 
     /** Leaves a snapshot on every node, and a log tail that the first node lacks. Returns the route of one topic. */
-    private String fillAndKill(RaftnsCluster cluster, FormerClient formerClient) throws IOException, InterruptedException {
+    private String fillAndKill(RaftnsCluster cluster, FormerClient formerClient)
+            throws IOException, InterruptedException {
         RaftnsNode last = cluster.nodes().get(2);
         LiveBrokers broker = LiveBrokers.register(last.address(), List.of(BrokerTable.of(0, TOPIC_PREFIX, TOPICS)));
         try (broker) {

@@ -48,9 +48,10 @@ final class MonitoringE2E {
     void theRulesAreValidAndSayWhatHappenedAndWhatToDo() throws Exception {
         assertAccepted("check", "rules", "--lint-fatal", MonitoringFiles.ALERTS.toString());
 
-        assertThat(MonitoringFiles.alerts()).allSatisfy(rule -> assertThat(rule.text())
-                .containsPattern("severity: (critical|warning|info)")
-                .contains("summary: ", "description: "));
+        assertThat(MonitoringFiles.alerts())
+                .allSatisfy(rule -> assertThat(rule.text())
+                        .containsPattern("severity: (critical|warning|info)")
+                        .contains("summary: ", "description: "));
     }
 
     @Test
@@ -85,10 +86,13 @@ final class MonitoringE2E {
             RaftnsCluster cluster = RaftnsCluster.start(lab, 3, new ReadyzLeaderLookup());
             cluster.awaitReady(READY_TIMEOUT);
             RaftnsNode leader = cluster.awaitLeader(READY_TIMEOUT);
-            Awaitility.await().atMost(READY_TIMEOUT).untilAsserted(() -> assertThat(
-                            leader.metricsText().lines().filter(line -> line.startsWith("raftns_follower_reachable")))
-                    .hasSize(2)
-                    .allMatch(line -> line.endsWith(" 1.0")));
+            Awaitility.await()
+                    .atMost(READY_TIMEOUT)
+                    .untilAsserted(() -> assertThat(leader.metricsText()
+                                    .lines()
+                                    .filter(line -> line.startsWith("raftns_follower_reachable")))
+                            .hasSize(2)
+                            .allMatch(line -> line.endsWith(" 1.0")));
 
             assertThat(promtool(leader.metricsText(), "check", "metrics")
                             .output()
@@ -120,8 +124,7 @@ final class MonitoringE2E {
                       - {expr: 'count_over_time(ALERTS[5h])', eval_time: 5h, exp_samples: []}
                       - {expr: 'sum(raftns_leader)', eval_time: 5h, exp_samples: [{labels: '{}', value: 2}]}
                     input_series:
-                %s"""
-                .formatted(MonitoringFiles.ALERTS, series);
+                %s""".formatted(MonitoringFiles.ALERTS, series);
     }
 
     private static String withLabels(String metric, String labels) {

@@ -81,10 +81,11 @@ final class ReleaseArchiveE2E {
             StockBroker broker = StockBroker.startWithTopics(
                     lab, BrokerSpec.master(RocketmqVersion.V5_5_0, "broker-a", addresses), List.of("Hello"));
             for (HostPort node : nodes) {
-                await("a route on " + node).atMost(Duration.ofMinutes(2)).until(() -> RawClient.route(
-                                node, "Hello", ASK_TIMEOUT)
-                        .body()
-                        .contains(broker.address().toString()));
+                await("a route on " + node)
+                        .atMost(Duration.ofMinutes(2))
+                        .until(() -> RawClient.route(node, "Hello", ASK_TIMEOUT)
+                                .body()
+                                .contains(broker.address().toString()));
             }
             Duration served = Duration.ofNanos(System.nanoTime() - begun);
 

@@ -1,38 +1,39 @@
 package io.github.raftns.e2e.compat;
 
-import io.github.raftns.lab.process.FormerRelease;
-import io.github.raftns.e2e.Lifecycle;
 import static io.github.raftns.e2e.Lifecycle.PATIENCE;
 import static io.github.raftns.it.BrokerScenario.TOPIC;
-import io.github.raftns.it.BrokerScenario;
-import io.github.raftns.testkit.Group;
-import io.github.raftns.lab.traffic.RawResponse;
-import io.github.raftns.lab.rocketmq.Producer;
-import io.github.raftns.lab.node.RaftnsCluster;
-import org.junit.jupiter.api.Tag;
-import java.util.Map;
-import io.github.raftns.lab.node.LogEvents;
-import io.github.raftns.lab.process.TestJvm;
-import io.github.raftns.lab.rocketmq.StockBroker;
-import java.io.IOException;
-import io.github.raftns.lab.traffic.RawClient;
-import static org.awaitility.Awaitility.await;
-import io.github.raftns.rpc.wire.MemberSummary;
-import io.github.raftns.lab.node.RaftnsNode;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
-import java.util.Set;
-import io.github.raftns.lab.rocketmq.RocketmqVersion;
-import org.junit.jupiter.api.Timeout;
-import java.util.ArrayList;
-import org.junit.jupiter.api.AfterEach;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.BeforeEach;
-import java.time.Duration;
-import io.github.raftns.lab.process.Lab;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.e2e.Lifecycle;
+import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.lab.node.LogEvents;
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.lab.process.FormerRelease;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.TestJvm;
+import io.github.raftns.lab.rocketmq.Producer;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.lab.traffic.RawResponse;
 import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.wire.MemberSummary;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Rolls a cluster of release 0.2.0 to the present code, back, and forward again, under a stock broker and producer and the
@@ -42,109 +43,123 @@ import java.util.List;
 @Tag(Group.COMPAT)
 @Timeout(1_200)
 final class RollingUpgradeE2E {
- private static final FormerRelease FORMER = FormerRelease.V0_2_0;
- private static final RocketmqVersion STOCK = RocketmqVersion.V5_5_0;
- private static final int SENDS_PER_SECOND = 20;
+    private static final FormerRelease FORMER = FormerRelease.V0_2_0;
+    private static final RocketmqVersion STOCK = RocketmqVersion.V5_5_0;
+    private static final int SENDS_PER_SECOND = 20;
 
- private final Lab lab = Lab.open("rolling-upgrade", Duration.ofMinutes(20));
- private final long begunNanos = System.nanoTime();
- private final List<String> createdTopics = new ArrayList<>();
- private RaftnsCluster cluster;
- private StockBroker broker;
- private Producer producer;
- private FormerClient writer;
+    private final Lab lab = Lab.open("rolling-upgrade", Duration.ofMinutes(20));
+    private final long begunNanos = System.nanoTime();
+    private final List<String> createdTopics = new ArrayList<>();
+    private RaftnsCluster cluster;
+    private StockBroker broker;
+    private Producer producer;
+    private FormerClient writer;
 
- @BeforeEach
- void startFormerRelease() throws InterruptedException {
-  // Each release is to start from snapshots that the other one wrote.
-  Map<String, String> settings = Map.of("raft.snapshotInterval", "10s");
-  cluster = RaftnsCluster.startRelease(lab, 3, new ReadyzLeaderLookup(), settings, FORMER.nodeClassPath());
-  Lifecycle.awaitVoters(cluster);
-  broker = StockBroker.startWithTopics(lab, BrokerScenario.spec(STOCK, cluster), List.of(TOPIC));
-  BrokerScenario.awaitRegistered(broker, cluster);
-  BrokerScenario.awaitTopic(cluster.nodes(), TOPIC);
-  producer = Producer.start(lab, STOCK, cluster.nameServers(), TOPIC, Integer.MAX_VALUE, SENDS_PER_SECOND);
-  producer.awaitReady();
-  writer = new FormerClient(lab, FORMER, cluster);
-  writer.awaitMoreWrites();
- }
+    @BeforeEach
+    void startFormerRelease() throws InterruptedException {
+        // Each release is to start from snapshots that the other one wrote.
+        Map<String, String> settings = Map.of("raft.snapshotInterval", "10s");
+        cluster = RaftnsCluster.startRelease(lab, 3, new ReadyzLeaderLookup(), settings, FORMER.nodeClassPath());
+        Lifecycle.awaitVoters(cluster);
+        broker = StockBroker.startWithTopics(lab, BrokerScenario.spec(STOCK, cluster), List.of(TOPIC));
+        BrokerScenario.awaitRegistered(broker, cluster);
+        BrokerScenario.awaitTopic(cluster.nodes(), TOPIC);
+        producer = Producer.start(lab, STOCK, cluster.nameServers(), TOPIC, Integer.MAX_VALUE, SENDS_PER_SECOND);
+        producer.awaitReady();
+        writer = new FormerClient(lab, FORMER, cluster);
+        writer.awaitMoreWrites();
+    }
 
- @AfterEach
- void close() throws IOException { lab.close(); }
+    @AfterEach
+    void close() throws IOException {
+        lab.close();
+    }
 
- @Test
- void noSendFailsAndNoWriteIsLostOnTheWayForwardBackAndForwardAgain() throws Exception {
-  rollTo(TestJvm.classPath());
-  assertThat(releases()).doesNotContain(FORMER.version());
-  rollTo(FORMER.nodeClassPath());
-  assertThat(releases()).containsOnly(FORMER.version());
-  rollTo(TestJvm.classPath());
-  assertThat(releases()).doesNotContain(FORMER.version());
+    @Test
+    void noSendFailsAndNoWriteIsLostOnTheWayForwardBackAndForwardAgain() throws Exception {
+        rollTo(TestJvm.classPath());
+        assertThat(releases()).doesNotContain(FORMER.version());
+        rollTo(FORMER.nodeClassPath());
+        assertThat(releases()).containsOnly(FORMER.version());
+        rollTo(TestJvm.classPath());
+        assertThat(releases()).doesNotContain(FORMER.version());
 
-  writer.kill();
-  assertThat(producer.failures()).isEmpty();
-  assertThat(writer.failures()).isEmpty();
-  assertThat(Lifecycle.keys(cluster)).containsAll(writer.acknowledged());
-  createdTopics.forEach(topic -> BrokerScenario.awaitTopic(cluster.nodes(), topic));
-  for (RaftnsNode node : cluster.nodes()) {
-   assertThat(Lifecycle.setAside(node)).isEmpty();
-   assertThat(node.events().since(begunNanos)).extracting(LogEvents.Event::name).doesNotContain("alarm", "damaged");
-  }
-  assertThat(Lifecycle.ns(lab, cluster, "upgrade", "status")).as("once there is a level 2, this test must finalize").contains("finalizing is not due");
- }
+        writer.kill();
+        assertThat(producer.failures()).isEmpty();
+        assertThat(writer.failures()).isEmpty();
+        assertThat(Lifecycle.keys(cluster)).containsAll(writer.acknowledged());
+        createdTopics.forEach(topic -> BrokerScenario.awaitTopic(cluster.nodes(), topic));
+        for (RaftnsNode node : cluster.nodes()) {
+            assertThat(Lifecycle.setAside(node)).isEmpty();
+            assertThat(node.events().since(begunNanos))
+                    .extracting(LogEvents.Event::name)
+                    .doesNotContain("alarm", "damaged");
+        }
+        assertThat(Lifecycle.ns(lab, cluster, "upgrade", "status"))
+                .as("once there is a level 2, this test must finalize")
+                .contains("finalizing is not due");
+    }
 
- private void rollTo(String classPath) throws IOException, InterruptedException {
-  RaftnsNode last = cluster.nodes().get(2);
-  for (RaftnsNode node : cluster.nodes()) {
-   node.process().terminate(PATIENCE);
-   node.process().useClassPath(classPath);
-   node.process().restart();
-   Lifecycle.awaitVoters(cluster);
-   if (node != last) {
-    assertThat(releases()).hasSize(2);
-    changeRoutes(node, last);
-    changeRoutes(last, node);
-   }
-   awaitTraffic();
-   Lifecycle.verifyDeep(lab, cluster);
-  }
- }
+    private void rollTo(String classPath) throws IOException, InterruptedException {
+        RaftnsNode last = cluster.nodes().get(2);
+        for (RaftnsNode node : cluster.nodes()) {
+            node.process().terminate(PATIENCE);
+            node.process().useClassPath(classPath);
+            node.process().restart();
+            Lifecycle.awaitVoters(cluster);
+            if (node != last) {
+                assertThat(releases()).hasSize(2);
+                changeRoutes(node, last);
+                changeRoutes(last, node);
+            }
+            awaitTraffic();
+            Lifecycle.verifyDeep(lab, cluster);
+        }
+    }
 
- private Set<String> releases() {
-  return await("the release of every member").atMost(PATIENCE).until(() -> Lifecycle.awaitVoters(cluster).getMembersList().stream().map(MemberSummary::getVersion).collect(Collectors.toSet()), versions -> !versions.contains(""));
- }
+    private Set<String> releases() {
+        return await("the release of every member")
+                .atMost(PATIENCE)
+                .until(
+                        () -> Lifecycle.awaitVoters(cluster).getMembersList().stream()
+                                .map(MemberSummary::getVersion)
+                                .collect(Collectors.toSet()),
+                        versions -> !versions.contains(""));
+    }
 
- /** The leader must take a registration from the follower, which runs the other release, and expire it. */
- private void changeRoutes(RaftnsNode leader, RaftnsNode follower) throws IOException, InterruptedException {
-  cluster.transferLeadership(leader, PATIENCE);
-  long removals = leader.meters().removals();
-  registerSilentBroker(follower);
+    /** The leader must take a registration from the follower, which runs the other release, and expire it. */
+    private void changeRoutes(RaftnsNode leader, RaftnsNode follower) throws IOException, InterruptedException {
+        cluster.transferLeadership(leader, PATIENCE);
+        long removals = leader.meters().removals();
+        registerSilentBroker(follower);
 
-  String topic = "created-" + createdTopics.size();
-  BrokerScenario.createTopic(broker, topic);
-  BrokerScenario.awaitTopic(cluster.nodes(), topic);
-  createdTopics.add(topic);
+        String topic = "created-" + createdTopics.size();
+        BrokerScenario.createTopic(broker, topic);
+        BrokerScenario.awaitTopic(cluster.nodes(), topic);
+        createdTopics.add(topic);
 
-  awaitTraffic();
-  await("an expiry by node " + leader.id()).atMost(PATIENCE).until(() -> leader.meters().removals() > removals);
- }
+        awaitTraffic();
+        await("an expiry by node " + leader.id())
+                .atMost(PATIENCE)
+                .until(() -> leader.meters().removals() > removals);
+    }
 
- private static void registerSilentBroker(RaftnsNode node) throws IOException {
-  Map<String, String> fields = Map.of(
-  "clusterName", "silent",
-  "brokerName", "silent",
-  "brokerId", "0",
-  "brokerAddr", "127.255.255.255:10911",
-  "haServerAddr", "127.255.255.255:10912",
-  "heartbeatTimeoutMillis", "2000");
-  RawResponse response = RawClient.ask(node.address(), RequestCode.REGISTER_BROKER, fields, PATIENCE);
-  assertThat(response.code()).as("%s", response).isZero();
- }
+    private static void registerSilentBroker(RaftnsNode node) throws IOException {
+        Map<String, String> fields = Map.of(
+                "clusterName", "silent",
+                "brokerName", "silent",
+                "brokerId", "0",
+                "brokerAddr", "127.255.255.255:10911",
+                "haServerAddr", "127.255.255.255:10912",
+                "heartbeatTimeoutMillis", "2000");
+        RawResponse response = RawClient.ask(node.address(), RequestCode.REGISTER_BROKER, fields, PATIENCE);
+        assertThat(response.code()).as("%s", response).isZero();
+    }
 
- /** The producer asks for its route once a second. */
- private void awaitTraffic() throws IOException, InterruptedException {
-  producer.awaitSent(producer.sent().size() + SENDS_PER_SECOND, PATIENCE);
-  writer.awaitMoreWrites();
-  BrokerScenario.everyNodeHasTheRoute(cluster, broker);
- }
+    /** The producer asks for its route once a second. */
+    private void awaitTraffic() throws IOException, InterruptedException {
+        producer.awaitSent(producer.sent().size() + SENDS_PER_SECOND, PATIENCE);
+        writer.awaitMoreWrites();
+        BrokerScenario.everyNodeHasTheRoute(cluster, broker);
+    }
 }

@@ -24,8 +24,7 @@ final class RolloutFiles {
     /** The name in the certificate of the broker that cannot sign. */
     static final String BROKER_CERTIFICATE = "broker-b.example";
 
-    private static final String POLICY =
-            """
+    private static final String POLICY = """
             mode=%s
             anonymous=%s
             members.key=nodes

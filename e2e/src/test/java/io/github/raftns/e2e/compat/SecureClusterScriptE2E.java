@@ -86,8 +86,10 @@ final class SecureClusterScriptE2E {
                         .withFlag("-Dtls.server.mode=permissive")
                         .withFlag("-Dtls.enable=true")
                         .withFlag("-Dtls.config.file=" + file("broker-tls.properties")));
-        await("both brokers").atMost(TIMEOUT).untilAsserted(() -> assertThat(events(nameServers))
-                .contains("key broker at 127.0.0.1:", "certificate broker at 127.0.0.1:"));
+        await("both brokers")
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(events(nameServers))
+                        .contains("key broker at 127.0.0.1:", "certificate broker at 127.0.0.1:"));
         MqAdmin admin = new MqAdmin(lab, RocketmqVersion.V5_5_0).signWith(StockCredentials.SAMPLE);
         assertThat(putKv(admin, nameServers)).contains("CODE: 16", "the role operator is needed");
         Files.copy(Path.of(file("operator.yml")), admin.toolsFile(), StandardCopyOption.REPLACE_EXISTING);

@@ -44,16 +44,14 @@ final class SignedProbesE2E {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** No address is exempt, and the account has no rights. */
-    private static final String ACCOUNTS =
-            """
+    private static final String ACCOUNTS = """
             accounts:
               - accessKey: %s
                 secretKey: %s
                 admin: false
                 defaultTopicPerm: DENY
                 defaultGroupPerm: DENY
-            """
-                    .formatted(ACCOUNT.accessKey(), ACCOUNT.secret());
+            """.formatted(ACCOUNT.accessKey(), ACCOUNT.secret());
 
     private Lab lab;
     private RaftnsCluster cluster;

@@ -95,9 +95,11 @@ final class DnsFailureE2E {
 
     private static void beatsUntil(RaftnsCluster cluster, long nanos) {
         while (System.nanoTime() - nanos < 0) {
-            await("a beat").atMost(HEARD_MAX).until(() -> heardAgeMillis(cluster)
-                    .filter(age -> age < HEARD_MAX.toMillis() / 3)
-                    .isPresent());
+            await("a beat")
+                    .atMost(HEARD_MAX)
+                    .until(() -> heardAgeMillis(cluster)
+                            .filter(age -> age < HEARD_MAX.toMillis() / 3)
+                            .isPresent());
         }
     }
 

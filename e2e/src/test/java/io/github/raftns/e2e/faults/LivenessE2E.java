@@ -466,10 +466,12 @@ final class LivenessE2E {
         leader.process().pause();
         Duration successor;
         try {
-            await("another leader").atMost(PATIENCE).until(() -> lab.cluster()
-                    .leader()
-                    .filter(other -> other.id() != leader.id())
-                    .isPresent());
+            await("another leader")
+                    .atMost(PATIENCE)
+                    .until(() -> lab.cluster()
+                            .leader()
+                            .filter(other -> other.id() != leader.id())
+                            .isPresent());
             successor = since(begun);
             lab.goOn(STOPPED.minus(since(begun)));
         } finally {
@@ -615,10 +617,12 @@ final class LivenessE2E {
         try {
             lab.routes().awaitOut(List.of(lab.address(killed)), PATIENCE);
             // hidden after ten seconds of silence, and removed since its host refuses for ten
-            await("its removal").atMost(PATIENCE).until(() -> lab.events(restarted).stream()
-                    .anyMatch(event -> event.name().equals("expiry")
-                            && event.line().contains("address=" + lab.address(killed) + " ")
-                            && event.line().contains("cause=REFUSED")));
+            await("its removal")
+                    .atMost(PATIENCE)
+                    .until(() -> lab.events(restarted).stream()
+                            .anyMatch(event -> event.name().equals("expiry")
+                                    && event.line().contains("address=" + lab.address(killed) + " ")
+                                    && event.line().contains("cause=REFUSED")));
         } finally {
             lab.broker(killed).process().restart();
         }

@@ -93,10 +93,11 @@ final class RecoveryE2E {
                     .untilAsserted(() -> assertThat(node.readiness()).contains("ns recover"));
             assertThat(node.isReady()).isFalse();
         }
-        await("the survivor to hear of the empty nodes").atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        survivor.admin().members().getMembersList())
-                .filteredOn(member -> member.getState().equals("empty"))
-                .hasSameSizeAs(lost));
+        await("the survivor to hear of the empty nodes")
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(survivor.admin().members().getMembersList())
+                        .filteredOn(member -> member.getState().equals("empty"))
+                        .hasSameSizeAs(lost));
 
         assertDone(recover("--confirm", history));
 

@@ -11,27 +11,18 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Answers on loopback as much of the Kubernetes API as Helm needs to find the chart's StatefulSet and its pods. */
 final class ApiServer implements AutoCloseable {
-    private static final Map<String, String> DISCOVERY = Map.of(
-            "/version",
-            """
+    private static final Map<String, String> DISCOVERY =
+            Map.of("/version", """
             {"major": "1", "minor": "34", "gitVersion": "v1.34.0"}
-            """,
-            "/api",
-            """
+            """, "/api", """
             {"versions": ["v1"]}
-            """,
-            "/apis",
-            """
+            """, "/apis", """
             {"groups": [{"name": "apps", "versions": [{"groupVersion": "apps/v1", "version": "v1"}]}]}
-            """,
-            "/api/v1",
-            """
+            """, "/api/v1", """
             {"groupVersion": "v1", "resources": [
               {"name": "pods", "kind": "Pod", "namespaced": true},
               {"name": "services", "kind": "Service", "namespaced": true}]}
-            """,
-            "/apis/apps/v1",
-            """
+            """, "/apis/apps/v1", """
             {"groupVersion": "apps/v1",
              "resources": [{"name": "statefulsets", "kind": "StatefulSet", "namespaced": true}]}
             """);
@@ -41,26 +32,20 @@ final class ApiServer implements AutoCloseable {
 
     /** Starts with a StatefulSet that has no pods yet. */
     ApiServer(String clusterId, int replicas) throws IOException {
-        documents.put(
-                "/apis/apps/v1/namespaces/mq/statefulsets/raftns",
-                """
+        documents.put("/apis/apps/v1/namespaces/mq/statefulsets/raftns", """
                 {"apiVersion": "apps/v1", "kind": "StatefulSet",
                  "metadata": {"annotations": {"raftns/cluster-id": "%s"}}, "spec": {"replicas": %s}}
-                """
-                        .formatted(clusterId, replicas));
+                """.formatted(clusterId, replicas));
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
         server.start();
     }
 
     void putPod(String name, boolean ready) {
-        documents.put(
-                "/api/v1/namespaces/mq/pods/" + name,
-                """
+        documents.put("/api/v1/namespaces/mq/pods/" + name, """
                 {"apiVersion": "v1", "kind": "Pod", "status": {"conditions": [
                   {"type": "PodScheduled", "status": "True"}, {"type": "Ready", "status": "%s"}]}}
-                """
-                        .formatted(ready ? "True" : "False"));
+                """.formatted(ready ? "True" : "False"));
     }
 
     String url() {

@@ -22,8 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Checks what the chart renders and which values it refuses, with {@code helm lint} and {@code helm template}. */
 @Tag(Group.COMPAT)
 final class HelmChartE2E {
-    private static final String OTHER_VALUES =
-            """
+    private static final String OTHER_VALUES = """
             image: {tag: custom, pullSecrets: [registry]}
             replicas: 5
             heap: 4g
@@ -218,10 +217,7 @@ final class HelmChartE2E {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     image.repository=                          | No image of raftns is published
                     clusterId=                                 | make one with uuidgen
                     clusterId=production                       | is not a UUID

@@ -22,8 +22,7 @@ import java.util.stream.Stream;
  * the machine does not change.
  */
 final class Image implements AutoCloseable {
-    private static final String MOUNT_BASE_IMAGE =
-            """
+    private static final String MOUNT_BASE_IMAGE = """
             mount -t tmpfs layer "$0" && cd "$0" && mkdir upper work root \
             && mount -t overlay image -o lowerdir=/,upperdir=upper,workdir=work root \
             && mount --rbind /dev root/dev && mount --rbind /proc root/proc && mount --rbind /sys root/sys \

@@ -51,8 +51,9 @@ final class AgentConnectionsE2E {
                     ManyAgents agents = new ManyAgents(TOPICS)) {
                 healthy.register();
                 hanging.register();
-                await("the first probes").atMost(TIMEOUT).until(() -> hangingRow(node)
-                        .getPathProven());
+                await("the first probes")
+                        .atMost(TIMEOUT)
+                        .until(() -> hangingRow(node).getPathProven());
                 agents.connect(node.address(), AGENTS);
                 // The JIT compiler of a new process is busy for about 20 s under this load.
                 measureCores(node, agents, "warm-up", 1);

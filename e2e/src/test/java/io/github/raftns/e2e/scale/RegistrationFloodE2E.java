@@ -84,8 +84,9 @@ final class RegistrationFloodE2E {
                     .filteredOn(answer -> !isClear(answer))
                     .as("answers that do not say clearly what became of a table")
                     .isEmpty();
-            assertThat(hostileAnswers).hasSize(ATTACKERS * ROUNDS * 3).anyMatch(answer -> answer.header()
-                    .contains("refused, the table is full"));
+            assertThat(hostileAnswers)
+                    .hasSize(ATTACKERS * ROUNDS * 3)
+                    .anyMatch(answer -> answer.header().contains("refused, the table is full"));
             ScrapedMetrics meters = node.meters();
             assertThat(meters.of("raftns_table_bytes"))
                     .isBetween(meters.of("raftns_table_limit_bytes") / 2, meters.of("raftns_table_limit_bytes"));
@@ -156,7 +157,7 @@ final class RegistrationFloodE2E {
         return switch (answer.code()) {
             case 0 -> true;
             case 1 -> answer.header().contains("refused");
-                // a loaded machine may need longer for a table than a sender is kept waiting
+            // a loaded machine may need longer for a table than a sender is kept waiting
             case 2 -> answer.header().contains("busy") || answer.header().contains("outcome unknown");
             default -> false;
         };

@@ -91,7 +91,8 @@ public final class LoopDisk {
 
     /** Waits until the disk of a process that has ended can be mounted anew. */
     public void awaitReleased() {
-        await(image + " is free").atMost(RELEASE_TIMEOUT).until(() -> Command.run("losetup", "-j", image.toString())
-                .isBlank());
+        await(image + " is free")
+                .atMost(RELEASE_TIMEOUT)
+                .until(() -> Command.run("losetup", "-j", image.toString()).isBlank());
     }
 }

@@ -19,11 +19,16 @@ public enum FormerRelease {
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
 
     private final String version;
-private final String commit;
+    private final String commit;
 
-FormerRelease(String version, String commit) { this.version = version; this.commit = commit; }
+    FormerRelease(String version, String commit) {
+        this.version = version;
+        this.commit = commit;
+    }
 
-public String version() { return version; }
+    public String version() {
+        return version;
+    }
 
     /** Returns the class path of its node. */
     public String nodeClassPath() throws InterruptedException {

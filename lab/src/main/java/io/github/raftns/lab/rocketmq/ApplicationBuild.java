@@ -24,8 +24,7 @@ public final class ApplicationBuild {
     /** In these releases the hook that signs requests is not part of the client's jar. */
     private static final Pattern SEPARATE_ACL = Pattern.compile("4\\.[4-9]\\..*|5\\.[0-2]\\..*|5\\.3\\.[0-2]");
 
-    private static final String POM =
-            """
+    private static final String POM = """
             <project>
               <modelVersion>4.0.0</modelVersion>
               <groupId>io.github.raftns.lab</groupId>

@@ -41,9 +41,10 @@ public record MatrixBroker(RocketmqVersion version, boolean binaryHeaders, Regis
     /** Each of both versions, headers and forms; and every other way to register once for each version that has it. */
     public static Stream<MatrixBroker> all() {
         return Stream.concat(
-                Stream.of(RocketmqVersion.values()).flatMap(version -> Stream.of(false, true)
-                        .flatMap(binary -> Stream.of(Registration.WHOLE, Registration.COMPRESSED)
-                                .map(form -> new MatrixBroker(version, binary, form)))),
+                Stream.of(RocketmqVersion.values())
+                        .flatMap(version -> Stream.of(false, true)
+                                .flatMap(binary -> Stream.of(Registration.WHOLE, Registration.COMPRESSED)
+                                        .map(form -> new MatrixBroker(version, binary, form)))),
                 rare());
     }
 

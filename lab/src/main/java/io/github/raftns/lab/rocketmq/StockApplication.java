@@ -61,8 +61,8 @@ public final class StockApplication {
             case "SENT" -> sends.add(send(words, words[5], ""));
             case "FAILED" -> sends.add(send(words, "", words[5]));
             case "RECEIVED" -> receipts.add(new Receipt(words[1], words[2], words[3], Long.parseLong(words[4])));
-            case "NAMESERVERS" -> nameServers =
-                    Stream.of(line.split(" ")).skip(1).collect(Collectors.toUnmodifiableSet());
+            case "NAMESERVERS" ->
+                nameServers = Stream.of(line.split(" ")).skip(1).collect(Collectors.toUnmodifiableSet());
             default -> {
                 if (words.length > 1 && words[1].equals("raftns-agent")) {
                     agentLog.add(line);

@@ -47,8 +47,7 @@ public final class StockProxy {
         HostPort remoting = new HostPort("127.0.0.1", lab.freePort());
         HostPort grpc = new HostPort("127.0.0.1", lab.freePort());
         Path home = lab.directory("proxy-" + grpc.port());
-        String config =
-                """
+        String config = """
                 {
                   %s
                   "proxyMode": "CLUSTER",
@@ -58,8 +57,7 @@ public final class StockProxy {
                   "remotingListenPort": %d,
                   "grpcServerPort": %d
                 }
-                """
-                        .formatted(moreSettings, brokerCluster, nameServers, remoting.port(), grpc.port());
+                """.formatted(moreSettings, brokerCluster, nameServers, remoting.port(), grpc.port());
         Path file = home.resolve("rmq-proxy.json");
         try {
             Files.writeString(file, config);

@@ -66,11 +66,13 @@ public final class RequestResults {
 
     /** Waits until every request that was due before that moment has ended. */
     public void awaitThoseBefore(long nanos, Duration timeout) {
-        await("the answers to all that was asked").atMost(timeout).until(() -> all.entrySet().stream()
-                .filter(entry -> entry.getValue().dueNanos() - nanos >= 0)
-                .findFirst()
-                .filter(later -> all.headMap(later.getKey()).size() == later.getKey())
-                .isPresent());
+        await("the answers to all that was asked")
+                .atMost(timeout)
+                .until(() -> all.entrySet().stream()
+                        .filter(entry -> entry.getValue().dueNanos() - nanos >= 0)
+                        .findFirst()
+                        .filter(later -> all.headMap(later.getKey()).size() == later.getKey())
+                        .isPresent());
     }
 
     /** Waits until so many requests have ended. */

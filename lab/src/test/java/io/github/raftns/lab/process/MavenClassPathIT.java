@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Timeout;
 /** Checks that the lab resolves the jars of each RocketMQ version, and reports Maven's output when it cannot. */
 @Timeout(120)
 final class MavenClassPathIT {
-    private static final String BROKEN =
-            """
+    private static final String BROKEN = """
             <project>
               <modelVersion>4.0.0</modelVersion>
               <groupId>io.github.raftns.lab</groupId>

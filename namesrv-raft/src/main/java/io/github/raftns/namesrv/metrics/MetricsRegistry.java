@@ -86,10 +86,14 @@ public final class MetricsRegistry implements AutoCloseable {
     public <E extends Enum<E>> void counters(
             String name, String help, String label, E[] keys, ToDoubleFunction<E> value) {
         export(() -> new CounterSnapshot(
-                metadata(name, help), series(label, keys, (key, labels) -> CounterDataPointSnapshot.builder()
-                        .labels(labels)
-                        .value(value.applyAsDouble(key))
-                        .build())));
+                metadata(name, help),
+                series(
+                        label,
+                        keys,
+                        (key, labels) -> CounterDataPointSnapshot.builder()
+                                .labels(labels)
+                                .value(value.applyAsDouble(key))
+                                .build())));
     }
 
     public void histogram(String name, String help, LatencyHistogram histogram) {

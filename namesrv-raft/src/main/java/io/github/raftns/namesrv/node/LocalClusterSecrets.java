@@ -85,9 +85,7 @@ final class LocalClusterSecrets {
     }
 
     private void writeNodeTls() throws IOException {
-        write(
-                "node-tls.properties",
-                """
+        write("node-tls.properties", """
                 # The remoting and HTTP ports of all nodes. Paths start at a node's directory.
                 tls.test.mode.enable=false
                 tls.server.certPath=../%1$s/node.pem
@@ -95,8 +93,7 @@ final class LocalClusterSecrets {
                 tls.server.need.client.auth=optional
                 tls.server.authClient=true
                 tls.server.trustCertPath=../%1$s/ca.pem
-                """
-                        .formatted(directory.getFileName()));
+                """.formatted(directory.getFileName()));
     }
 
     /** Outside test mode, a stock broker also needs a certificate for its own port. */
@@ -127,8 +124,7 @@ final class LocalClusterSecrets {
                 anonymous=reader
                 members.key=%s
                 cert.%s.role=broker
-                """
-                                .formatted(nodes.accessKey(), BROKER_NAME)
+                """.formatted(nodes.accessKey(), BROKER_NAME)
                         + policyLines(nodes, "operator")
                         + policyLines(broker, "broker")
                         + policyLines(operator, "operator")

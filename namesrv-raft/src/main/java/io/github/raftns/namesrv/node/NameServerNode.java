@@ -174,7 +174,8 @@ public final class NameServerNode implements AutoCloseable {
                         config.lifecycle().bootstrap(),
                         config.electionTimeout(),
                         NodeAssembly.version(),
-                        options.supportedLevel(), options.listenBeforeFounding()),
+                        options.supportedLevel(),
+                        options.listenBeforeFounding()),
                 new NodeLifecycle.Ports(
                         directory,
                         new ConfiguredBackup(config.lifecycle().restoreFrom()),

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.broker.controller.Controller;
 import io.github.raftns.namesrv.broker.controller.ControllerLimits;
 import io.github.raftns.namesrv.broker.controller.PendingTables;
@@ -42,6 +41,7 @@ import io.github.raftns.namesrv.server.handler.RequestRouter;
 import io.github.raftns.namesrv.server.handler.WorkerPool;
 import io.github.raftns.namesrv.server.watch.WatchLimits;
 import io.github.raftns.namesrv.server.watch.WatchManager;
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.machine.StoredEvents;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
@@ -164,7 +164,8 @@ final class NodeAssembly {
         workers = new WorkerPool("raftns-worker", Math.max(2, cores), WORKER_QUEUE_CAPACITY);
 
         replication = new RaftReplication(
-                ConfiguredLimits.replication(config, disk, context.options().supportedLevel()), new FeatureGate(() -> views.view().configuration().membership().featureLevelOrFirst()),
+                ConfiguredLimits.replication(config, disk, context.options().supportedLevel()),
+                new FeatureGate(() -> views.view().configuration().membership().featureLevelOrFirst()),
                 context.options().stores(),
                 leadership,
                 time,

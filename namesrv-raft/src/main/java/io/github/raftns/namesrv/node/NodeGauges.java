@@ -52,14 +52,14 @@ final class NodeGauges {
                 # HELP raftns_ready %s
                 # TYPE raftns_ready gauge
                 raftns_ready 0.0
-                """
-                .formatted(BUILD_HELP, NodeAssembly.version(), LIVE_HELP, READY_HELP);
+                """.formatted(BUILD_HELP, NodeAssembly.version(), LIVE_HELP, READY_HELP);
     }
 
     private static void registerMembership(NodeMetrics metrics, NodeAssembly parts) {
-        metrics.gauge("raftns.feature.level", "The cluster's feature level", () -> parts.members
-                .membership()
-                .featureLevel());
+        metrics.gauge(
+                "raftns.feature.level",
+                "The cluster's feature level",
+                () -> parts.members.membership().featureLevel());
         metrics.gauge(
                 "raftns.members",
                 "Members of the cluster, replicas included",
@@ -101,9 +101,10 @@ final class NodeGauges {
                 "raftns.snapshot.index",
                 "Last index in the latest snapshot taken since the start; 0 if none",
                 () -> replication.takenSnapshot().index().value());
-        metrics.gauge("raftns.snapshot.bytes", "Size of the latest snapshot taken since the start", () -> replication
-                .takenSnapshot()
-                .bytes());
+        metrics.gauge(
+                "raftns.snapshot.bytes",
+                "Size of the latest snapshot taken since the start",
+                () -> replication.takenSnapshot().bytes());
         metrics.gauge(
                 "raftns.snapshot.duration.seconds",
                 "Time that the latest snapshot took",
@@ -124,13 +125,19 @@ final class NodeGauges {
                         .filter(MemberRecord::isFenced)
                         .count());
         metrics.gauge("raftns.topics", "Topics", () -> views.view().topicCount());
-        metrics.gauge("raftns.table.bytes", "Size of the replicated state, as the quota counts it", () -> views.view()
-                .weightBytes());
+        metrics.gauge(
+                "raftns.table.bytes",
+                "Size of the replicated state, as the quota counts it",
+                () -> views.view().weightBytes());
         metrics.gauge("raftns.table.limit.bytes", "The value of raft.tableBytesMax", config::tableBytesMax);
-        metrics.gauge("raftns.write.masks", "Broker names whose write permission is wiped", () -> views.view()
-                .maskCount());
-        metrics.gauge("raftns.sessions", "Open write sessions of native clients", () -> views.view()
-                .sessionCount());
+        metrics.gauge(
+                "raftns.write.masks",
+                "Broker names whose write permission is wiped",
+                () -> views.view().maskCount());
+        metrics.gauge(
+                "raftns.sessions",
+                "Open write sessions of native clients",
+                () -> views.view().sessionCount());
     }
 
     private static void registerHealth(NodeMetrics metrics, NodeAssembly parts, Supplier<Readiness> readiness) {

@@ -1,12 +1,12 @@
 package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.replication.lifecycle.LifecycleSettings;
-import java.time.Duration;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.store.StoreOpener;
 import io.github.raftns.store.rocksdb.RocksSettings;
 import io.github.raftns.store.rocksdb.RocksStore;
+import java.time.Duration;
 
 /**
  * Holds the parts of a node that tests replace.
@@ -17,9 +17,14 @@ import io.github.raftns.store.rocksdb.RocksStore;
  * @param listenBeforeFounding see {@link LifecycleSettings#LISTEN_BEFORE_FOUNDING}
  * @param warmUp whether the node runs its {@link WarmUp} before it serves
  */
-record NodeOptions(LinkFilter links, StoreOpener stores, int supportedLevel, Duration listenBeforeFounding, boolean warmUp) {
+record NodeOptions(
+        LinkFilter links, StoreOpener stores, int supportedLevel, Duration listenBeforeFounding, boolean warmUp) {
     static NodeOptions production() {
         return new NodeOptions(
-                LinkFilter.OPEN, RocksStore.opener(RocksSettings.defaults()), Membership.NEWEST_FEATURE_LEVEL, LifecycleSettings.LISTEN_BEFORE_FOUNDING, true);
+                LinkFilter.OPEN,
+                RocksStore.opener(RocksSettings.defaults()),
+                Membership.NEWEST_FEATURE_LEVEL,
+                LifecycleSettings.LISTEN_BEFORE_FOUNDING,
+                true);
     }
 }

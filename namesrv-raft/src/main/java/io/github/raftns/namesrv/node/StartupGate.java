@@ -107,7 +107,9 @@ final class StartupGate {
 
     /** Runs the warm-up against a temporary server on loopback, whose requests do not count in the node's metrics. */
     private void warmUp() {
-if (!parts.context.options().warmUp()) { return; }
+        if (!parts.context.options().warmUp()) {
+            return;
+        }
         long begun = parts.time.nanoTime();
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (RpcServer server =

@@ -1,10 +1,9 @@
 package io.github.raftns.namesrv.replication;
 
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
-import java.util.Optional;
 import com.alipay.sofa.jraft.entity.Task;
 import io.github.raftns.namesrv.replication.apply.Proposal;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.CommandCodec;
 import io.github.raftns.namesrv.state.command.Origin;
@@ -19,6 +18,7 @@ import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.time.Timers;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -46,9 +46,15 @@ final class LogProposer implements Proposer {
     private final Executor completion;
     private final Supplier<String> leader;
 
-    LogProposer(LiveNode node, ReplicationConfig config, FeatureGate gate, Timers timers, Executor completion, Supplier<String> leader) {
+    LogProposer(
+            LiveNode node,
+            ReplicationConfig config,
+            FeatureGate gate,
+            Timers timers,
+            Executor completion,
+            Supplier<String> leader) {
         this.node = node;
-this.gate = gate;
+        this.gate = gate;
         this.entryBytesMax = config.limits().entryBytesMax();
         this.chunkBytesMin = config.limits().unappliedBytesMax() / CHUNKS_IN_WINDOW;
         this.window = new ProposalWindow(

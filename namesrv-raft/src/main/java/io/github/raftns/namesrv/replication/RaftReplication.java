@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.replication;
 
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.core.NodeImpl;
@@ -35,6 +34,7 @@ import io.github.raftns.namesrv.replication.peer.PeerNetwork;
 import io.github.raftns.namesrv.replication.peer.PeerNodeOptions;
 import io.github.raftns.namesrv.replication.peer.StandbyConnections;
 import io.github.raftns.namesrv.replication.peer.ThreadPools;
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.namesrv.state.command.Proposer;
@@ -113,7 +113,9 @@ public final class RaftReplication implements AutoCloseable {
 
     /** @param stores opens the state's store */
     public RaftReplication(
-            ReplicationConfig config, FeatureGate gate, StoreOpener stores,
+            ReplicationConfig config,
+            FeatureGate gate,
+            StoreOpener stores,
             LeadershipWatch watch,
             MonotonicClock clock,
             Timers timers,

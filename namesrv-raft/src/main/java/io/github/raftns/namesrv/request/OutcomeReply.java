@@ -93,13 +93,15 @@ public final class OutcomeReply {
             case NEWER_STATE_VERSION -> "the id is held by an address with a newer state version";
             case UNKNOWN_BROKER -> "there is no such broker";
             case TOO_LARGE -> "the change is too large";
-            case NAME_TAKEN -> "broker names are strict and this one is held until its members leave or"
-                    + " their leases end";
-            case OVERTAKEN -> "the registration may be older than an unregistration or a restart of its broker, so send it again";
+            case NAME_TAKEN ->
+                "broker names are strict and this one is held until its members leave or" + " their leases end";
+            case OVERTAKEN ->
+                "the registration may be older than an unregistration or a restart of its broker, so send it again";
             case FEATURE_LEVEL_TOO_LOW -> "the upgrade of the cluster is not finalized";
             case TABLE_FULL -> "the table is full";
-            case SESSION_EXPIRED -> "the session or the write's place in it is gone, and whether it was applied before"
-                    + " is not known any more";
+            case SESSION_EXPIRED ->
+                "the session or the write's place in it is gone, and whether it was applied before"
+                        + " is not known any more";
             case BODY_REQUIRED -> "the leader needs the registration's body"; // only used between nodes
         };
     }

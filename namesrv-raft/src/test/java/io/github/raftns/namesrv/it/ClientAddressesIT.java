@@ -48,9 +48,10 @@ class ClientAddressesIT {
                 .map(node -> cluster.member(node).remoting().toString())
                 .collect(Collectors.joining(";"));
         for (int reader : readers) {
-            Cluster.await(Cluster.PATIENCE).untilAsserted(() -> assertThat(cluster.page(reader, "/rocketmq/nsaddr"))
-                    .as("list of node " + reader)
-                    .isEqualTo(expected));
+            Cluster.await(Cluster.PATIENCE)
+                    .untilAsserted(() -> assertThat(cluster.page(reader, "/rocketmq/nsaddr"))
+                            .as("list of node " + reader)
+                            .isEqualTo(expected));
         }
     }
 }

@@ -97,12 +97,13 @@ class ClientsIT {
             check(connect("127.0.1.1", node), "0.3.0");
             send(connect("127.0.1.2", node), RequestCode.CLUSTER_INFO, "JAVA", V4_7_1, "");
         }
-        Cluster.await(Cluster.PATIENCE).untilAsserted(() -> assertThat(
-                        cluster.page(1, "/api/clients?limit=1").replace('"', '\''))
-                .contains(
-                        "'staysOnHungNode':true,'connections':3,'nodes':['1','2','3']}],'more':true",
-                        "'withAgent':3,'stayingOnHungNode':3",
-                        "'missing':[]"));
+        Cluster.await(Cluster.PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(cluster.page(1, "/api/clients?limit=1").replace('"', '\''))
+                                .contains(
+                                        "'staysOnHungNode':true,'connections':3,'nodes':['1','2','3']}],'more':true",
+                                        "'withAgent':3,'stayingOnHungNode':3",
+                                        "'missing':[]"));
 
         cluster.kill(3);
 

@@ -1,15 +1,15 @@
 package io.github.raftns.namesrv.it;
 
-import io.github.raftns.namesrv.replication.peer.LinkFilter;
-import static org.awaitility.Awaitility.await;
-import io.github.raftns.namesrv.node.config.NodeConfig;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.client.node.NodeConnector;
 import io.github.raftns.namesrv.node.NameServerNode;
 import io.github.raftns.namesrv.node.StartRefused;
 import io.github.raftns.namesrv.node.TestNodes;
+import io.github.raftns.namesrv.node.config.NodeConfig;
+import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.server.http.Readiness;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Membership;
@@ -269,14 +269,15 @@ public final class Cluster implements AutoCloseable {
     }
 
     private interface Starter {
- NameServerNode start(NodeConfig config, NameServerNode.FatalErrorHandler fatal, LinkFilter filter) throws StartRefused;
-}
+        NameServerNode start(NodeConfig config, NameServerNode.FatalErrorHandler fatal, LinkFilter filter)
+                throws StartRefused;
+    }
 
-private void launch(int node, int featureLevel) {
- launch(node, (config, fatal, filter) -> TestNodes.start(config, fatal, filter, featureLevel));
-}
+    private void launch(int node, int featureLevel) {
+        launch(node, (config, fatal, filter) -> TestNodes.start(config, fatal, filter, featureLevel));
+    }
 
-private void launch(int node, Starter starter) {
+    private void launch(int node, Starter starter) {
         NameServerNode.FatalErrorHandler record = (reason, cause) -> {
             if (cause instanceof StartRefused) {
                 refusals.put(node, reason);
@@ -296,17 +297,19 @@ private void launch(int node, Starter starter) {
 
     /** Waits until the node refuses to go on, closes it as its process would, and returns the reason. */
     String awaitRefusal(int node) {
-        await(PATIENCE).untilAsserted(() -> assertThat(refusals)
-                .as("refusals, while node %d is %s", node, readiness(node))
-                .containsKey(node));
+        await(PATIENCE)
+                .untilAsserted(() -> assertThat(refusals)
+                        .as("refusals, while node %d is %s", node, readiness(node))
+                        .containsKey(node));
         running.remove(node).close();
         return refusals.remove(node);
     }
 
     void awaitReady(int node) {
-        await(PATIENCE).untilAsserted(() -> assertThat(readiness(node).ready())
-                .as("node %d is ready: %s, faults %s, refusals %s", node, readiness(node), faults, refusals)
-                .isTrue());
+        await(PATIENCE)
+                .untilAsserted(() -> assertThat(readiness(node).ready())
+                        .as("node %d is ready: %s, faults %s, refusals %s", node, readiness(node), faults, refusals)
+                        .isTrue());
     }
 
     /** Waits until {@code /readyz} gives a reason with these parts, and checks that the node has never served. */
@@ -466,9 +469,11 @@ private void launch(int node, Starter starter) {
                     .until(() -> ask(node, connection -> connection.recount(mark)), RecountReply::getKnown));
         }
         String expected = recounts.get(0).getRowsDigest();
-        assertThat(recounts).as("digests at index " + mark).allSatisfy(recount -> assertThat(
-                        List.of(recount.getRunningDigest(), recount.getRowsDigest(), recount.getViewDigest()))
-                .containsOnly(expected));
+        assertThat(recounts)
+                .as("digests at index " + mark)
+                .allSatisfy(recount -> assertThat(
+                                List.of(recount.getRunningDigest(), recount.getRowsDigest(), recount.getViewDigest()))
+                        .containsOnly(expected));
         assertNoNodeHasEnded();
     }
 
@@ -523,9 +528,11 @@ private void launch(int node, Starter starter) {
     /** Asks over a connection of its own; fails as the connection does. */
     CompletableFuture<IncomingResponse> lookup(int node, String topic, HeaderForm form) {
         TreeMap<String, String> fields = new TreeMap<>(Map.of("topic", topic));
-        return clients.get(form).connect(member(node).remoting(), PATIENCE).thenCompose(connection -> connection
-                .send(OutgoingRequest.of(RequestCode.LOOKUP_ROUTE, fields), PATIENCE)
-                .whenComplete((answer, fault) -> connection.close()));
+        return clients.get(form)
+                .connect(member(node).remoting(), PATIENCE)
+                .thenCompose(connection -> connection
+                        .send(OutgoingRequest.of(RequestCode.LOOKUP_ROUTE, fields), PATIENCE)
+                        .whenComplete((answer, fault) -> connection.close()));
     }
 
     /** The same answer to both forms; where nothing changes between two questions. */

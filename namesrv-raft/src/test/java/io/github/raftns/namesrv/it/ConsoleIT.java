@@ -59,9 +59,10 @@ class ConsoleIT {
     void aFollowerShowsTheMembersAndTheLeadersLeases() {
         int follower = cluster.followers().get(0);
         awaitPage(follower, "/api/cluster", "\"failuresTolerated\":1", "\"lag\":0", "\"role\":\"LEADER\"");
-        Cluster.await(Cluster.PATIENCE).untilAsserted(() -> assertThat(cluster.page(follower, "/api/brokers"))
-                .contains("\"fromLeader\":true")
-                .containsPattern("\"leaseLeftMillis\":[1-9]"));
+        Cluster.await(Cluster.PATIENCE)
+                .untilAsserted(() -> assertThat(cluster.page(follower, "/api/brokers"))
+                        .contains("\"fromLeader\":true")
+                        .containsPattern("\"leaseLeftMillis\":[1-9]"));
     }
 
     @Test

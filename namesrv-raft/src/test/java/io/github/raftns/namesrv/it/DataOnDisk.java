@@ -50,8 +50,7 @@ record DataOnDisk(Path directory) {
 
     /** Fills the directory from a zip file among the resources, which is named without its ending. */
     void unpack(String name) throws IOException {
-        try (ZipInputStream zip =
-                new ZipInputStream(DataOnDisk.class.getResourceAsStream("/" + name + ".zip"))) {
+        try (ZipInputStream zip = new ZipInputStream(DataOnDisk.class.getResourceAsStream("/" + name + ".zip"))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path target = directory.resolve(entry.getName());
                 Files.createDirectories(target.getParent());

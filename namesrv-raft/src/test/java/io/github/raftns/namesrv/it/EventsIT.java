@@ -27,10 +27,11 @@ class EventsIT {
             assertThat(silent.register(follower).code()).isZero();
             ExplainRequest orders =
                     ExplainRequest.newBuilder().setTopic("Orders").build();
-            Cluster.await(Cluster.PATIENCE).untilAsserted(() -> assertThat(
-                            cluster.ask(follower, node -> node.explain(orders)).getFindingsList())
-                    .extracting(Finding::getCause)
-                    .containsExactly("expired"));
+            Cluster.await(Cluster.PATIENCE)
+                    .untilAsserted(() -> assertThat(cluster.ask(follower, node -> node.explain(orders))
+                                    .getFindingsList())
+                            .extracting(Finding::getCause)
+                            .containsExactly("expired"));
             cluster.snapshot(follower);
             int added = cluster.addNode();
             new Operator(cluster)
@@ -47,11 +48,12 @@ class EventsIT {
                     .filteredOn(event -> event.getDetail().contains("as a replica"))
                     .singleElement()
                     .satisfies(event -> assertThat(event.getRequester()).contains("127.0.0.1"));
-            Cluster.await(Cluster.PATIENCE).untilAsserted(() -> assertThat(log.messages(Level.INFO))
-                    .as("a line from each of the three nodes that applied the registration")
-                    .filteredOn(line ->
-                            line.matches("event=change sequence=\\d+ kind=broker-registered .* broker=\"silent\" .*"))
-                    .hasSizeGreaterThanOrEqualTo(3));
+            Cluster.await(Cluster.PATIENCE)
+                    .untilAsserted(() -> assertThat(log.messages(Level.INFO))
+                            .as("a line from each of the three nodes that applied the registration")
+                            .filteredOn(line -> line.matches(
+                                    "event=change sequence=\\d+ kind=broker-registered .* broker=\"silent\" .*"))
+                            .hasSizeGreaterThanOrEqualTo(3));
 
             cluster.numbers().forEach(cluster::stop);
             cluster.numbers().forEach(cluster::start);

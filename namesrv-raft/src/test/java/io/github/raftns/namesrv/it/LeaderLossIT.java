@@ -175,8 +175,9 @@ class LeaderLossIT {
             assertThatThrownBy(lookup::join)
                     .isInstanceOf(CompletionException.class)
                     .cause()
-                    .isInstanceOfSatisfying(RpcException.class, closed -> assertThat(closed.kind())
-                            .isEqualTo(RpcException.Kind.CLOSED));
+                    .isInstanceOfSatisfying(
+                            RpcException.class,
+                            closed -> assertThat(closed.kind()).isEqualTo(RpcException.Kind.CLOSED));
         }
 
         cluster.heal();

@@ -45,8 +45,9 @@ class MetricsIT {
             assertJraftHasMeasured(cluster, leader, running);
 
             cluster.kill(running);
-            Cluster.await(Cluster.PATIENCE).untilAsserted(() -> assertThat(cluster.page(leader, "/metrics"))
-                    .doesNotContain("raftns_follower_"));
+            Cluster.await(Cluster.PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(cluster.page(leader, "/metrics")).doesNotContain("raftns_follower_"));
         }
     }
 

@@ -70,9 +70,10 @@ class MetricsReferenceIT {
         } else if (!line.startsWith("#")) {
             Map<String, Set<String>> labels =
                     EXPORTED.computeIfAbsent(line.split("[{ ]", 2)[0], name -> new TreeMap<>());
-            LABEL.matcher(line).results().forEach(label -> labels.computeIfAbsent(
-                            label.group(1), key -> new TreeSet<>())
-                    .add(label.group(2)));
+            LABEL.matcher(line)
+                    .results()
+                    .forEach(label -> labels.computeIfAbsent(label.group(1), key -> new TreeSet<>())
+                            .add(label.group(2)));
         }
     }
 

@@ -3,7 +3,6 @@ package io.github.raftns.namesrv.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -69,7 +68,7 @@ class MigrationIT {
     }
 
     private void assertMigrated(Cluster cluster, int node, String clusterId) throws IOException {
-RecordedState.assertServed(cluster, node);
+        RecordedState.assertServed(cluster, node);
         assertThat(cluster.status(node).getConfiguredClusterId()).isEqualTo(clusterId);
         assertThat(cluster.disk(node).setAsideSince(List.of()).checksums()).isEqualTo(originals.get(node));
     }

@@ -71,9 +71,10 @@ class RaftTlsIT {
                     .as("of a non-member")
                     .isFalse();
 
-            Cluster.await(Cluster.PATIENCE).untilAsserted(() -> assertThat(
-                            cluster.counter(1, "raftns_access_refusals_total{result=\"refused\"}"))
-                    .isEqualTo(5));
+            Cluster.await(Cluster.PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(cluster.counter(1, "raftns_access_refusals_total{result=\"refused\"}"))
+                                    .isEqualTo(5));
             assertThat(cluster.status(1).getWarningsList()).anyMatch(line -> line.contains("this server requires TLS"));
         }
     }
@@ -89,10 +90,11 @@ class RaftTlsIT {
                     2, "raft.tls.keyPath", files.file("stranger.example.key").toString());
             cluster.numbers().forEach(cluster::start);
 
-            Cluster.await(Cluster.PATIENCE).untilAsserted(() -> assertThat(
-                            TestNodes.refusals(cluster.node(1)).recent())
-                    .anyMatch(line -> line.contains("the TLS handshake of the Raft port"))
-                    .anyMatch(line -> line.contains("a Raft connection")));
+            Cluster.await(Cluster.PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(TestNodes.refusals(cluster.node(1)).recent())
+                                    .anyMatch(line -> line.contains("the TLS handshake of the Raft port"))
+                                    .anyMatch(line -> line.contains("a Raft connection")));
             assertThat(TestNodes.refusals(cluster.node(1)).recent())
                     .anyMatch(line -> line.contains("[stranger.example] names no member"));
             assertThat(cluster.readiness(1).ready()).isFalse();

@@ -53,9 +53,7 @@ class ReportedProblemsIT {
     @Test
     void aNodeThatIsToRunAControllerSaysSoEverywhereAndIsReady() throws Exception {
         List<Integer> ports = FreePorts.take(3);
-        Path file = Files.writeString(
-                temporary.resolve("node.properties"),
-                """
+        Path file = Files.writeString(temporary.resolve("node.properties"), """
                 enableControllerInNamesrv=true
                 bindAddress=127.0.0.1
                 listenPort=%1$d
@@ -63,8 +61,8 @@ class ReportedProblemsIT {
                 raft.httpPort=%3$d
                 raft.profile=fast
                 raft.dataDir=%4$s
-                """
-                        .formatted(ports.get(0), ports.get(1), ports.get(2), temporary.resolve("data")));
+                """.formatted(
+                        ports.get(0), ports.get(1), ports.get(2), temporary.resolve("data")));
         Path output = temporary.resolve("output");
         assertThat(mqnamesrv(output, "-c", file.toString(), "-p").waitFor()).isZero();
         assertThat(Files.readString(output)).contains("mqnamesrv: error: enableControllerInNamesrv=true");

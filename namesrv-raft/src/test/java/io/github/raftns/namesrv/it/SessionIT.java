@@ -91,8 +91,10 @@ class SessionIT {
         enough.set(true);
         killing.get();
         for (Future<Optional<IncomingResponse>> duplicate : writing.get()) {
-            duplicate.get().ifPresent(answer -> assertThat(answer.code())
-                    .isIn(ResponseCode.SUCCESS, ResponseCode.SESSION_EXPIRED));
+            duplicate
+                    .get()
+                    .ifPresent(answer ->
+                            assertThat(answer.code()).isIn(ResponseCode.SUCCESS, ResponseCode.SESSION_EXPIRED));
         }
 
         cluster.start(old);

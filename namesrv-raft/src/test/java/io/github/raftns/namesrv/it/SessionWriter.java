@@ -51,8 +51,8 @@ final class SessionWriter {
         try {
             IncomingResponse answer = put(node, sequence, key, value);
             return switch (answer.code()) {
-                case ResponseCode.SYSTEM_BUSY, ResponseCode.NOT_LEADER, ResponseCode.OUTCOME_UNKNOWN -> Optional
-                        .empty();
+                case ResponseCode.SYSTEM_BUSY, ResponseCode.NOT_LEADER, ResponseCode.OUTCOME_UNKNOWN ->
+                    Optional.empty();
                 default -> Optional.of(answer);
             };
         } catch (IOException gone) {

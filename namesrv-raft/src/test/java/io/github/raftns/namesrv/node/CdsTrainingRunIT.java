@@ -44,9 +44,7 @@ class CdsTrainingRunIT {
     private static List<Path> configurations(Path directory, List<Integer> ports) throws IOException {
         List<Path> files = new ArrayList<>();
         for (int node = 1; node <= 2; node++) {
-            files.add(Files.writeString(
-                    directory.resolve(node + ".properties"),
-                    """
+            files.add(Files.writeString(directory.resolve(node + ".properties"), """
                     bindAddress=127.0.0.1
                     listenPort=%d
                     raft.clusterId=00000000-0000-0000-0000-000000000001
@@ -55,16 +53,15 @@ class CdsTrainingRunIT {
                     raft.profile=fast
                     raft.dataDir=%s
                     raft.httpPort=%d
-                    """
-                            .formatted(
-                                    ports.get(node - 1),
-                                    node,
-                                    ports.get(0),
-                                    ports.get(2),
-                                    ports.get(1),
-                                    ports.get(3),
-                                    directory.resolve("data-" + node),
-                                    ports.get(3 + node))));
+                    """.formatted(
+                            ports.get(node - 1),
+                            node,
+                            ports.get(0),
+                            ports.get(2),
+                            ports.get(1),
+                            ports.get(3),
+                            directory.resolve("data-" + node),
+                            ports.get(3 + node))));
         }
         return files;
     }

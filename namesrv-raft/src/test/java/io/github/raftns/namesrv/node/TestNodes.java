@@ -1,12 +1,12 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.replication.lifecycle.LifecycleSettings;
-import java.time.Duration;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.RaftReplication;
+import io.github.raftns.namesrv.replication.lifecycle.LifecycleSettings;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.request.access.RefusalLog;
 import io.github.raftns.rpc.server.RpcServer;
+import java.time.Duration;
 
 /** Gives tests in other packages the access to a node that fault injection needs. */
 public final class TestNodes {
@@ -17,13 +17,23 @@ public final class TestNodes {
             NodeConfig config, NameServerNode.FatalErrorHandler fatal, LinkFilter links, int featureLevel)
             throws StartRefused {
         return NameServerNode.start(
-                config, new NodeOptions(links, NodeOptions.production().stores(), featureLevel, LifecycleSettings.LISTEN_BEFORE_FOUNDING, true), fatal); }
+                config,
+                new NodeOptions(
+                        links,
+                        NodeOptions.production().stores(),
+                        featureLevel,
+                        LifecycleSettings.LISTEN_BEFORE_FOUNDING,
+                        true),
+                fatal);
+    }
 
-/** Starts a node that founds at once and does not warm up, for tests in which the first start is only a preparation. */
-public static NameServerNode startQuickly(NodeConfig config, NameServerNode.FatalErrorHandler fatal, LinkFilter links) throws StartRefused {
- NodeOptions usual = NodeOptions.production();
- return NameServerNode.start(config, new NodeOptions(links, usual.stores(), usual.supportedLevel(), Duration.ZERO, false), fatal);
-}
+    /** Starts a node that founds at once and does not warm up, for tests in which the first start is only a preparation. */
+    public static NameServerNode startQuickly(
+            NodeConfig config, NameServerNode.FatalErrorHandler fatal, LinkFilter links) throws StartRefused {
+        NodeOptions usual = NodeOptions.production();
+        return NameServerNode.start(
+                config, new NodeOptions(links, usual.stores(), usual.supportedLevel(), Duration.ZERO, false), fatal);
+    }
 
     public static RaftReplication replication(NameServerNode node) {
         return node.replica().orElseThrow().parts().replication;

@@ -1,7 +1,5 @@
 package io.github.raftns.namesrv.replication;
 
-import io.github.raftns.namesrv.state.command.Refusal;
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +9,7 @@ import com.alipay.sofa.jraft.entity.Task;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
@@ -18,6 +17,7 @@ import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
@@ -41,7 +41,7 @@ class LogProposerTest {
     private final List<Task> log = new ArrayList<>();
     private final ManualTimers timers = new ManualTimers();
     private int level = Membership.NEWEST_FEATURE_LEVEL;
-private final LogProposer proposer = proposer(ONE_AT_A_TIME);
+    private final LogProposer proposer = proposer(ONE_AT_A_TIME);
 
     private LogProposer proposer(ReplicationLimits limits) {
         Node node = (Node) Proxy.newProxyInstance(
@@ -132,17 +132,20 @@ private final LogProposer proposer = proposer(ONE_AT_A_TIME);
         assertThat(proposer.inFlight()).isZero();
     }
 
-@Test
-void aCommandAboveTheFeatureLevelStaysOutOfTheLogUntilTheLevelRises() {
- Command command = Brokers.register("first");
- level = command.requiredLevel() - 1;
+    @Test
+    void aCommandAboveTheFeatureLevelStaysOutOfTheLogUntilTheLevelRises() {
+        Command command = Brokers.register("first");
+        level = command.requiredLevel() - 1;
 
- assertThat(proposer.propose(command, Origin.NONE)).isCompletedWithValue(new Outcome.Refused(Refusal.FEATURE_LEVEL_TOO_LOW,
-  "RegisterBroker needs feature level 1, but the cluster runs at level 0;" + " upgrade all members and run \"ns upgrade finalize\""));
- assertThat(log).isEmpty();
+        assertThat(proposer.propose(command, Origin.NONE))
+                .isCompletedWithValue(new Outcome.Refused(
+                        Refusal.FEATURE_LEVEL_TOO_LOW,
+                        "RegisterBroker needs feature level 1, but the cluster runs at level 0;"
+                                + " upgrade all members and run \"ns upgrade finalize\""));
+        assertThat(log).isEmpty();
 
- level++;
- proposer.propose(command, Origin.NONE);
- assertThat(log).hasSize(1);
-}
+        level++;
+        proposer.propose(command, Origin.NONE);
+        assertThat(log).hasSize(1);
+    }
 }

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.replication;
 
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
@@ -19,6 +18,7 @@ import io.github.raftns.namesrv.replication.lifecycle.PeerCallHandler;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
 import io.github.raftns.namesrv.replication.peer.PeerTls;
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.ControllerRequest;
@@ -57,7 +57,8 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
         this.time = new SystemTime("timers-" + config.self().id());
         this.network = new PeerNetwork(
                 config.dataDirectory(), config.timing(), config.limits(), links, PeerTls.disabled(), time);
-        this.replication = new RaftReplication(config, new FeatureGate(config::supportedLevel), stores, watch, time, time, network);
+        this.replication = new RaftReplication(
+                config, new FeatureGate(config::supportedLevel), stores, watch, time, time, network);
     }
 
     void start() throws ReplicationNotStarted {

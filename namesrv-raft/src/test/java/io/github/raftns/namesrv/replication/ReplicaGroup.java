@@ -114,8 +114,9 @@ public final class ReplicaGroup implements AutoCloseable {
     Replica start(int index) {
         Replica replica = new Replica(config(index), stores.get(index), links.of(members.get(index)));
         // a listening socket of the node that was stopped may linger for a moment
-        await().atMost(STABLE).pollInterval(LOOK).untilAsserted(() -> assertThat(canBind(members.get(index)))
-                .isTrue());
+        await().atMost(STABLE)
+                .pollInterval(LOOK)
+                .untilAsserted(() -> assertThat(canBind(members.get(index))).isTrue());
         try {
             replica.start();
         } catch (ReplicationNotStarted failure) {

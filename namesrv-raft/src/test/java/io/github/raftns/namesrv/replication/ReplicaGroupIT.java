@@ -409,9 +409,11 @@ class ReplicaGroupIT {
                     .ignoreExceptionsMatching(failure -> failure.getCause() instanceof ConfigurationNotChanged)
                     .untilAsserted(() -> leader.replication()
                             .group()
-                            .reconfigure(target, () -> leader.replication()
-                                    .proposer()
-                                    .propose(new ChangeMembership(Membership.NONE), Origin.NONE))
+                            .reconfigure(
+                                    target,
+                                    () -> leader.replication()
+                                            .proposer()
+                                            .propose(new ChangeMembership(Membership.NONE), Origin.NONE))
                             .toCompletableFuture()
                             .get(20, TimeUnit.SECONDS));
             assertThat(leader.replication().group().configuration()).isEqualTo(target);

@@ -11,12 +11,14 @@ final class EpochOrderInvariant implements Invariant {
 
     @Override
     public void committed(CommittedEntry entry) {
-        entry.after().groups().forEach(group -> group.members().values().forEach(member -> {
-            Epoch known = newest.put(member.key(), member.epoch());
-            if (known != null && known.compareTo(member.epoch()) > 0) {
-                throw new Violation(
-                        "epochs only grow", member.key() + " has epoch " + member.epoch() + " after " + known);
-            }
-        }));
+        entry.after()
+                .groups()
+                .forEach(group -> group.members().values().forEach(member -> {
+                    Epoch known = newest.put(member.key(), member.epoch());
+                    if (known != null && known.compareTo(member.epoch()) > 0) {
+                        throw new Violation(
+                                "epochs only grow", member.key() + " has epoch " + member.epoch() + " after " + known);
+                    }
+                }));
     }
 }

@@ -103,9 +103,9 @@ final class FaultInjector {
     private boolean sparesTheLeader(FaultKind kind, SimulatedNode node) {
         return switch (kind) {
             case LOSS, DELAY, SLIP -> true;
-            case CRASH, CRASH_LOSING_TAIL, SHORT_PAUSE, LONG_PAUSE, STUCK_WRITES -> node.number()
-                            != scene.raft().leader()
-                    && scene.nodes().stream().allMatch(each -> each.isRunning() && !each.isStuck());
+            case CRASH, CRASH_LOSING_TAIL, SHORT_PAUSE, LONG_PAUSE, STUCK_WRITES ->
+                node.number() != scene.raft().leader()
+                        && scene.nodes().stream().allMatch(each -> each.isRunning() && !each.isStuck());
             default -> kind.isOfOneBroker();
         };
     }
@@ -120,13 +120,14 @@ final class FaultInjector {
             return;
         }
         switch (kind) {
-            case LOSS -> during(
-                    kind, lasts, () -> links.lose(0.05 + world.random().nextDouble() * 0.3), () -> links.lose(0));
-            case DELAY -> during(
-                    kind,
-                    lasts,
-                    () -> links.delayUpTo(world.between(30, 200) * EventScheduler.MILLI),
-                    () -> links.delayUpTo(3 * EventScheduler.MILLI));
+            case LOSS ->
+                during(kind, lasts, () -> links.lose(0.05 + world.random().nextDouble() * 0.3), () -> links.lose(0));
+            case DELAY ->
+                during(
+                        kind,
+                        lasts,
+                        () -> links.delayUpTo(world.between(30, 200) * EventScheduler.MILLI),
+                        () -> links.delayUpTo(3 * EventScheduler.MILLI));
             case ONE_WAY_CUT -> {
                 int to = another(node);
                 during(kind, lasts, () -> links.cut(node.number(), to), () -> links.heal(node.number(), to));
@@ -173,11 +174,12 @@ final class FaultInjector {
                 evictionSlips = true;
                 healAfter(lasts, () -> evictionSlips = false);
             }
-            case SLIP -> during(
-                    kind,
-                    lasts,
-                    () -> scene.raft().slipUpTo(world.between(200, 3_000) * EventScheduler.MILLI),
-                    () -> scene.raft().slipUpTo(4 * EventScheduler.MILLI));
+            case SLIP ->
+                during(
+                        kind,
+                        lasts,
+                        () -> scene.raft().slipUpTo(world.between(200, 3_000) * EventScheduler.MILLI),
+                        () -> scene.raft().slipUpTo(4 * EventScheduler.MILLI));
             case BROKER_KILLED -> {
                 stopped(kind, broker, broker::kill, world.between(1_000, 40_000) * EventScheduler.MILLI);
                 if (world.chance(0.1)) { // before its leader has come to an eviction
@@ -187,8 +189,8 @@ final class FaultInjector {
                     });
                 }
             }
-            case BROKER_LOSES_POWER -> stopped(
-                    kind, broker, broker::powerOff, world.between(1_000, 40_000) * EventScheduler.MILLI);
+            case BROKER_LOSES_POWER ->
+                stopped(kind, broker, broker::powerOff, world.between(1_000, 40_000) * EventScheduler.MILLI);
             case BROKER_UNREGISTERS -> {
                 if (world.chance(0.4)) {
                     stopped(
@@ -231,8 +233,8 @@ final class FaultInjector {
                 broker.closeChannels();
             }
             case BROKER_CUT_FROM_ONE -> cutBoth(kind, lasts, node.number(), broker.place());
-            case BROKER_CUT_FROM_ALL -> cutFromAll(
-                    kind, world.between(2_000, 25_000) * EventScheduler.MILLI, List.of(broker));
+            case BROKER_CUT_FROM_ALL ->
+                cutFromAll(kind, world.between(2_000, 25_000) * EventScheduler.MILLI, List.of(broker));
             case BROKER_CANNOT_BE_DIALLED -> {
                 if (broker.isDialable()) {
                     during(kind, lasts, () -> broker.firewall(false), () -> broker.firewall(true));

@@ -36,8 +36,11 @@ final class SimulatedForwarder implements Forwarder {
     public CompletionStage<Outcome> forward(Member leader, ControllerRequest request, Duration timeout) {
         listener.handedOver(self, request);
         long delay = links.takeDelayOf(request);
-        return call(leader, timeout, new Outcome.Unknown("no word of the leader"), node -> arrival(node, delay)
-                .thenCompose(arrived -> {
+        return call(
+                leader,
+                timeout,
+                new Outcome.Unknown("no word of the leader"),
+                node -> arrival(node, delay).thenCompose(arrived -> {
                     listener.forwarded(request);
                     return node.desk().handle(request);
                 }));
@@ -70,9 +73,11 @@ final class SimulatedForwarder implements Forwarder {
     @Override
     public CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout) {
         listener.asked(self, member, query);
-        return call(member, timeout, Optional.empty(), node -> node.liveness()
-                .handleQuery(query)
-                .thenApply(Optional::of));
+        return call(
+                member,
+                timeout,
+                Optional.empty(),
+                node -> node.liveness().handleQuery(query).thenApply(Optional::of));
     }
 
     private <T> CompletionStage<T> call(

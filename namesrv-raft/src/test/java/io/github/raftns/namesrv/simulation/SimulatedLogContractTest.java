@@ -145,9 +145,13 @@ class SimulatedLogContractTest extends LogContract {
         @Override
         public Set<String> brokers(int node) {
             Set<String> names = new TreeSet<>();
-            nodes.get(node).window().view().groups().forEach(group -> group.members()
-                    .values()
-                    .forEach(each -> names.add(each.key().name().value())));
+            nodes.get(node)
+                    .window()
+                    .view()
+                    .groups()
+                    .forEach(group -> group.members()
+                            .values()
+                            .forEach(each -> names.add(each.key().name().value())));
             return names;
         }
 

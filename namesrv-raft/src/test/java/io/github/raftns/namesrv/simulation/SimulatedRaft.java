@@ -347,16 +347,20 @@ final class SimulatedRaft {
         int committed = entries.size();
         for (SimulatedNode node : nodes) {
             if (node.number() != from) {
-                links.send(from, node.number(), () -> node.time().run(() -> {
-                    if (term != mine) {
-                        return;
-                    }
-                    node.knowsCommitted(committed);
-                    node.applyCommitted();
-                    if (!node.belief().isLeader() || node.belief().term().number() < mine) {
-                        tell(node, Leadership.Role.FOLLOWER, mine, Optional.of(member(from)));
-                    }
-                }));
+                links.send(
+                        from,
+                        node.number(),
+                        () -> node.time().run(() -> {
+                            if (term != mine) {
+                                return;
+                            }
+                            node.knowsCommitted(committed);
+                            node.applyCommitted();
+                            if (!node.belief().isLeader()
+                                    || node.belief().term().number() < mine) {
+                                tell(node, Leadership.Role.FOLLOWER, mine, Optional.of(member(from)));
+                            }
+                        }));
             }
         }
     }
@@ -447,17 +451,23 @@ final class SimulatedRaft {
         if (asked < 0) {
             return;
         }
-        links.send(node.number(), asked, () -> nodes.get(asked)
-                .time()
-                .run(() -> world.after(links.delay() * 2, () -> {
-                    if (leader == asked && term == mine && isHealthy()) {
-                        int index = entries.size();
-                        links.send(asked, node.number(), () -> node.time().run(() -> {
-                            node.knowsCommitted(index);
-                            node.whenShown(index, () -> passed.complete(null));
-                            node.applyCommitted();
-                        }));
-                    }
-                })));
+        links.send(
+                node.number(),
+                asked,
+                () -> nodes.get(asked)
+                        .time()
+                        .run(() -> world.after(links.delay() * 2, () -> {
+                            if (leader == asked && term == mine && isHealthy()) {
+                                int index = entries.size();
+                                links.send(
+                                        asked,
+                                        node.number(),
+                                        () -> node.time().run(() -> {
+                                            node.knowsCommitted(index);
+                                            node.whenShown(index, () -> passed.complete(null));
+                                            node.applyCommitted();
+                                        }));
+                            }
+                        })));
     }
 }

@@ -1,15 +1,15 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.testkit.Group;
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.metrics.Transition;
+import io.github.raftns.testkit.Group;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the first hundred seeds of the simulation with the unit tests. {@link SimulationE2E} runs thousands. */
 class SimulationTest {
     private static final int SEEDS = 100;
-private static final int NATIVE_SEEDS = 30;
+    private static final int NATIVE_SEEDS = 30;
 
     @Test
     void noInvariantIsViolatedInAHundredSeedsThatInjectEveryKindOfFault() {
@@ -20,10 +20,10 @@ private static final int NATIVE_SEEDS = 30;
         }
     }
 
-@Test
-void noInvariantIsViolatedWhenBrokersUseTheNativeClient() {
- Coverage coverage = SeedRunner.range(1, NATIVE_SEEDS, OptionalInt.empty(), SeedRunner.NATIVE_BROKERS, false);
+    @Test
+    void noInvariantIsViolatedWhenBrokersUseTheNativeClient() {
+        Coverage coverage = SeedRunner.range(1, NATIVE_SEEDS, OptionalInt.empty(), SeedRunner.NATIVE_BROKERS, false);
 
- assertThat(coverage.faults()).isGreaterThan(NATIVE_SEEDS);
-}
+        assertThat(coverage.faults()).isGreaterThan(NATIVE_SEEDS);
+    }
 }

@@ -109,8 +109,9 @@ public final class RpcClient implements AutoCloseable {
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        security.tls().newHandler(channel.alloc(), address).ifPresent(tls -> channel.pipeline()
-                                .addLast(tls));
+                        security.tls()
+                                .newHandler(channel.alloc(), address)
+                                .ifPresent(tls -> channel.pipeline().addLast(tls));
                         channel.pipeline().addLast(new FlushConsolidationHandler(FLUSH_AFTER, true));
                         FramePipeline.install(channel.pipeline(), limits.frame(), budget, limits.idleMax());
                         channel.pipeline().addLast(new ClientChannel(address, channel, timers, limits));

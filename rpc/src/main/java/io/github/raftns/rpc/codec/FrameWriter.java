@@ -54,13 +54,14 @@ final class FrameWriter {
                 putDecimal(out, opaque);
                 out.put(OK_END);
             }
-            case BINARY -> out.putShort((short) ResponseCode.SUCCESS)
-                    .put((byte) OutgoingHeader.LANGUAGE_CODE)
-                    .putShort((short) OutgoingHeader.VERSION)
-                    .putInt(opaque)
-                    .putInt(FrameHeader.RESPONSE)
-                    .putInt(0) // remark
-                    .putInt(0); // ext-fields
+            case BINARY ->
+                out.putShort((short) ResponseCode.SUCCESS)
+                        .put((byte) OutgoingHeader.LANGUAGE_CODE)
+                        .putShort((short) OutgoingHeader.VERSION)
+                        .putInt(opaque)
+                        .putInt(FrameHeader.RESPONSE)
+                        .putInt(0) // remark
+                        .putInt(0); // ext-fields
         }
         body.copyTo(out);
     }

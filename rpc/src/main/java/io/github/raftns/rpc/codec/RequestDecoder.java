@@ -126,8 +126,8 @@ public final class RequestDecoder {
             case RequestCode.ALL_TOPICS -> new TopicListRequest();
             case RequestCode.QUERY_DATA_VERSION -> new QueryDataVersionRequest(fields.broker(), dataVersion(body));
             case RequestCode.MEMBER_GROUP -> new MemberGroupRequest(fields.cluster(), fields.brokerName());
-            case RequestCode.HEARTBEAT -> new HeartbeatRequest(
-                    fields.cluster(), fields.brokerName(), fields.brokerAddress());
+            case RequestCode.HEARTBEAT ->
+                new HeartbeatRequest(fields.cluster(), fields.brokerName(), fields.brokerAddress());
             case RequestCode.PUT_KV -> new PutKvRequest(fields.kvKey(), fields.kvValue());
             case RequestCode.GET_KV -> new GetKvRequest(fields.kvKey());
             case RequestCode.DELETE_KV -> new DeleteKvRequest(fields.kvKey());
@@ -140,8 +140,8 @@ public final class RequestDecoder {
             case RequestCode.SYSTEM_TOPICS -> new SystemTopicsRequest();
             case RequestCode.UNIT_TOPICS -> new UnitTopicsRequest(UnitTopicsRequest.Kind.UNIT_TOPICS);
             case RequestCode.UNIT_SUBSCRIBED_TOPICS -> new UnitTopicsRequest(UnitTopicsRequest.Kind.UNIT_SUBSCRIBED);
-            case RequestCode.UNIT_SUBSCRIBED_NOT_UNIT_TOPICS -> new UnitTopicsRequest(
-                    UnitTopicsRequest.Kind.UNIT_SUBSCRIBED_NOT_UNIT);
+            case RequestCode.UNIT_SUBSCRIBED_NOT_UNIT_TOPICS ->
+                new UnitTopicsRequest(UnitTopicsRequest.Kind.UNIT_SUBSCRIBED_NOT_UNIT);
             case RequestCode.UPDATE_CONFIG -> new UpdateConfigRequest(properties(body));
             case RequestCode.READ_CONFIG -> new ReadConfigRequest();
             case RequestCode.NODE_STATUS,

@@ -279,7 +279,8 @@ class RpcClientIT {
         assertThatThrownBy(() -> result.get(10, TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
                 .cause()
-                .isInstanceOfSatisfying(RpcException.class, problem -> assertThat(problem.kind())
-                        .isEqualTo(kind));
+                .isInstanceOfSatisfying(
+                        RpcException.class,
+                        problem -> assertThat(problem.kind()).isEqualTo(kind));
     }
 }

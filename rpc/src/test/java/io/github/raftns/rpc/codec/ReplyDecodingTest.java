@@ -99,8 +99,9 @@ class ReplyDecodingTest {
             })
     void whatIsNoRouteIsRefusedAndNamed(String body) {
         assertThatThrownBy(() -> RouteBody.decode(EncodedBody.utf8(body)))
-                .isInstanceOfSatisfying(BodyException.class, refused -> assertThat(refused.kind())
-                        .isEqualTo(BodyException.Kind.MALFORMED))
+                .isInstanceOfSatisfying(
+                        BodyException.class,
+                        refused -> assertThat(refused.kind()).isEqualTo(BodyException.Kind.MALFORMED))
                 .hasMessageNotContaining("Exception");
     }
 

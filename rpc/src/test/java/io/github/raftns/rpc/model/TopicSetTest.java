@@ -122,8 +122,9 @@ class TopicSetTest {
             damaged.add(HexFormat.of().parseHex(records));
         }
 
-        assertThat(damaged).allSatisfy(bytes -> assertThatThrownBy(() -> TopicChunk.parse(bytes))
-                .isInstanceOf(IllegalArgumentException.class));
+        assertThat(damaged)
+                .allSatisfy(bytes ->
+                        assertThatThrownBy(() -> TopicChunk.parse(bytes)).isInstanceOf(IllegalArgumentException.class));
     }
 
     @Test

@@ -17,9 +17,11 @@ class RocksLibraryTest {
         try (ChildJvm probe = ChildJvm.start(LibraryProbe.class, directory.resolve("no such directory"), directory)) {
             List<String> said = probe.awaitEnd();
 
-            assertThat(said).hasSize(2).allSatisfy(line -> assertThat(line)
-                    .contains("cannot load RocksDB's native library")
-                    .contains("java.io.tmpdir"));
+            assertThat(said)
+                    .hasSize(2)
+                    .allSatisfy(line -> assertThat(line)
+                            .contains("cannot load RocksDB's native library")
+                            .contains("java.io.tmpdir"));
         }
     }
 

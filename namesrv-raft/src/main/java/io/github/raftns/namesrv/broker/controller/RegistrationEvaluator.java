@@ -93,9 +93,10 @@ final class RegistrationEvaluator {
         }
         return switch (job.process(view)) {
             case SAME -> write(job, view, BrokerProcess.SAME);
-            case NEW -> job.isDifference()
-                    ? refused(Refusal.BODY_REQUIRED, "a new process must show all its topics")
-                    : write(job, view, NewProcessRule.newProcess(view, job.registration()));
+            case NEW ->
+                job.isDifference()
+                        ? refused(Refusal.BODY_REQUIRED, "a new process must show all its topics")
+                        : write(job, view, NewProcessRule.newProcess(view, job.registration()));
             case SUSPECTED -> askWhetherProcessEnded(job, view, true);
             case POSSIBLE -> askWhetherProcessEnded(job, view, false);
         };

@@ -85,20 +85,24 @@ final class EvictionPolicy {
         }
         return switch (pending.cause()) {
             case EXPIRED -> true;
-                // A member that did not reply may have a channel, unless the broker's host refuses connections.
-            case HUNG_UP, REFUSED -> !pending.isConnected()
-                    && !pending.answers()
-                    && channels.open(broker, epoch) == 0
-                    && (!pending.isReplyMissing() || state.refusing())
-                    && !holdBack(broker, pending.cause());
-            case ADDRESS_TAKEN -> !pending.answers()
-                    && state.sinceAddressTaken(brokers.now())
-                            >= timeToShowLife(pending).toNanos()
-                    && !(pending.isConnected() && lag.wasBehindSince(brokers.clockTime(state.evictionStartedNanos())));
-                // If this node has lagged, the broker may have resumed unnoticed since the probes that it missed.
-            case SILENT -> !pending.answers()
-                    && !selfPreservation.protects(broker)
-                    && !lag.wasBehindSince(brokers.clockTime(state.evictionStartedNanos()));
+            // A member that did not reply may have a channel, unless the broker's host refuses connections.
+            case HUNG_UP, REFUSED ->
+                !pending.isConnected()
+                        && !pending.answers()
+                        && channels.open(broker, epoch) == 0
+                        && (!pending.isReplyMissing() || state.refusing())
+                        && !holdBack(broker, pending.cause());
+            case ADDRESS_TAKEN ->
+                !pending.answers()
+                        && state.sinceAddressTaken(brokers.now())
+                                >= timeToShowLife(pending).toNanos()
+                        && !(pending.isConnected()
+                                && lag.wasBehindSince(brokers.clockTime(state.evictionStartedNanos())));
+            // If this node has lagged, the broker may have resumed unnoticed since the probes that it missed.
+            case SILENT ->
+                !pending.answers()
+                        && !selfPreservation.protects(broker)
+                        && !lag.wasBehindSince(brokers.clockTime(state.evictionStartedNanos()));
         };
     }
 
@@ -177,23 +181,32 @@ final class EvictionPolicy {
 
     private boolean isDue(BrokerHeartbeatState state, EvictionCause cause, long now) {
         return switch (cause) {
-            case EXPIRED -> leases.find(state.broker())
-                    .map(lease -> lease.deadlineNanos() <= socketsReadUntil(now))
-                    .orElse(false);
-                // Some silence is needed too: a node to which the broker has just reconnected may not know its channel
-                // yet.
-            case HUNG_UP -> state.disconnected()
-                    && state.sinceDisconnected(now) >= limits.disconnectGrace().toNanos()
-                    && state.silence(now) >= limits.queryTimeout().toNanos()
-                    && probesConfirmDisconnect(state);
-            case REFUSED -> !state.contacted()
-                    && state.sinceRefusing(now) >= limits.refusalGrace().toNanos()
-                    && reachability.isProven(state.registered());
-            case ADDRESS_TAKEN -> state.addressTaken()
-                    && state.sinceAddressTaken(now) >= limits.disconnectGrace().toNanos();
-            case SILENT -> isFenceCandidate(state)
-                    && state.silence(now)
-                            >= limits.fenceAfter().minus(limits.queryTimeout()).toNanos();
+            case EXPIRED ->
+                leases.find(state.broker())
+                        .map(lease -> lease.deadlineNanos() <= socketsReadUntil(now))
+                        .orElse(false);
+            // Some silence is needed too: a node to which the broker has just reconnected may not know its channel
+            // yet.
+            case HUNG_UP ->
+                state.disconnected()
+                        && state.sinceDisconnected(now)
+                                >= limits.disconnectGrace().toNanos()
+                        && state.silence(now) >= limits.queryTimeout().toNanos()
+                        && probesConfirmDisconnect(state);
+            case REFUSED ->
+                !state.contacted()
+                        && state.sinceRefusing(now) >= limits.refusalGrace().toNanos()
+                        && reachability.isProven(state.registered());
+            case ADDRESS_TAKEN ->
+                state.addressTaken()
+                        && state.sinceAddressTaken(now)
+                                >= limits.disconnectGrace().toNanos();
+            case SILENT ->
+                isFenceCandidate(state)
+                        && state.silence(now)
+                                >= limits.fenceAfter()
+                                        .minus(limits.queryTimeout())
+                                        .toNanos();
         };
     }
 

@@ -106,10 +106,11 @@ final class ProbeScheduler {
         return switch (reachability.path(registered)) {
             case NONE, SHARED -> false;
             case ADDRESS -> !state.addressInDoubt();
-                // It may have died while all nodes were down. Its first answer ends these probes.
-            case LOGGED -> !state.addressInDoubt()
-                    && !state.contacted()
-                    && channels.open(registered.broker(), registered.epoch()) == 0;
+            // It may have died while all nodes were down. Its first answer ends these probes.
+            case LOGGED ->
+                !state.addressInDoubt()
+                        && !state.contacted()
+                        && channels.open(registered.broker(), registered.epoch()) == 0;
             case CHANNEL -> limits.fences();
         };
     }

@@ -110,15 +110,17 @@ public final class RegistrationReplies {
 
     private static Response unreadable(BodyException unreadable) {
         return switch (unreadable.kind()) {
-                // the same remark and empty fields as stock RocketMQ
-            case CHECKSUM -> new Response(
-                    ResponseCode.SYSTEM_ERROR, "crc32 not match", new TreeMap<>(), EncodedBody.EMPTY);
-            case NO_MEMORY -> Response.error(
-                    ResponseCode.SYSTEM_ERROR,
-                    "refused, it is too large: its topic table takes more memory than this node gives to all"
-                            + " registrations together");
-            case MALFORMED, TOO_LARGE -> Response.error(
-                    ResponseCode.SYSTEM_ERROR, "Failed to decode RegisterBrokerBody, " + unreadable.getMessage());
+            // the same remark and empty fields as stock RocketMQ
+            case CHECKSUM ->
+                new Response(ResponseCode.SYSTEM_ERROR, "crc32 not match", new TreeMap<>(), EncodedBody.EMPTY);
+            case NO_MEMORY ->
+                Response.error(
+                        ResponseCode.SYSTEM_ERROR,
+                        "refused, it is too large: its topic table takes more memory than this node gives to all"
+                                + " registrations together");
+            case MALFORMED, TOO_LARGE ->
+                Response.error(
+                        ResponseCode.SYSTEM_ERROR, "Failed to decode RegisterBrokerBody, " + unreadable.getMessage());
         };
     }
 

@@ -20,8 +20,9 @@ public final class PeerAddresses {
         addresses
                 .entrySet()
                 .removeIf(known -> !peers.containsKey(known.getKey())
-                        && peers.values().stream().anyMatch(member -> member.raft()
-                                .equals(known.getValue().raft())));
+                        && peers.values().stream()
+                                .anyMatch(member ->
+                                        member.raft().equals(known.getValue().raft())));
         answering = Set.copyOf(peers.keySet());
     }
 

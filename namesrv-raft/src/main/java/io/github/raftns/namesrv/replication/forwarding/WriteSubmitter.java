@@ -51,11 +51,11 @@ public final class WriteSubmitter {
     public WriteSubmitter(Ports ports, SubmitLimits limits) {
         this.ports = ports;
         this.limits = limits;
-        this.retries =
-                new RetryScheduler(ports.timers(), ports.retryThread(), limits.retryInterval(), () -> ports.leadership()
-                        .current()
-                        .leader()
-                        .isPresent());
+        this.retries = new RetryScheduler(
+                ports.timers(),
+                ports.retryThread(),
+                limits.retryInterval(),
+                () -> ports.leadership().current().leader().isPresent());
         ports.leadership()
                 .onChange(leadership -> leadership.leader().ifPresent(leader -> retries.onLeaderChange(leadership)));
     }

@@ -48,10 +48,18 @@ final class DigestCheck {
                 mismatches.remove(peer.toString());
             } else {
                 String release = reply.report().version();
- boolean sameRelease = release.equals(self.version());
- if (sameRelease) { differing.computeIfAbsent(digest, none -> new ArrayList<>()).add(peer); }
- String releases = sameRelease ? "" : ", which runs release " + release + " and not " + self.version() + "; do not go on with the upgrade";
- mismatches.putIfAbsent(peer.toString(), "the state digest at index " + index + " is " + own.get() + " here but " + digest + " on node " + peer.id() + releases + "; run \"ns verify --deep\" to see the rows that differ");
+                boolean sameRelease = release.equals(self.version());
+                if (sameRelease) {
+                    differing.computeIfAbsent(digest, none -> new ArrayList<>()).add(peer);
+                }
+                String releases = sameRelease
+                        ? ""
+                        : ", which runs release " + release + " and not " + self.version()
+                                + "; do not go on with the upgrade";
+                mismatches.putIfAbsent(
+                        peer.toString(),
+                        "the state digest at index " + index + " is " + own.get() + " here but " + digest + " on node "
+                                + peer.id() + releases + "; run \"ns verify --deep\" to see the rows that differ");
             }
         }));
         return differing.entrySet().stream()

@@ -8,7 +8,6 @@ import io.github.raftns.namesrv.state.cluster.MemberRole;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.time.MonotonicClock;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -134,7 +133,8 @@ final class FoundingRules {
 
     /** The listed nodes may be the wiped first nodes of a cluster that has grown since, whose other members greet them. */
     private boolean isStillListening() {
-        return clock.nanoTime() - listeningSinceNanos.orElseThrow() < settings.listenBeforeFounding().toNanos();
+        return clock.nanoTime() - listeningSinceNanos.orElseThrow()
+                < settings.listenBeforeFounding().toNanos();
     }
 
     private Step agree(Survey survey, List<Member> members, int needed, String rule) {
@@ -165,7 +165,7 @@ final class FoundingRules {
         long promised = present.stream()
                 .filter(report -> report.disk().promise().equals(promise))
                 .count();
-return promised < needed
+        return promised < needed
                 ? new Step.Wait("founding the cluster: waiting for the other nodes to agree")
                 : new Step.Found(founding(survey, promise.get().historyId(), members));
     }
@@ -191,7 +191,7 @@ return promised < needed
     }
 
     private Founding founding(Survey survey, UUID historyId, List<Member> members) {
-NodeReport self = survey.self();
+        NodeReport self = survey.self();
         History history = History.first(historyId);
         Founding.Source source = Founding.Source.NOTHING;
         int level = levelOfFirstStart(survey, members);
@@ -216,11 +216,15 @@ NodeReport self = survey.self();
     }
 
     /** A node that has not been heard may run any release, and must still be able to join. */
-private static int levelOfFirstStart(Survey survey, List<Member> members) {
- return members.stream().mapToInt(member -> survey.of(member.id()).map(NodeReport::supportedLevel).orElse(Membership.FIRST_FEATURE_LEVEL)).min().orElseThrow();
-}
+    private static int levelOfFirstStart(Survey survey, List<Member> members) {
+        return members.stream()
+                .mapToInt(member ->
+                        survey.of(member.id()).map(NodeReport::supportedLevel).orElse(Membership.FIRST_FEATURE_LEVEL))
+                .min()
+                .orElseThrow();
+    }
 
-private static String otherClusters(Survey survey) {
+    private static String otherClusters(Survey survey) {
         return survey.otherClusters().isEmpty()
                 ? ""
                 : "; the nodes at " + survey.otherClusters() + " have another raft.clusterId";

@@ -48,11 +48,15 @@ final class LifecycleRules {
      * histories would accept writes.
      */
     private static Optional<Step> joinSuccessor(Survey survey) {
-        return survey.self().disk().history().flatMap(own -> survey.currentHistories().stream()
-                .filter(history -> history.replaces(own))
-                .flatMap(history -> survey.others().stream().filter(other -> other.isIn(history) && other.holdsData()))
-                .findFirst()
-                .map(member -> join(survey, member, "history " + own.id() + " has been replaced")));
+        return survey.self()
+                .disk()
+                .history()
+                .flatMap(own -> survey.currentHistories().stream()
+                        .filter(history -> history.replaces(own))
+                        .flatMap(history ->
+                                survey.others().stream().filter(other -> other.isIn(history) && other.holdsData()))
+                        .findFirst()
+                        .map(member -> join(survey, member, "history " + own.id() + " has been replaced")));
     }
 
     private static Step forIntact(Survey survey) {

@@ -21,14 +21,14 @@ public record LifecycleSettings(
         Bootstrap bootstrap,
         Duration electionTimeout,
         String version,
-        int supportedLevel, Duration listenBeforeFounding) {
+        int supportedLevel,
+        Duration listenBeforeFounding) {
 
     /**
      * Longer than the interval at which the members of an existing cluster greet each other. That is half a second, plus
      * a second by default while any host is silent, as this node's host may have been until now.
      */
     public static final Duration LISTEN_BEFORE_FOUNDING = Duration.ofSeconds(2);
-
 
     public LifecycleSettings {
         listed = List.copyOf(listed);

@@ -197,8 +197,9 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         NodeReport own = publishReport();
         Hello hello = new Hello(own, digestIndex);
         digestIndex = own.raft().map(RaftStatus::appliedIndex).orElse(0L);
-        surveyor.ask(hello).thenAccept(replies -> ports.timers()
-                .after(Duration.ZERO, () -> guarded(() -> endRound(hello, replies, calls))));
+        surveyor.ask(hello)
+                .thenAccept(replies ->
+                        ports.timers().after(Duration.ZERO, () -> guarded(() -> endRound(hello, replies, calls))));
     }
 
     private void endRound(Hello hello, Map<HostPort, HelloReply> replies, List<AdminCommands.Call> calls)
@@ -284,8 +285,9 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         Running now = running.orElseThrow();
         History history = survey.self().disk().history().orElseThrow();
         Map<Peer, Member> peers = new LinkedHashMap<>();
-        survey.others().stream().filter(other -> other.isIn(history)).forEach(other -> other.peer()
-                .ifPresent(peer -> peers.put(peer, other.node())));
+        survey.others().stream()
+                .filter(other -> other.isIn(history))
+                .forEach(other -> other.peer().ifPresent(peer -> peers.put(peer, other.node())));
         now.replica().announce(peers);
         if (!starts) { // only a round that began with the replica running may let it serve
             now.controller().reconcile(survey);

@@ -121,9 +121,10 @@ final class HelloCodec {
                 .setMembership(MembershipCodec.toWire(disk.membership()))
                 .setFormatOneVoters(disk.formatOneVoters())
                 .setDamage(disk.damage());
-        disk.history().ifPresent(history -> wire.setHistoryId(history.id().toString())
-                .addAllAncestors(texts(history.ancestors()))
-                .addAllReplaced(texts(history.replaced())));
+        disk.history()
+                .ifPresent(history -> wire.setHistoryId(history.id().toString())
+                        .addAllAncestors(texts(history.ancestors()))
+                        .addAllReplaced(texts(history.replaced())));
         disk.promise()
                 .ifPresent(promise -> wire.setPromisedFounder(promise.founder().value())
                         .setPromisedHistoryId(promise.historyId().toString()));

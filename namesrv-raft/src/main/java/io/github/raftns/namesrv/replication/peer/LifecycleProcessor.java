@@ -24,11 +24,13 @@ final class LifecycleProcessor extends PeerProcessor<LifecycleRequest> {
         try {
             PeerMessages.LifecycleCall call = PeerMessages.LifecycleCall.parseFrom(request.content());
             return switch (call.getCallCase()) {
-                case HELLO -> CompletableFuture.completedFuture(handler.hello(HelloCodec.helloOf(call.getHello()))
-                        .map(reply -> HelloCodec.toWire(reply).toByteArray())
-                        .orElse(new byte[0]));
-                case ADMIN_REQUEST -> handler.administerHere(AdminRequest.parseFrom(call.getAdminRequest()))
-                        .thenApply(AdminReply::toByteArray);
+                case HELLO ->
+                    CompletableFuture.completedFuture(handler.hello(HelloCodec.helloOf(call.getHello()))
+                            .map(reply -> HelloCodec.toWire(reply).toByteArray())
+                            .orElse(new byte[0]));
+                case ADMIN_REQUEST ->
+                    handler.administerHere(AdminRequest.parseFrom(call.getAdminRequest()))
+                            .thenApply(AdminReply::toByteArray);
                 case CALL_NOT_SET -> throw new IllegalArgumentException("this release does not know the call");
             };
         } catch (InvalidProtocolBufferException unreadable) {

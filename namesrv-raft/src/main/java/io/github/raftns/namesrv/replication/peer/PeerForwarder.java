@@ -1,7 +1,5 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
-import io.github.raftns.namesrv.state.cluster.FeatureGated;
 import com.alipay.remoting.rpc.exception.InvokeServerBusyException;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
@@ -13,6 +11,8 @@ import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
+import io.github.raftns.namesrv.state.cluster.FeatureGated;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.command.CommandFormatException;
 import io.github.raftns.namesrv.state.command.ControllerRequest;
@@ -59,9 +59,14 @@ public final class PeerForwarder implements Forwarder, AutoCloseable {
     private final LeaderContact contact;
 
     public PeerForwarder(
-            RpcClient client, ReplicationConfig config, FeatureGate gate, Executor completion, Timers timers, LeaderContact contact) {
+            RpcClient client,
+            ReplicationConfig config,
+            FeatureGate gate,
+            Executor completion,
+            Timers timers,
+            LeaderContact contact) {
         this.client = client;
-this.gate = gate;
+        this.gate = gate;
         this.historyId = config.historyId().toString();
         this.frameBytesMax = config.limits().frameBytesMax();
         this.connectTimeout = config.timing().connectTimeout();
@@ -96,11 +101,12 @@ this.gate = gate;
 
             @Override
             void tooNew(String why) {
- outcome.complete(new Outcome.Refused(Refusal.FEATURE_LEVEL_TOO_LOW, why));
- }
+                outcome.complete(new Outcome.Refused(Refusal.FEATURE_LEVEL_TOO_LOW, why));
+            }
 
- @Override
- void notSent() { outcome.complete(new Outcome.NotLeader(""));
+            @Override
+            void notSent() {
+                outcome.complete(new Outcome.NotLeader(""));
             }
 
             @Override
@@ -205,16 +211,19 @@ this.gate = gate;
         abstract void answered(Object reply);
 
         /** It was not sent, because the feature level does not allow it. */
-abstract void tooNew(String why);
+        abstract void tooNew(String why);
 
-/** It certainly did not reach the peer. */
+        /** It certainly did not reach the peer. */
         abstract void notSent();
 
         abstract void lost(Throwable failure);
 
         void begin(FeatureGated content) {
- Optional<String> refused = gate.whyRefused(content);
- if (refused.isPresent()) { end(() -> tooNew(refused.get())); return; }
+            Optional<String> refused = gate.whyRefused(content);
+            if (refused.isPresent()) {
+                end(() -> tooNew(refused.get()));
+                return;
+            }
             // for the case that bolt forgets us: it does when it cannot read a reply
             guard = timers.after(longest(), () -> end(() -> lost(new TimeoutException("no response in " + timeout))));
             queue.await(peer, this);
@@ -283,7 +292,8 @@ abstract void tooNew(String why);
         /** @throws IllegalArgumentException when it cannot be read */
         abstract T decode(PeerReply reply);
 
-        CompletionStage<T> send(FeatureGated content) { begin(content);
+        CompletionStage<T> send(FeatureGated content) {
+            begin(content);
             return answer;
         }
 
@@ -310,12 +320,13 @@ abstract void tooNew(String why);
 
         @Override
         void tooNew(String why) {
- LOG.error("a message to another node was not sent: {}", why);
- answer.complete(none);
- }
+            LOG.error("a message to another node was not sent: {}", why);
+            answer.complete(none);
+        }
 
- @Override
- void notSent() { answer.complete(none);
+        @Override
+        void notSent() {
+            answer.complete(none);
         }
 
         @Override

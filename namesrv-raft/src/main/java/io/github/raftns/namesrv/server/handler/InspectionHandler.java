@@ -52,10 +52,13 @@ final class InspectionHandler {
         ExplainRequest asked = ExplainRequest.parseFrom(request.body().buffer());
         TopicName topic = NativeFields.read(asked.getTopic(), TopicName::new);
         String zone = asked.getZone().isBlank() ? null : asked.getZone();
-        answer(context, permit, history -> TopicExplainer.explain(
-                        new TopicFacts(context.view(), history, topic, zone, refusedReports, skippedTopics::of))
-                .setFromLeader(leadership.current().isLeader())
-                .build());
+        answer(
+                context,
+                permit,
+                history -> TopicExplainer.explain(
+                                new TopicFacts(context.view(), history, topic, zone, refusedReports, skippedTopics::of))
+                        .setFromLeader(leadership.current().isLeader())
+                        .build());
     }
 
     void listEvents(RequestContext context, Permit permit, NativeRequest request)

@@ -246,17 +246,17 @@ public final class RequestRouter implements RequestHandler {
         @Override
         public Void on(NativeRequest request) {
             switch (request.code()) {
-                case RequestCode.LOOKUP_TOPICS -> reads.whenFresh(
-                        context, () -> handlers.nativeLookups().lookUpMany(context, request));
+                case RequestCode.LOOKUP_TOPICS ->
+                    reads.whenFresh(context, () -> handlers.nativeLookups().lookUpMany(context, request));
                 case RequestCode.DIGEST_AT,
                         RequestCode.BROKER_TABLE,
                         RequestCode.RECOUNT,
                         RequestCode.RECOUNT_BUCKET,
                         RequestCode.EXPLAIN_TOPIC,
                         RequestCode.LIST_EVENTS,
-                        RequestCode.KV_NAMESPACES -> reads.whenFresh(
-                        context, () -> handlers.nativeCodes().handle(context, request));
-                    // The rest never waits. A node's status, for one, is requested to learn how up to date the node is.
+                        RequestCode.KV_NAMESPACES ->
+                    reads.whenFresh(context, () -> handlers.nativeCodes().handle(context, request));
+                // The rest never waits. A node's status, for one, is requested to learn how up to date the node is.
                 default -> handlers.nativeCodes().handle(context, request);
             }
             return null;

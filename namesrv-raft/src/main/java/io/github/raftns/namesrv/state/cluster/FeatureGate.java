@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.cluster;
 
-import java.util.function.IntSupplier;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /**
  * Decides whether the cluster's feature level allows a command or a message. Every proposal and every message of a
@@ -21,7 +21,7 @@ public final class FeatureGate {
         if (value.requiredLevel() <= level) {
             return Optional.empty();
         }
-        return Optional.of(value.getClass().getSimpleName() + " needs feature level " + value.requiredLevel() + ", but the cluster runs at level " + level
-            + "; upgrade all members and run \"ns upgrade finalize\"");
+        return Optional.of(value.getClass().getSimpleName() + " needs feature level " + value.requiredLevel()
+                + ", but the cluster runs at level " + level + "; upgrade all members and run \"ns upgrade finalize\"");
     }
 }

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.cluster;
 
-
 /** Marks what one node writes for others to read: a command, or a message that its replica sends to another node. */
 public interface FeatureGated {
     /**

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.FeatureGated;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.Registration;
@@ -40,10 +40,10 @@ public sealed interface ControllerRequest extends FeatureGated
             this(registration, null);
         }
 
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
-    }
+        @Override
+        public int requiredLevel() {
+            return Membership.FIRST_FEATURE_LEVEL;
+        }
     }
 
     /**
@@ -64,10 +64,10 @@ public sealed interface ControllerRequest extends FeatureGated
             this(changes, epoch, Arrival.USUAL);
         }
 
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
-    }
+        @Override
+        public int requiredLevel() {
+            return Membership.FIRST_FEATURE_LEVEL;
+        }
     }
 
     /**
@@ -80,10 +80,10 @@ public sealed interface ControllerRequest extends FeatureGated
             Objects.requireNonNull(broker, "broker");
         }
 
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
-    }
+        @Override
+        public int requiredLevel() {
+            return Membership.FIRST_FEATURE_LEVEL;
+        }
     }
 
     /**
@@ -105,10 +105,10 @@ public sealed interface ControllerRequest extends FeatureGated
             this(broker, epoch, false);
         }
 
-    @Override
-    public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
-    }
+        @Override
+        public int requiredLevel() {
+            return Membership.FIRST_FEATURE_LEVEL;
+        }
     }
 
     /**
@@ -131,9 +131,9 @@ public sealed interface ControllerRequest extends FeatureGated
             return requester.isEmpty() ? Origin.NONE : new Origin(leaderTimeMillis, requester, "");
         }
 
-    @Override
-    public int requiredLevel() {
-        return command.requiredLevel();
-    }
+        @Override
+        public int requiredLevel() {
+            return command.requiredLevel();
+        }
     }
 }

@@ -143,14 +143,14 @@ public final class ControllerRequestCodec {
         Arrival arrival =
                 envelope.hasArrival() ? fromWire(envelope.getArrival(), envelope.getRequester()) : Arrival.USUAL;
         return switch (envelope.getRequestCase()) {
-            case REGISTER -> new ControllerRequest.Register(
-                    RegistrationCodec.fromWire(envelope.getRegister()), null, arrival);
+            case REGISTER ->
+                new ControllerRequest.Register(RegistrationCodec.fromWire(envelope.getRegister()), null, arrival);
             case UPDATE -> update(envelope.getUpdate(), arrival);
             case DIFFERENCE -> difference(envelope.getDifference(), arrival);
             case OFFER -> offer(envelope.getOffer());
             case CONFIRM -> confirm(envelope.getConfirm());
-            case DIRECT -> new ControllerRequest.Direct(
-                    CommandCodec.fromWire(envelope.getDirect()), envelope.getRequester());
+            case DIRECT ->
+                new ControllerRequest.Direct(CommandCodec.fromWire(envelope.getDirect()), envelope.getRequester());
             case REQUEST_NOT_SET -> throw new CommandFormatException("ControllerRequestEnvelope holds no request");
         };
     }

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.state.command;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
+
 /**
  * Marks a log index at which the nodes' states can be compared, and changes nothing. Every node keeps a read handle on
  * its state at this entry's index for a while, so that all can be recounted and compared at one index.

@@ -28,9 +28,10 @@ public final class MembershipCodec {
                 .setAddresses(toWire(member.addresses()))
                 .setReplica(member.role() == MemberRole.REPLICA)
                 .setLeaving(member.leaving());
-        member.admission().ifPresent(admitted -> wire.setIncarnation(
-                        admitted.incarnation().toString())
-                .setAdmittedAsReplica(admitted.role() == MemberRole.REPLICA));
+        member.admission()
+                .ifPresent(
+                        admitted -> wire.setIncarnation(admitted.incarnation().toString())
+                                .setAdmittedAsReplica(admitted.role() == MemberRole.REPLICA));
         return wire.build();
     }
 

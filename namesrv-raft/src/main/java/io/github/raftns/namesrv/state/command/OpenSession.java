@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.state.command;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
+
 /** Opens a session for writes that are to be applied once; the index of its entry names it. */
 public record OpenSession() implements Command {
     @Override

@@ -96,8 +96,8 @@ public final class ValueCodec {
             case ACTING_MASTER_NOT_REPORTED -> ActingMaster.UNSAID;
             case ACTING_MASTER_DISABLED -> ActingMaster.DISABLED;
             case ACTING_MASTER_ENABLED -> ActingMaster.ENABLED;
-            case ACTING_MASTER_MISSING, UNRECOGNIZED -> throw new CommandFormatException(
-                    "acting_master has an unknown value");
+            case ACTING_MASTER_MISSING, UNRECOGNIZED ->
+                throw new CommandFormatException("acting_master has an unknown value");
         };
     }
 

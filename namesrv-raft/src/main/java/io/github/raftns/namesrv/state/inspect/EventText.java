@@ -49,21 +49,23 @@ public final class EventText {
         String reason = event.origin().reason();
         String because = reason.isEmpty() ? "" : " because " + reason;
         return switch (change.kind()) {
-            case BROKER_REGISTERED -> member(change) + " registered" + replaced(change)
-                    + (change.topics().count() == 0 ? "" : " and added or changed " + topics(change)) + ".";
-            case BROKER_CHANGED -> member(change)
-                    + " reported another zone, HA address, timeout, acting-master flag or filter server.";
+            case BROKER_REGISTERED ->
+                member(change) + " registered" + replaced(change)
+                        + (change.topics().count() == 0 ? "" : " and added or changed " + topics(change)) + ".";
+            case BROKER_CHANGED ->
+                member(change) + " reported another zone, HA address, timeout, acting-master flag or filter server.";
             case BROKER_UNREGISTERED -> member(change) + " unregistered." + lostTopics(change);
             case BROKER_EXPIRED -> member(change) + " was removed" + because + "." + lostTopics(change);
             case BROKER_FENCED -> member(change) + " was fenced" + because + ".";
-            case BROKER_UNFENCED -> member(change) + " is in the routes again"
-                    + (reason.isEmpty() ? " because it registered" : because) + ".";
+            case BROKER_UNFENCED ->
+                member(change) + " is in the routes again" + (reason.isEmpty() ? " because it registered" : because)
+                        + ".";
             case TOPICS_CHANGED -> "Added or changed " + topics(change) + " on " + brokers + ".";
             case TOPICS_DROPPED -> "Dropped " + topics(change) + ", which " + brokers + " no longer reports.";
             case TOPIC_DELETED -> "Deleted " + topics(change) + " from " + brokers + ".";
             case WRITE_WIPED -> "Wiped the write permission of " + brokers + ".";
-            case BROKER_DRAINED -> "Drained " + brokers
-                    + ", so routes give it no write permission until it is undrained.";
+            case BROKER_DRAINED ->
+                "Drained " + brokers + ", so routes give it no write permission until it is undrained.";
             case WRITE_RESTORED -> "Gave the write permission of " + brokers + " back.";
             case WIPE_ENDED -> "The wipe of " + brokers + " ended with the process that was wiped.";
             case KV_PUT -> "Put " + item(change) + ".";

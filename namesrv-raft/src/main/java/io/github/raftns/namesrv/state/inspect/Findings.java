@@ -71,12 +71,13 @@ final class Findings {
         BrokerName name = names.get(0);
         return switch (event.kind()) {
             case TOPIC_DELETED -> deleted(event.origin(), names);
-            case TOPICS_DROPPED -> finding(
-                    "dropped",
-                    names,
-                    event.origin(),
-                    "The topic was dropped because " + name + " no longer reports it.",
-                    "If the broker has lost its topics.json, restore that file. Otherwise run: " + createTopic());
+            case TOPICS_DROPPED ->
+                finding(
+                        "dropped",
+                        names,
+                        event.origin(),
+                        "The topic was dropped because " + name + " no longer reports it.",
+                        "If the broker has lost its topics.json, restore that file. Otherwise run: " + createTopic());
             default -> departed(event, name);
         };
     }

@@ -97,9 +97,13 @@ public final class FirstState {
      */
     public AppliedPoint finish(LogIndex index, Term term, Membership membership) {
         writeConvertedTopics();
- flush();
- int level = Math.max(membership.featureLevel(), StateRows.membership(store).featureLevel());
- put(RowKeys.membership(), RowValues.of(new Membership(membership.revision(), level, membership.established(), membership.members())));
+        flush();
+        int level =
+                Math.max(membership.featureLevel(), StateRows.membership(store).featureLevel());
+        put(
+                RowKeys.membership(),
+                RowValues.of(
+                        new Membership(membership.revision(), level, membership.established(), membership.members())));
         for (Table table : List.of(Table.SESSION, Table.UNREGISTER)) {
             store.scan(RowKeys.table(table), (key, value) -> {
                 batch.delete(key);

@@ -26,8 +26,9 @@ final class RowChange {
                 RowKeys.BrokerBucket place = RowKeys.brokerBucket(key);
                 yield new RouteChange.TopicsReplaced(place.broker(), place.bucket(), RowValues.topics(key, value));
             }
-            case FORMAT_ONE_TOPIC -> throw new StateFault(
-                    "row " + RowKeys.text(key) + " is of format 1; restore this cluster from a backup to convert it");
+            case FORMAT_ONE_TOPIC ->
+                throw new StateFault("row " + RowKeys.text(key)
+                        + " is of format 1; restore this cluster from a backup to convert it");
             case TOMBSTONE -> new RouteChange.TombstonePut(RowValues.tombstone(key, value));
             case NAMESPACE -> new RouteChange.NamespacePut(RowValues.namespace(key, value));
             case KV -> new RouteChange.KvPut(RowKeys.kvKey(key), RowValues.kv(key, value));

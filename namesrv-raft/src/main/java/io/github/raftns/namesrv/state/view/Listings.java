@@ -36,8 +36,9 @@ final class Listings {
             BrokerGroupSummary summary = group.summary();
             if (summary != null) {
                 shown.put(name, summary.group());
-                summary.clusters().forEach(cluster -> clusters.computeIfAbsent(cluster, any -> new TreeSet<>())
-                        .add(name));
+                summary.clusters()
+                        .forEach(cluster -> clusters.computeIfAbsent(cluster, any -> new TreeSet<>())
+                                .add(name));
             }
         });
         return ClusterInfoBody.encode(new ClusterInfo(shown, clusters));

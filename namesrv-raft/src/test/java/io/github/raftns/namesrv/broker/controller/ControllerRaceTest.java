@@ -47,9 +47,10 @@ class ControllerRaceTest {
                 arriving.add(CompletableFuture.supplyAsync(() -> registerAll(controller), nodes));
             }
             for (CompletableFuture<List<CompletableFuture<Outcome>>> results : arriving) {
-                assertThat(results.join()).hasSize(BROKERS * VERSIONS).allSatisfy(result -> assertThat(
-                                result.join().isSuccess())
-                        .isTrue());
+                assertThat(results.join())
+                        .hasSize(BROKERS * VERSIONS)
+                        .allSatisfy(
+                                result -> assertThat(result.join().isSuccess()).isTrue());
             }
 
             assertThat(controller.inFlight()).isZero();

@@ -153,8 +153,9 @@ class ControllerTest {
 
         int entries = log.entries().size();
         assertThat(differing(broker("b").versioned(3).with("t4"), first))
-                .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                        .isEqualTo(Refusal.BASE_MOVED));
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Refusal.BASE_MOVED));
         assertThat(log.entries()).hasSize(entries);
 
         // and also when something comes between its evaluation and its entry
@@ -209,8 +210,10 @@ class ControllerTest {
     }
 
     private static void isStale(Outcome outcome) {
-        assertThat(outcome).isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                .isEqualTo(Refusal.STALE_EPOCH));
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Refusal.STALE_EPOCH));
     }
 
     @Test
@@ -228,8 +231,10 @@ class ControllerTest {
         register(broker("b").with("t1"));
         UnregisterBroker ahead = new UnregisterBroker(broker("b").identity(), new Epoch(9));
 
-        assertThat(direct(ahead)).isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                .isEqualTo(Refusal.STALE_EPOCH));
+        assertThat(direct(ahead))
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Refusal.STALE_EPOCH));
         assertThat(log.entries()).hasSize(2);
     }
 
@@ -241,8 +246,9 @@ class ControllerTest {
         List<TopicName> missing = List.of(new TopicName("t2"));
 
         assertThat(direct(new DropTopics(B, new Base(new Epoch(2), new LogIndex(2)), missing)))
-                .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                        .isEqualTo(Refusal.BASE_MOVED));
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Refusal.BASE_MOVED));
         assertThat(log.entries()).hasSize(3);
         assertThat(direct(new DropTopics(B, new Base(new Epoch(2), new LogIndex(3)), missing)))
                 .isEqualTo(new Outcome.Applied(new LogIndex(4), 1));
@@ -263,8 +269,10 @@ class ControllerTest {
 
         Outcome outcome = register(broker("b").at("elsewhere:1").versioned(new DataVersion(1, 0, 0)));
 
-        assertThat(outcome).isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                .isEqualTo(Refusal.NEWER_STATE_VERSION));
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Refusal.NEWER_STATE_VERSION));
         assertThat(log.entries()).hasSize(1);
     }
 
@@ -276,8 +284,9 @@ class ControllerTest {
         for (int repeat = 0; repeat < 5; repeat++) {
             time.advance(Duration.ofSeconds(30));
             assertThat(register(broker("b").at("elsewhere:1").with("t1")))
-                    .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                            .isEqualTo(Refusal.NAME_TAKEN));
+                    .isInstanceOfSatisfying(
+                            Outcome.Refused.class,
+                            refused -> assertThat(refused.reason()).isEqualTo(Refusal.NAME_TAKEN));
         }
 
         assertThat(log.entries()).hasSize(2);
@@ -292,8 +301,9 @@ class ControllerTest {
         strictNames();
 
         assertThat(register(broker("b").in("c2").with("t1")))
-                .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                        .isEqualTo(Refusal.NAME_TAKEN));
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Refusal.NAME_TAKEN));
 
         assertThat(conflicts("refused")).isEqualTo(1);
     }

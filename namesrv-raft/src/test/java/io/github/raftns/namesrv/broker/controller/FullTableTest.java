@@ -191,8 +191,9 @@ class FullTableTest {
 
     private static void assertFull(CompletableFuture<Outcome> outcome) {
         assertThat(outcome.getNow(null))
-                .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                        .isEqualTo(Refusal.TABLE_FULL));
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Refusal.TABLE_FULL));
     }
 
     private static Command written(Brokers broker) {

@@ -1,7 +1,5 @@
 package io.github.raftns.namesrv.broker.controller;
 
-import io.github.raftns.testkit.Group;
-import org.junit.jupiter.api.Tag;
 import io.github.raftns.namesrv.state.command.AppliedPoint;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.RouteChange;
@@ -11,8 +9,10 @@ import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
+import io.github.raftns.testkit.Group;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 
 /** The difference that the controller proposes, under the state machine's own contract for differences. */
 @Tag(Group.SIMULATION)

@@ -126,9 +126,11 @@ class StorageQuotaTest {
         SequencedWrite small = new SequencedWrite(new WriteNumber(session, 2, 1), new PutKv(ITEM, new KvValue("v")));
 
         assertThat(propose(bound, big))
-                .isInstanceOfSatisfying(Outcome.Overloaded.class, overloaded -> assertThat(overloaded.what())
-                        .startsWith("item k of namespace n would add about 4")
-                        .contains("at most 1000 are accepted"));
+                .isInstanceOfSatisfying(
+                        Outcome.Overloaded.class,
+                        overloaded -> assertThat(overloaded.what())
+                                .startsWith("item k of namespace n would add about 4")
+                                .contains("at most 1000 are accepted"));
         assertThat(propose(bound, small)).isInstanceOf(Outcome.Applied.class);
         assertThat(log.entries()).hasSize(2);
     }
@@ -161,8 +163,10 @@ class StorageQuotaTest {
             assertThat(propose(bound, registers(broker("b", id).with("t1")))).isInstanceOf(Outcome.Applied.class);
         }
         assertThat(propose(bound, registers(broker("b", StorageQuota.MEMBERS_MAX))))
-                .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.detail())
-                        .endsWith(" would be one more than the 256 members that a name may have"));
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.detail())
+                                .endsWith(" would be one more than the 256 members that a name may have"));
         assertThat(propose(bound, registers(broker("b", 7).versioned(2)))).isInstanceOf(Outcome.Applied.class);
 
         assertThat(isFull(propose(bound(1), new DeleteTopic(new TopicName("t1"), null))))

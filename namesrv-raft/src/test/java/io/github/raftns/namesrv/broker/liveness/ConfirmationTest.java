@@ -50,8 +50,10 @@ class ConfirmationTest {
         CompletableFuture<Outcome> result = confirm(epoch);
         world.pass(0);
 
-        assertThat(result.join()).isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                .isEqualTo(Refusal.UNKNOWN_BROKER));
+        assertThat(result.join())
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Refusal.UNKNOWN_BROKER));
     }
 
     @Test

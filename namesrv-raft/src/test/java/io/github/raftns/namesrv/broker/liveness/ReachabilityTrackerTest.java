@@ -21,8 +21,10 @@ class ReachabilityTrackerTest {
         world.pass(200_000);
 
         assertThat(world.addresses.asked()).hasSize(1);
-        assertThat(world.paths.read()).singleElement().satisfies(path -> assertThat(path.address())
-                .isEqualTo(LivenessWorld.of("a").identity().address()));
+        assertThat(world.paths.read())
+                .singleElement()
+                .satisfies(path -> assertThat(path.address())
+                        .isEqualTo(LivenessWorld.of("a").identity().address()));
     }
 
     @Test
@@ -85,8 +87,10 @@ class ReachabilityTrackerTest {
         for (int i = 0; i < times; i++) {
             world.heartbeat("a", epoch);
             world.pass(30_000);
-            world.forwarder.reported().forEach(each -> each.word()
-                    .complete(new HeartbeatReportResult(true, world.log.term(), new LogIndex(1))));
+            world.forwarder
+                    .reported()
+                    .forEach(each ->
+                            each.word().complete(new HeartbeatReportResult(true, world.log.term(), new LogIndex(1))));
         }
     }
 

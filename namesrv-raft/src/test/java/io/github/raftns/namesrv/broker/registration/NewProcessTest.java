@@ -351,9 +351,10 @@ class NewProcessTest {
         List.copyOf(node.forwarder.inquired()).forEach(asked -> asked.word().complete(Optional.empty()));
         node.time.advance(Duration.ZERO);
 
-        assertThat(outcomes).allSatisfy(outcome -> assertThat(outcome)
-                .isCompletedWithValue(
-                        new Outcome.Refused(Refusal.BODY_REQUIRED, "a new process must show all its topics")));
+        assertThat(outcomes)
+                .allSatisfy(outcome -> assertThat(outcome)
+                        .isCompletedWithValue(
+                                new Outcome.Refused(Refusal.BODY_REQUIRED, "a new process must show all its topics")));
     }
 
     @Test

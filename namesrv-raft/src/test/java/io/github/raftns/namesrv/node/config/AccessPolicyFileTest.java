@@ -37,9 +37,7 @@ class AccessPolicyFileTest {
 
     @Test
     void readsScopesSecondSecretsAndTheNodesOwnKeys() throws ConfigFault {
-        AccessPolicy policy = parse(
-                EXAMPLE
-                        + """
+        AccessPolicy policy = parse(EXAMPLE + """
                 key.ops.secondSecret=the next secret
                 cert.broker-a.example.clusters=west, east
                 cert.broker-a.example.brokerPrefixes=a-
@@ -72,10 +70,7 @@ class AccessPolicyFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             mode=audit                                                  | policy:3: mode is given twice, also at policy:1
             key.a.secrethunter2hunter2                                  | policy:3: this line is unknown
             hunter2hunter2                                              | policy:3: this line is unknown

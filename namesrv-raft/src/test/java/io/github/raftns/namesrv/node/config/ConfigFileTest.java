@@ -19,8 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigFileTest {
-    private static final String THREE_NODES =
-            """
+    private static final String THREE_NODES = """
             listenPort=9877
             raft.clusterId=5a0e6f0e-6c5f-4e9c-9a57-0d6f6d3c1b2a
             raft.nodeId=2
@@ -95,9 +94,7 @@ class ConfigFileTest {
                 .map(setting -> setting.scope().text() + ": " + setting.key() + "=" + setting.defaultText())
                 .sorted()
                 .collect(Collectors.joining("\n"));
-        assertThat(pinned)
-                .isEqualTo(
-                        """
+        assertThat(pinned).isEqualTo("""
                         cluster: deleteTopicWithBrokerRegistration=false
                         cluster: enableAllTopicList=true
                         cluster: enableTopicList=true
@@ -230,16 +227,12 @@ class ConfigFileTest {
 
     @Test
     void socketsAreAsTheFileSays() throws Exception {
-        NodeConfig said = ConfigFile.read(
-                file(
-                        """
+        NodeConfig said = ConfigFile.read(file("""
                         serverSocketBacklog=7
                         serverSelectorThreads=3
                         writeBufferLowWaterMark=10
                         writeBufferHighWaterMark=20
-                        """),
-                directory,
-                new Properties());
+                        """), directory, new Properties());
         assertThat(said.sockets()).isEqualTo(new SocketConfig(7, 3, 10, 20));
 
         NodeConfig unsaid = new Invocation(directory).read();

@@ -28,8 +28,7 @@ public final class PolicyFuzzTest {
     /** Begins every secret of the seeds. No name may hold a comma, so it cannot pass into a message as a name. */
     private static final String SECRET = "hidden,";
 
-    private static final String EVERY_LINE =
-            """
+    private static final String EVERY_LINE = """
             # a comment
             mode=enforce
             anonymous=none

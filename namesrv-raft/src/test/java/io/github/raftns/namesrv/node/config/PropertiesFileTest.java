@@ -54,8 +54,7 @@ class PropertiesFileTest {
 
     @Test
     void aValueThatIsNotUsedMayHaveAnyEncoding() throws Exception {
-        String text =
-                """
+        String text = """
                 brokerName=X
                 productEnvName=X
                 tls.server.certPath=/X

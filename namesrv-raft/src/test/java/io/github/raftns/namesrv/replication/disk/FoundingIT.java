@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.replication.disk;
 
-import io.github.raftns.namesrv.state.command.ChangeMembership;
 import static io.github.raftns.namesrv.replication.disk.Directories.CLUSTER;
 import static io.github.raftns.namesrv.replication.disk.Directories.NODE;
 import static io.github.raftns.namesrv.replication.disk.Directories.checksums;
@@ -19,6 +18,7 @@ import io.github.raftns.namesrv.state.cluster.History;
 import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.cluster.Peer;
+import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.store.Disk;
 import io.github.raftns.store.StoreFault;
@@ -90,23 +90,23 @@ class FoundingIT {
     }
 
     @Test
-void aRecoveryKeepsAFeatureLevelThatOnlyTheLogHas() throws Exception {
- DiskState first = Directories.found(path, Founding.Source.NOTHING);
- Directories.copy(path, elsewhere);
- try (SoloReplica replica = SoloReplica.start(path, first)) {
-  replica.apply(new ChangeMembership(first.membership().withFeatureLevel(2)));
- }
- Disk.deleteTree(path.resolve("state"));
- Files.move(elsewhere.resolve("state"), path.resolve("state"));
- assertThat(stateOf(path).membership().featureLevel()).isEqualTo(1);
+    void aRecoveryKeepsAFeatureLevelThatOnlyTheLogHas() throws Exception {
+        DiskState first = Directories.found(path, Founding.Source.NOTHING);
+        Directories.copy(path, elsewhere);
+        try (SoloReplica replica = SoloReplica.start(path, first)) {
+            replica.apply(new ChangeMembership(first.membership().withFeatureLevel(2)));
+        }
+        Disk.deleteTree(path.resolve("state"));
+        Files.move(elsewhere.resolve("state"), path.resolve("state"));
+        assertThat(stateOf(path).membership().featureLevel()).isEqualTo(1);
 
- DiskState recovered = Directories.found(path, Founding.Source.OWN_DIRECTORY);
+        DiskState recovered = Directories.found(path, Founding.Source.OWN_DIRECTORY);
 
- assertThat(recovered.membership().featureLevel()).isEqualTo(2);
-}
+        assertThat(recovered.membership().featureLevel()).isEqualTo(2);
+    }
 
-@ParameterizedTest
-@CsvSource({"cluster-node-1, 30, 3, 23", "cluster-node-3, 38, 3, 27", "single-node, 38, 1, 27"})
+    @ParameterizedTest
+    @CsvSource({"cluster-node-1, 30, 3, 23", "cluster-node-3, 38, 3, 27", "single-node, 38, 1, 27"})
     void aDirectoryOfFormatOneIsMigratedAndSetAsideUnchanged(String name, long last, int voters, int items)
             throws Exception {
         Map<String, String> files = checksums(Directories.unpackFormatOne(name, path));

@@ -34,19 +34,23 @@ class DigestCheckTest {
     }
 
     @Test
-void aMajorityOfAnotherReleaseIsOnlyAnAlarmThatNamesBothReleases() {
- assertThat(compare(reply(follower(2).running("0.9"), OTHER), reply(follower(3).running("0.9"), OTHER))).isEmpty();
- assertThat(check.alarms()).hasSize(2).allMatch(alarm -> alarm.contains("release 0.9 and not 1.0"));
-}
+    void aMajorityOfAnotherReleaseIsOnlyAnAlarmThatNamesBothReleases() {
+        assertThat(compare(
+                        reply(follower(2).running("0.9"), OTHER),
+                        reply(follower(3).running("0.9"), OTHER)))
+                .isEmpty();
+        assertThat(check.alarms()).hasSize(2).allMatch(alarm -> alarm.contains("release 0.9 and not 1.0"));
+    }
 
-@Test
-void aVoterOfAnotherReleaseDoesNotCompleteAMajority() {
- assertThat(compare(reply(follower(2), OTHER), reply(follower(3).running("1.1"), OTHER))).isEmpty();
- assertThat(check.alarms()).hasSize(2);
-}
+    @Test
+    void aVoterOfAnotherReleaseDoesNotCompleteAMajority() {
+        assertThat(compare(reply(follower(2), OTHER), reply(follower(3).running("1.1"), OTHER)))
+                .isEmpty();
+        assertThat(check.alarms()).hasSize(2);
+    }
 
-@Test
-void anyOtherMismatchIsOnlyAnAlarm() {
+    @Test
+    void anyOtherMismatchIsOnlyAnAlarm() {
         assertThat(compare(reply(follower(2), OTHER), reply(follower(3), THIRD)))
                 .isEmpty();
         assertThat(check.alarms()).hasSize(2).allMatch(alarm -> alarm.contains("ns verify --deep"));

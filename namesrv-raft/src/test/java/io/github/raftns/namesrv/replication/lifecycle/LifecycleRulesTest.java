@@ -110,48 +110,54 @@ class LifecycleRulesTest {
     }
 
     @Test
-void aFirstStartChoosesTheHighestLevelThatAllListedNodesSupport() throws CannotRun {
- bootstrap = Bootstrap.MAJORITY;
+    void aFirstStartChoosesTheHighestLevelThatAllListedNodesSupport() throws CannotRun {
+        bootstrap = Bootstrap.MAJORITY;
 
- assertThat(foundedLevel(agreeing(1), agreeing(2), agreeing(3))).isEqualTo(3);
- assertThat(foundedLevel(agreeing(1), agreeing(2), empty(3).supporting(2))).isEqualTo(2);
-}
+        assertThat(foundedLevel(agreeing(1), agreeing(2), agreeing(3))).isEqualTo(3);
+        assertThat(foundedLevel(agreeing(1), agreeing(2), empty(3).supporting(2)))
+                .isEqualTo(2);
+    }
 
-@Test
-void aListedNodeThatIsNotHeardAtAFirstStartCountsAsLevelOne() throws CannotRun {
- bootstrap = Bootstrap.MAJORITY;
+    @Test
+    void aListedNodeThatIsNotHeardAtAFirstStartCountsAsLevelOne() throws CannotRun {
+        bootstrap = Bootstrap.MAJORITY;
 
- assertThat(foundedLevel(agreeing(1), agreeing(2))).isEqualTo(1);
-}
+        assertThat(foundedLevel(agreeing(1), agreeing(2))).isEqualTo(1);
+    }
 
-@Test
-void aRestoreKeepsTheLevelOfItsBackup() throws CannotRun {
- backup = Optional.of(new BackupSummary("a", HISTORY.id(), 2));
+    @Test
+    void aRestoreKeepsTheLevelOfItsBackup() throws CannotRun {
+        backup = Optional.of(new BackupSummary("a", HISTORY.id(), 2));
 
- assertThat(foundedLevel(agreeing(1).restoring("a"), agreeing(2), agreeing(3))).isEqualTo(2);
-}
+        assertThat(foundedLevel(agreeing(1).restoring("a"), agreeing(2), agreeing(3)))
+                .isEqualTo(2);
+    }
 
-@Test
-void aMigrationStaysAtLevelOne() throws CannotRun {
- DiskState.Condition former = DiskState.Condition.FORMAT_ONE;
+    @Test
+    void aMigrationStaysAtLevelOne() throws CannotRun {
+        DiskState.Condition former = DiskState.Condition.FORMAT_ONE;
 
- assertThat(foundedLevel(agreeing(1).condition(former), agreeing(2).condition(former), agreeing(3).condition(former))).isEqualTo(1);
-}
+        assertThat(foundedLevel(
+                        agreeing(1).condition(former),
+                        agreeing(2).condition(former),
+                        agreeing(3).condition(former)))
+                .isEqualTo(1);
+    }
 
-/** Returns a node that supports level 3 and has agreed that node 1 founds. */
-private static TestNode agreeing(int number) {
- return empty(number).supporting(3).promising(new Promise(id(1), new UUID(0, 9)));
-}
+    /** Returns a node that supports level 3 and has agreed that node 1 founds. */
+    private static TestNode agreeing(int number) {
+        return empty(number).supporting(3).promising(new Promise(id(1), new UUID(0, 9)));
+    }
 
-private int foundedLevel(TestNode founder, TestNode... others) throws CannotRun {
- LifecycleRules rules = rules(founder);
- rules.next(founder.hearing(others));
- time.advance(Duration.ofMinutes(1));
- return ((Step.Found) rules.next(founder.hearing(others))).founding().featureLevel();
-}
+    private int foundedLevel(TestNode founder, TestNode... others) throws CannotRun {
+        LifecycleRules rules = rules(founder);
+        rules.next(founder.hearing(others));
+        time.advance(Duration.ofMinutes(1));
+        return ((Step.Found) rules.next(founder.hearing(others))).founding().featureLevel();
+    }
 
-@Test
-void bootstrapNeverFoundsNothingButStillJoins() throws CannotRun {
+    @Test
+    void bootstrapNeverFoundsNothingButStillJoins() throws CannotRun {
         bootstrap = Bootstrap.NEVER;
 
         assertThat(waits(empty(1), empty(2), empty(3))).contains("raft.bootstrap=never");

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.replication.lifecycle;
 
-
 import static io.github.raftns.namesrv.replication.lifecycle.TestNode.HISTORY;
 import static io.github.raftns.namesrv.replication.lifecycle.TestNode.THREE;
 import static io.github.raftns.namesrv.replication.lifecycle.TestNode.damaged;
@@ -148,12 +147,15 @@ class RecoveryPlannerTest {
         assertThat(founding.members()).extracting(ClusterMember::id).containsExactly(id(1), id(2));
     }
 
-@Test
-void aRecoveryKeepsTheLevelThoughItsSourceSupportsAHigherOne() {
- Survey survey = TestNode.follower(1).supporting(3).with(TestNode.THREE.withFeatureLevel(2)).hearing();
+    @Test
+    void aRecoveryKeepsTheLevelThoughItsSourceSupportsAHigherOne() {
+        Survey survey = TestNode.follower(1)
+                .supporting(3)
+                .with(TestNode.THREE.withFeatureLevel(2))
+                .hearing();
 
- Founding founding = new RecoveryPlanner(survey, List.of()).founding(TestNode.HISTORY, new UUID(0, 9));
+        Founding founding = new RecoveryPlanner(survey, List.of()).founding(TestNode.HISTORY, new UUID(0, 9));
 
- assertThat(founding.featureLevel()).isEqualTo(2);
-}
+        assertThat(founding.featureLevel()).isEqualTo(2);
+    }
 }

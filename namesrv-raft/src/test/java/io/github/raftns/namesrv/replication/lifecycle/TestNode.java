@@ -38,7 +38,7 @@ final class TestNode {
     private Optional<Promise> promise = Optional.empty();
     private long lastIndex = 10;
     private int level = 1;
-private String release = "1.0";
+    private String release = "1.0";
     private boolean leading;
 
     private TestNode(int number) {
@@ -108,9 +108,12 @@ private String release = "1.0";
         return this;
     }
 
-    TestNode running(String value) { release = value; return this; }
+    TestNode running(String value) {
+        release = value;
+        return this;
+    }
 
-NodeReport report() {
+    NodeReport report() {
         LogPosition last = lastIndex == 0 ? LogPosition.NONE : new LogPosition(2, lastIndex);
         DiskState disk = condition == DiskState.Condition.EMPTY
                 ? DiskState.empty(promise)
@@ -145,7 +148,9 @@ NodeReport report() {
                 listed.stream().map(TestNode::member).toList(),
                 bootstrap,
                 Duration.ofSeconds(1),
-                release, level, LifecycleSettings.LISTEN_BEFORE_FOUNDING);
+                release,
+                level,
+                LifecycleSettings.LISTEN_BEFORE_FOUNDING);
     }
 
     /** Returns this node's survey of a round in which these nodes answered. */

@@ -1,9 +1,5 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import io.github.raftns.namesrv.state.command.Refusal;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.namesrv.state.cluster.FeatureGate;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,14 +8,18 @@ import io.github.raftns.namesrv.replication.StuckClient;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.ControllerRequest;
 import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
@@ -53,7 +53,7 @@ class PeerForwarderTest {
     private final StuckClient client = new StuckClient(
             PeerNetwork.endpointOf(dead.raft()), new LivenessQueryReply("", LivenessQueryCodec.encode(reply)));
     private int level = Membership.NEWEST_FEATURE_LEVEL;
-private final PeerForwarder forwarder = new PeerForwarder(
+    private final PeerForwarder forwarder = new PeerForwarder(
             client,
             new ReplicationConfig(
                     UUID.randomUUID(),
@@ -64,7 +64,8 @@ private final PeerForwarder forwarder = new PeerForwarder(
                     Path.of("none"),
                     ReplicationTiming.DEFAULT,
                     ReplicationLimits.DEFAULT),
-            new FeatureGate(() -> level), Runnable::run,
+            new FeatureGate(() -> level),
+            Runnable::run,
             timers,
             new LeaderContact(now::get, () -> false, () -> LogIndex.NONE, Duration.ofSeconds(1)));
 
@@ -121,8 +122,9 @@ private final PeerForwarder forwarder = new PeerForwarder(
             asked.add(ask(dead));
         }
         assertThat(asked).filteredOn(CompletableFuture::isDone).hasSizeGreaterThan(700);
-        assertThat(asked).filteredOn(CompletableFuture::isDone).allMatch(answer -> replyOf(answer)
-                .isEmpty());
+        assertThat(asked)
+                .filteredOn(CompletableFuture::isDone)
+                .allMatch(answer -> replyOf(answer).isEmpty());
 
         timers.advance(TIMEOUT);
         assertThat(asked).allMatch(answer -> replyOf(answer).isEmpty());
@@ -151,16 +153,19 @@ private final PeerForwarder forwarder = new PeerForwarder(
         assertThat(replyOf(ask(other))).contains(reply);
     }
 
-@Test
-void noMessageAboveTheFeatureLevelIsSent() {
- level = Membership.FIRST_FEATURE_LEVEL - 1;
+    @Test
+    void noMessageAboveTheFeatureLevelIsSent() {
+        level = Membership.FIRST_FEATURE_LEVEL - 1;
 
- assertThat(forwarder.forward(other, new ControllerRequest.Direct(new MarkState()), TIMEOUT)).isCompletedWithValueMatching(outcome -> outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.FEATURE_LEVEL_TOO_LOW);
- assertThat(forwarder.report(other, new HeartbeatReport(self.id(), List.of(), List.of()), TIMEOUT)).isCompletedWithValue(HeartbeatReportResult.NOT_ACCEPTED);
- assertThat(replyOf(ask(other))).isEmpty();
- assertThat(client.sent()).isZero();
+        assertThat(forwarder.forward(other, new ControllerRequest.Direct(new MarkState()), TIMEOUT))
+                .isCompletedWithValueMatching(outcome -> outcome instanceof Outcome.Refused refused
+                        && refused.reason() == Refusal.FEATURE_LEVEL_TOO_LOW);
+        assertThat(forwarder.report(other, new HeartbeatReport(self.id(), List.of(), List.of()), TIMEOUT))
+                .isCompletedWithValue(HeartbeatReportResult.NOT_ACCEPTED);
+        assertThat(replyOf(ask(other))).isEmpty();
+        assertThat(client.sent()).isZero();
 
- level++;
- assertThat(replyOf(ask(other))).contains(reply);
-}
+        level++;
+        assertThat(replyOf(ask(other))).contains(reply);
+    }
 }

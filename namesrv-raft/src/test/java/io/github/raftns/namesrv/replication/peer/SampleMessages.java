@@ -1,116 +1,159 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import io.github.raftns.namesrv.state.command.Outcome;
-import io.github.raftns.namesrv.state.command.ChangePermission;
-import io.github.raftns.namesrv.replication.lifecycle.Promise;
+import com.alipay.remoting.exception.CodecException;
+import com.alipay.remoting.serialization.Serializer;
+import com.alipay.remoting.serialization.SerializerManager;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
+import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.replication.lifecycle.DiskState;
 import io.github.raftns.namesrv.replication.lifecycle.Hello;
-import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.replication.lifecycle.HelloReply;
+import io.github.raftns.namesrv.replication.lifecycle.NodeReport;
+import io.github.raftns.namesrv.replication.lifecycle.Promise;
+import io.github.raftns.namesrv.replication.lifecycle.RaftStatus;
 import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.cluster.Peer;
+import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
+import io.github.raftns.namesrv.state.command.ChangePermission;
+import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.ControllerRequestCodec;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.OutcomeCodec;
+import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.testing.Memberships;
 import io.github.raftns.namesrv.wire.PeerMessages.LifecycleCall;
 import io.github.raftns.rpc.model.BrokerAddress;
-import io.github.raftns.rpc.model.Epoch;
-import io.github.raftns.namesrv.testing.Memberships;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
-import io.github.raftns.rpc.wire.ListMembers;
-import io.github.raftns.namesrv.replication.lifecycle.HelloReply;
-import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
-import java.util.Map;
-import io.github.raftns.rpc.model.BrokerName;
-import io.github.raftns.rpc.model.BrokerKey;
-import io.github.raftns.rpc.model.LogIndex;
-import com.alipay.remoting.exception.CodecException;
-import io.github.raftns.namesrv.state.command.StateDigest;
-import io.github.raftns.namesrv.state.command.OutcomeCodec;
-import com.alipay.remoting.serialization.Serializer;
-import io.github.raftns.namesrv.replication.leadership.LivenessReply;
-import io.github.raftns.namesrv.replication.lifecycle.NodeReport;
-import java.util.TreeMap;
-import io.github.raftns.namesrv.replication.lifecycle.DiskState;
-import io.github.raftns.rpc.model.Term;
-import java.util.Optional;
-import io.github.raftns.namesrv.state.command.ControllerRequestCodec;
-import io.github.raftns.rpc.wire.AdminRequest;
-import java.util.Set;
-import io.github.raftns.namesrv.state.cluster.NodeId;
-import io.github.raftns.namesrv.state.cluster.LogPosition;
-import java.util.HexFormat;
-import io.github.raftns.namesrv.replication.lifecycle.RaftStatus;
-import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.rpc.model.BrokerId;
-import com.alipay.remoting.serialization.SerializerManager;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.wire.AdminRequest;
+import io.github.raftns.rpc.wire.ListMembers;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /** Builds messages for all eight envelopes. Its main method prints them as the file that {@link ReleasedMessagesTest} reads. */
 final class SampleMessages {
- static final String HISTORY = new UUID(1, 2).toString();
+    static final String HISTORY = new UUID(1, 2).toString();
 
- private static final Member NODE = Memberships.VARIED.members().get(1).addresses();
- private static final BrokerKey BROKER = new BrokerKey(new BrokerName("broker-a"), new BrokerId(1));
- private static final Epoch EPOCH = new Epoch(7);
+    private static final Member NODE = Memberships.VARIED.members().get(1).addresses();
+    private static final BrokerKey BROKER = new BrokerKey(new BrokerName("broker-a"), new BrokerId(1));
+    private static final Epoch EPOCH = new Epoch(7);
 
- static final ControllerRequest WRITE = new ControllerRequest.Direct(new ChangePermission(BROKER.name(), false, 5), "127.0.0.1:51234");
- static final Outcome OUTCOME = new Outcome.Applied(new LogIndex(300), 12);
- static final HeartbeatReport REPORT = new HeartbeatReport(NODE.id(), List.of(new HeartbeatReport.Contact(BROKER, EPOCH, 40)), List.of(new HeartbeatReport.Disconnected(BROKER, EPOCH, 30)));
- static final HeartbeatReportResult REPORT_RESULT = new HeartbeatReportResult(true, new Term(4), new LogIndex(300));
- static final LivenessQuery QUERY = new LivenessQuery(NODE.id(), new Term(4), List.of(new LivenessQuery.Suspect(BROKER, EPOCH, true), new LivenessQuery.Suspect(BROKER, Epoch.NONE, false, new BrokerAddress("127.0.0.1:10911"))));
- static final LivenessReply QUERY_REPLY = new LivenessReply(NODE.id(), List.of(new LivenessReply.Observation(BROKER, EPOCH, 40, 90, 2, true), new LivenessReply.Observation(BROKER, Epoch.NONE, -1, 0, false)));
- static final Hello HELLO = new Hello(emptyNode(), 49);
- static final HelloReply HELLO_REPLY = new HelloReply(runningNode(), Optional.of(new StateDigest(-1, 2)));
- static final AdminRequest ADMIN_REQUEST = AdminRequest.newBuilder().setListMembers(ListMembers.getDefaultInstance()).build();
+    static final ControllerRequest WRITE =
+            new ControllerRequest.Direct(new ChangePermission(BROKER.name(), false, 5), "127.0.0.1:51234");
+    static final Outcome OUTCOME = new Outcome.Applied(new LogIndex(300), 12);
+    static final HeartbeatReport REPORT = new HeartbeatReport(
+            NODE.id(),
+            List.of(new HeartbeatReport.Contact(BROKER, EPOCH, 40)),
+            List.of(new HeartbeatReport.Disconnected(BROKER, EPOCH, 30)));
+    static final HeartbeatReportResult REPORT_RESULT = new HeartbeatReportResult(true, new Term(4), new LogIndex(300));
+    static final LivenessQuery QUERY = new LivenessQuery(
+            NODE.id(),
+            new Term(4),
+            List.of(
+                    new LivenessQuery.Suspect(BROKER, EPOCH, true),
+                    new LivenessQuery.Suspect(BROKER, Epoch.NONE, false, new BrokerAddress("127.0.0.1:10911"))));
+    static final LivenessReply QUERY_REPLY = new LivenessReply(
+            NODE.id(),
+            List.of(
+                    new LivenessReply.Observation(BROKER, EPOCH, 40, 90, 2, true),
+                    new LivenessReply.Observation(BROKER, Epoch.NONE, -1, 0, false)));
+    static final Hello HELLO = new Hello(emptyNode(), 49);
+    static final HelloReply HELLO_REPLY = new HelloReply(runningNode(), Optional.of(new StateDigest(-1, 2)));
+    static final AdminRequest ADMIN_REQUEST = AdminRequest.newBuilder()
+            .setListMembers(ListMembers.getDefaultInstance())
+            .build();
 
- private SampleMessages() {}
+    private SampleMessages() {}
 
- public static void main(String[] args) throws CodecException {
-  for (Map.Entry<String, String> message : serialized().entrySet()) { System.out.println(message.getKey() + "=" + message.getValue()); }
- }
+    public static void main(String[] args) throws CodecException {
+        for (Map.Entry<String, String> message : serialized().entrySet()) {
+            System.out.println(message.getKey() + "=" + message.getValue());
+        }
+    }
 
- static Serializer serializer() {
-  EnvelopeSerializer.install();
-  return SerializerManager.getSerializer(SerializerManager.Hessian2);
- }
+    static Serializer serializer() {
+        EnvelopeSerializer.install();
+        return SerializerManager.getSerializer(SerializerManager.Hessian2);
+    }
 
- /** Returns what bolt sends for each message: the envelope's class name and, after a space, its bytes in hexadecimal. */
- static Map<String, String> serialized() throws CodecException {
-  Map<String, String> texts = new TreeMap<>();
-  for (Map.Entry<String, Envelope> message : envelopes().entrySet()) {
-   Envelope envelope = message.getValue();
-   texts.put(message.getKey(), envelope.getClass().getName() + " " + HexFormat.of().formatHex(serializer().serialize(envelope)));
-  }
-  return texts;
- }
+    /** Returns what bolt sends for each message: the envelope's class name and, after a space, its bytes in hexadecimal. */
+    static Map<String, String> serialized() throws CodecException {
+        Map<String, String> texts = new TreeMap<>();
+        for (Map.Entry<String, Envelope> message : envelopes().entrySet()) {
+            Envelope envelope = message.getValue();
+            texts.put(
+                    message.getKey(),
+                    envelope.getClass().getName() + " "
+                            + HexFormat.of().formatHex(serializer().serialize(envelope)));
+        }
+        return texts;
+    }
 
- private static Map<String, Envelope> envelopes() {
-  return Map.of(
-  "write", new ForwardRequest(HISTORY, ControllerRequestCodec.encode(WRITE)),
-  "outcome", new ForwardReply("", OutcomeCodec.encode(OUTCOME)),
-  "refusal", new ForwardReply("another history", new byte[0]),
-  "report", new HeartbeatReportRequest(HISTORY, HeartbeatReportCodec.encode(REPORT)),
-  "report-result", new HeartbeatReportReply("", HeartbeatReportCodec.encode(REPORT_RESULT)),
-  "query", new LivenessQueryRequest(HISTORY, LivenessQueryCodec.encode(QUERY)),
-  "query-reply", new LivenessQueryReply("", LivenessQueryCodec.encode(QUERY_REPLY)),
-  "hello", request(LifecycleCall.newBuilder().setHello(HelloCodec.toWire(HELLO))),
-  "hello-reply", new LifecycleReply("", HelloCodec.toWire(HELLO_REPLY).toByteArray()),
-  "admin-request", request(LifecycleCall.newBuilder().setAdminRequest(ADMIN_REQUEST.toByteString())));
- }
+    private static Map<String, Envelope> envelopes() {
+        return Map.of(
+                "write", new ForwardRequest(HISTORY, ControllerRequestCodec.encode(WRITE)),
+                "outcome", new ForwardReply("", OutcomeCodec.encode(OUTCOME)),
+                "refusal", new ForwardReply("another history", new byte[0]),
+                "report", new HeartbeatReportRequest(HISTORY, HeartbeatReportCodec.encode(REPORT)),
+                "report-result", new HeartbeatReportReply("", HeartbeatReportCodec.encode(REPORT_RESULT)),
+                "query", new LivenessQueryRequest(HISTORY, LivenessQueryCodec.encode(QUERY)),
+                "query-reply", new LivenessQueryReply("", LivenessQueryCodec.encode(QUERY_REPLY)),
+                "hello", request(LifecycleCall.newBuilder().setHello(HelloCodec.toWire(HELLO))),
+                "hello-reply",
+                        new LifecycleReply("", HelloCodec.toWire(HELLO_REPLY).toByteArray()),
+                "admin-request", request(LifecycleCall.newBuilder().setAdminRequest(ADMIN_REQUEST.toByteString())));
+    }
 
- private static LifecycleRequest request(LifecycleCall.Builder call) { return new LifecycleRequest(call.build().toByteArray()); }
+    private static LifecycleRequest request(LifecycleCall.Builder call) {
+        return new LifecycleRequest(call.build().toByteArray());
+    }
 
- private static NodeReport emptyNode() {
-  DiskState disk = DiskState.empty(Optional.of(new Promise(NODE.id(), new UUID(1, 2))));
-  return new NodeReport(Optional.empty(), NODE, "0.2.0", 1, List.of(NODE.id()), Optional.of("checksum"), disk, Optional.empty(), "waiting");
- }
+    private static NodeReport emptyNode() {
+        DiskState disk = DiskState.empty(Optional.of(new Promise(NODE.id(), new UUID(1, 2))));
+        return new NodeReport(
+                Optional.empty(),
+                NODE,
+                "0.2.0",
+                1,
+                List.of(NODE.id()),
+                Optional.of("checksum"),
+                disk,
+                Optional.empty(),
+                "waiting");
+    }
 
- private static NodeReport runningNode() {
-  Optional<UUID> cluster = Optional.of(new UUID(1, 1));
-  History history = History.restored(new UUID(1, 3), new UUID(1, 4)).successor(new UUID(1, 2));
-  DiskState disk = new DiskState(DiskState.Condition.INTACT, cluster, Optional.of(history), Optional.of(new UUID(1, 5)), new LogPosition(2, 30), Memberships.VARIED, 3, Optional.empty(), "no damage");
-  RaftConfiguration configuration = new RaftConfiguration(only("a"), only("b"), only("c"));
-  RaftStatus raft = new RaftStatus(true, 4, configuration, new LogPosition(4, 50), 49, Memberships.VARIED);
-  return new NodeReport(cluster, NODE, "0.2.0", 1, List.of(), Optional.empty(), disk, Optional.of(raft), "");
- }
+    private static NodeReport runningNode() {
+        Optional<UUID> cluster = Optional.of(new UUID(1, 1));
+        History history = History.restored(new UUID(1, 3), new UUID(1, 4)).successor(new UUID(1, 2));
+        DiskState disk = new DiskState(
+                DiskState.Condition.INTACT,
+                cluster,
+                Optional.of(history),
+                Optional.of(new UUID(1, 5)),
+                new LogPosition(2, 30),
+                Memberships.VARIED,
+                3,
+                Optional.empty(),
+                "no damage");
+        RaftConfiguration configuration = new RaftConfiguration(only("a"), only("b"), only("c"));
+        RaftStatus raft = new RaftStatus(true, 4, configuration, new LogPosition(4, 50), 49, Memberships.VARIED);
+        return new NodeReport(cluster, NODE, "0.2.0", 1, List.of(), Optional.empty(), disk, Optional.of(raft), "");
+    }
 
- private static Set<Peer> only(String id) { return Set.of(new Peer(new NodeId(id), new UUID(1, 6))); }
+    private static Set<Peer> only(String id) {
+        return Set.of(new Peer(new NodeId(id), new UUID(1, 6)));
+    }
 }

@@ -34,26 +34,31 @@ class BrokerScopeTest {
 
     @Test
     void everyRequestOfABrokerMustNameAClusterOfTheScope() {
-        assertThat(requests("east", "a")).allSatisfy(request -> assertThat(east.excess(request, registered))
-                .isEmpty());
-        assertThat(requests("west", "a")).allSatisfy(request -> assertThat(east.excess(request, registered))
-                .contains("is limited to the clusters east, and a is in west"));
+        assertThat(requests("east", "a"))
+                .allSatisfy(
+                        request -> assertThat(east.excess(request, registered)).isEmpty());
+        assertThat(requests("west", "a"))
+                .allSatisfy(request -> assertThat(east.excess(request, registered))
+                        .contains("is limited to the clusters east, and a is in west"));
     }
 
     @Test
     void aNameOfAnotherClusterCannotBeTakenByClaimingOnesOwn() {
-        assertThat(requests("east", "taken")).allSatisfy(request -> assertThat(east.excess(request, registered))
-                .isPresent());
+        assertThat(requests("east", "taken"))
+                .allSatisfy(
+                        request -> assertThat(east.excess(request, registered)).isPresent());
     }
 
     @Test
     void aPrefixLimitsNamesInEveryCluster() {
         BrokerScope prefixed = new BrokerScope(List.of(), List.of("a-", "b-"));
 
-        assertThat(requests("west", "b-1")).allSatisfy(request -> assertThat(prefixed.excess(request, registered))
-                .isEmpty());
-        assertThat(requests("west", "c-1")).allSatisfy(request -> assertThat(prefixed.excess(request, registered))
-                .isPresent());
+        assertThat(requests("west", "b-1"))
+                .allSatisfy(request ->
+                        assertThat(prefixed.excess(request, registered)).isEmpty());
+        assertThat(requests("west", "c-1"))
+                .allSatisfy(request ->
+                        assertThat(prefixed.excess(request, registered)).isPresent());
         assertThat(prefixed.excess(topicOn("a-1", "c-1"), registered)).isPresent();
     }
 

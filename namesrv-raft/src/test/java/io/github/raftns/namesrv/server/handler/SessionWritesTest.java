@@ -82,8 +82,10 @@ class SessionWritesTest {
             int entries = node.log.entries().size();
 
             assertThat(first.code()).as(write.toString()).isZero();
-            assertThat(last()).isInstanceOfSatisfying(SequencedWrite.class, entry -> assertThat(entry.number())
-                    .isEqualTo(number));
+            assertThat(last())
+                    .isInstanceOfSatisfying(
+                            SequencedWrite.class,
+                            entry -> assertThat(entry.number()).isEqualTo(number));
             assertThat(answer(number, write)).as(write.toString()).isEqualTo(first);
             assertThat(node.log.entries()).hasSize(entries);
         }

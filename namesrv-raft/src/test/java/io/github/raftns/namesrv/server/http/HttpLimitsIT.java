@@ -132,8 +132,7 @@ class HttpLimitsIT {
     @Test
     void aChunkedBodyIsAskedForAndRead() throws IOException {
         start(SMALL);
-        Socket socket = send(
-                """
+        Socket socket = send("""
                 POST /count HTTP/1.1\r
                 Expect: 100-continue\r
                 Transfer-Encoding: chunked\r

@@ -76,9 +76,10 @@ class WatchManagerTest {
         node.settle();
         node.register(broker("b", 1).with("T"));
         assertThat(watcher.tags()).as("a slave came").isEqualTo(node.tags());
-        assertThat(watcher.told()).allSatisfy(message -> assertThat(message.getChangesCount())
-                .as("no message for nothing")
-                .isPositive());
+        assertThat(watcher.told())
+                .allSatisfy(message -> assertThat(message.getChangesCount())
+                        .as("no message for nothing")
+                        .isPositive());
     }
 
     @Test

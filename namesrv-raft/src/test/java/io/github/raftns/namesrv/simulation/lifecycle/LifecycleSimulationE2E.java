@@ -1,14 +1,14 @@
 package io.github.raftns.namesrv.simulation.lifecycle;
 
-import io.github.raftns.testkit.Group;
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.simulation.LoggedErrors;
+import io.github.raftns.testkit.Group;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

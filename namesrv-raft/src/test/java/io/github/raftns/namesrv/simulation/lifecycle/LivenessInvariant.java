@@ -107,12 +107,13 @@ final class LivenessInvariant {
                         machine -> machine.disk.divergence,
                         Collectors.mapping(LivenessInvariant::peer, Collectors.toList())));
         boolean alarmInstead = byState.values().stream().noneMatch(configuration::isQuorum)
-                && members.stream().noneMatch(machine -> machine.process()
-                        .orElseThrow()
-                        .lifecycle()
-                        .status()
-                        .alarms()
-                        .isEmpty());
+                && members.stream()
+                        .noneMatch(machine -> machine.process()
+                                .orElseThrow()
+                                .lifecycle()
+                                .status()
+                                .alarms()
+                                .isEmpty());
         return byState.size() == 1 || alarmInstead ? Optional.empty() : Optional.of("the states differ");
     }
 

@@ -78,7 +78,8 @@ final class Machine {
                 cluster.bootstrap,
                 Duration.ofNanos(SimulatedReplica.ELECTION_TIMEOUT),
                 "simulated",
-                Membership.NEWEST_FEATURE_LEVEL, LifecycleSettings.LISTEN_BEFORE_FOUNDING);
+                Membership.NEWEST_FEATURE_LEVEL,
+                LifecycleSettings.LISTEN_BEFORE_FOUNDING);
         cluster.events.tell(() -> id + " starts with " + settings.listed());
         process = Optional.of(new SimulatedProcess(cluster, this, settings));
         process.get().lifecycle().start();

@@ -154,10 +154,12 @@ final class Operator {
 
     /** Restarts each node whose {@code raft.peers} is out of date, since a recovery may bring a removed member back. */
     void correctPeers() {
-        cluster.safety.current().ifPresent(history -> cluster.machines.stream()
-                .filter(machine ->
-                        machine.disk.holdsDataOf(history) && cluster.leaders().isEmpty())
-                .forEach(machine -> cluster.listed.add(machine.id)));
+        cluster.safety
+                .current()
+                .ifPresent(history -> cluster.machines.stream()
+                        .filter(machine -> machine.disk.holdsDataOf(history)
+                                && cluster.leaders().isEmpty())
+                        .forEach(machine -> cluster.listed.add(machine.id)));
         List<Member> correct =
                 cluster.listedMachines().stream().map(Machine::address).toList();
         for (Machine machine : cluster.listedMachines()) {

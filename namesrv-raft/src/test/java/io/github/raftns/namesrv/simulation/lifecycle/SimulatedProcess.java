@@ -174,9 +174,14 @@ final class SimulatedProcess implements NodeHost, PeerCalls {
     public CompletionStage<Optional<AdminReply>> administer(HostPort address, AdminRequest request) {
         CompletableFuture<Optional<AdminReply>> result = new CompletableFuture<>();
         time.after(Duration.ofSeconds(2), () -> result.complete(Optional.empty()));
-        cluster.network.call(this, address, 0, callee -> callee.lifecycle
-                .administerHere(request)
-                .thenAccept(reply -> cluster.network.reply(this, 0, () -> result.complete(Optional.of(reply)))));
+        cluster.network.call(
+                this,
+                address,
+                0,
+                callee -> callee.lifecycle
+                        .administerHere(request)
+                        .thenAccept(
+                                reply -> cluster.network.reply(this, 0, () -> result.complete(Optional.of(reply)))));
         return result;
     }
 }

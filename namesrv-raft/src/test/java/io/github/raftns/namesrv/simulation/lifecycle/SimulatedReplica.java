@@ -214,9 +214,13 @@ final class SimulatedReplica implements Replica {
                         .filter(member -> member.id().equals(peer.id()))
                         .findFirst())
                 .or(() -> disk.applied.membership().member(peer.id()).map(ClusterMember::addresses))
-                .ifPresent(member -> cluster.network.call(process, member.raft(), 0, callee -> callee.replica()
-                        .filter(replica -> replica.self.equals(peer) && replica.history.equals(history))
-                        .ifPresent(handler)));
+                .ifPresent(member -> cluster.network.call(
+                        process,
+                        member.raft(),
+                        0,
+                        callee -> callee.replica()
+                                .filter(replica -> replica.self.equals(peer) && replica.history.equals(history))
+                                .ifPresent(handler)));
     }
 
     private void observe(long term) {

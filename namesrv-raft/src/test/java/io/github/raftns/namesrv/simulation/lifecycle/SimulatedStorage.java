@@ -76,10 +76,11 @@ final class SimulatedStorage implements NodeStorage, BackupSource {
                     switch (founding.source()) {
                         case NOTHING -> LogEntry.NONE;
                         case BACKUP -> backup.orElseThrow().state();
-                        case OWN_DIRECTORY -> cluster.has(PlantedFault.RECOVERY_WITHOUT_THE_LOG_TAIL)
-                                        && !machine.disk.is(DiskState.Condition.FORMAT_ONE)
-                                ? machine.disk.applied
-                                : machine.disk.log;
+                        case OWN_DIRECTORY ->
+                            cluster.has(PlantedFault.RECOVERY_WITHOUT_THE_LOG_TAIL)
+                                            && !machine.disk.is(DiskState.Condition.FORMAT_ONE)
+                                    ? machine.disk.applied
+                                    : machine.disk.log;
                     };
             LogEntry first = LogEntry.snapshot(
                     new LogPosition(1, source.index() + Founding.INDEX_GAP),

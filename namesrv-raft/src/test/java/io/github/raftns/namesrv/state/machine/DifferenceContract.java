@@ -97,16 +97,19 @@ public interface DifferenceContract {
                 case 1 -> twins.both(new ChangePermission(broker.name(), random.nextBoolean(), step));
                 case 2 -> twins.both(new ExpireBroker(broker.key(), twins.epochOf(broker.key()), new Term(1)));
                 case 3 -> twins.both(new UnregisterBroker(broker, twins.epochOf(broker.key())));
-                case 4 -> twins.both(Scripts.turned(
-                        random.nextBoolean()
-                                ? ClusterSetting.STRICT_BROKER_NAMES
-                                : ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION,
-                        random.nextBoolean()));
+                case 4 ->
+                    twins.both(Scripts.turned(
+                            random.nextBoolean()
+                                    ? ClusterSetting.STRICT_BROKER_NAMES
+                                    : ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION,
+                            random.nextBoolean()));
                 case 5 -> twins.both(Scripts.put("t" + random.nextInt(4), 1 + random.nextInt(2), broker.name()));
-                case 6 -> twins.both(new DropTopics(
-                        broker.key(), twins.base(broker.key()), List.of(new TopicName("t" + random.nextInt(4)))));
-                case 7 -> twins.both(new FenceBroker(
-                        broker.key(), twins.epochOf(broker.key()), new Term(1), FenceCause.ADDRESS_SILENT, step));
+                case 6 ->
+                    twins.both(new DropTopics(
+                            broker.key(), twins.base(broker.key()), List.of(new TopicName("t" + random.nextInt(4)))));
+                case 7 ->
+                    twins.both(new FenceBroker(
+                            broker.key(), twins.epochOf(broker.key()), new Term(1), FenceCause.ADDRESS_SILENT, step));
                 case 8 -> twins.both(new UnfenceBroker(broker.key(), twins.epochOf(broker.key()), new Term(1)));
                 default -> {
                     Optional<RegisterBroker> waiting = judged.remove(slot);

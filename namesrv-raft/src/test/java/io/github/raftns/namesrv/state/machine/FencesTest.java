@@ -320,13 +320,16 @@ class FencesTest {
     private void refused(Refusal reason, Function<Term, Command> command) {
         SortedMap<String, String> rows = node.rows();
         assertThat(node.append(command.apply(node.term())))
-                .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                        .isEqualTo(reason));
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(reason));
         assertThat(node.rows()).isEqualTo(rows);
     }
 
     private static void assertApplied(Outcome outcome, long count) {
-        assertThat(outcome).isInstanceOfSatisfying(Outcome.Applied.class, applied -> assertThat(applied.count())
-                .isEqualTo(count));
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        Outcome.Applied.class,
+                        applied -> assertThat(applied.count()).isEqualTo(count));
     }
 }

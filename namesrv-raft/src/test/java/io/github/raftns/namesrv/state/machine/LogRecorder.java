@@ -1,123 +1,154 @@
 package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
-import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.Outcome;
-import io.github.raftns.namesrv.state.command.Refusal;
-import io.github.raftns.namesrv.state.command.RegisterBroker;
-import io.github.raftns.namesrv.state.command.UnregisterBroker;
-import io.github.raftns.namesrv.state.command.PutKv;
-import io.github.raftns.namesrv.state.command.OpenSession;
-import net.jqwik.api.RandomGenerator;
-import java.util.zip.GZIPOutputStream;
-import io.github.raftns.namesrv.state.command.ChangeMembership;
-import io.github.raftns.rpc.model.DataVersion;
-import io.github.raftns.namesrv.testing.Memberships;
-import io.github.raftns.namesrv.state.command.ExpireBroker;
-import io.github.raftns.rpc.model.KvValue;
-import io.github.raftns.namesrv.state.command.MemberRecord;
-import java.nio.charset.StandardCharsets;
-import io.github.raftns.namesrv.state.command.OriginCodec;
 import io.github.raftns.namesrv.state.command.BrokerProcess;
-import io.github.raftns.rpc.model.BrokerKey;
-import io.github.raftns.rpc.model.LogIndex;
-import io.github.raftns.namesrv.state.command.Origin;
-import java.io.IOException;
-import java.io.OutputStream;
-import io.github.raftns.namesrv.state.command.StateDigest;
-import java.nio.file.Files;
-import io.github.raftns.namesrv.state.command.OutcomeCodec;
-import io.github.raftns.store.memory.MemoryStore;
-import java.util.Random;
-import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.namesrv.state.command.ChangeMembership;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.CommandCodec;
 import io.github.raftns.namesrv.state.command.DropTopics;
-import java.nio.ByteBuffer;
-import io.github.raftns.rpc.model.KvKey;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import io.github.raftns.namesrv.state.command.SessionRecord;
-import java.util.HexFormat;
+import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.OpenSession;
+import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.OriginCodec;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.OutcomeCodec;
+import io.github.raftns.namesrv.state.command.PutKv;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.SentAfter;
-import io.github.raftns.namesrv.state.command.CommandCodec;
+import io.github.raftns.namesrv.state.command.SessionRecord;
+import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.command.UnregisterBroker;
+import io.github.raftns.namesrv.testing.Memberships;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.store.memory.MemoryStore;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
+import java.util.zip.GZIPOutputStream;
+import net.jqwik.api.RandomGenerator;
 
 /**
  * Writes the file that {@link ReleasedLogTest} replays. Run it once on the commit of a release, with the file's path as
  * its argument.
  */
 final class LogRecorder {
- private static final int LOGS = 40;
- private static final int ENTRIES = 150;
+    private static final int LOGS = 40;
+    private static final int ENTRIES = 150;
 
- private final Random random = new Random(1);
- private final RandomGenerator<SmallWorld.Move> moves = SmallWorld.moves().generator(1_000);
- private final List<String> lines = new ArrayList<>();
- private Node node;
+    private final Random random = new Random(1);
+    private final RandomGenerator<SmallWorld.Move> moves = SmallWorld.moves().generator(1_000);
+    private final List<String> lines = new ArrayList<>();
+    private Node node;
 
- private LogRecorder() {}
+    private LogRecorder() {}
 
- public static void main(String[] args) throws IOException {
-  LogRecorder recorder = new LogRecorder();
-  for (int log = 0; log < LOGS; log++) { recorder.recordRandomLog(); }
-  recorder.recordLimits();
-  try (OutputStream file = new GZIPOutputStream(Files.newOutputStream(Path.of(args[0])))) {
-   file.write(String.join("\n", recorder.lines).getBytes(StandardCharsets.US_ASCII));
-  }
- }
+    public static void main(String[] args) throws IOException {
+        LogRecorder recorder = new LogRecorder();
+        for (int log = 0; log < LOGS; log++) {
+            recorder.recordRandomLog();
+        }
+        recorder.recordLimits();
+        try (OutputStream file = new GZIPOutputStream(Files.newOutputStream(Path.of(args[0])))) {
+            file.write(String.join("\n", recorder.lines).getBytes(StandardCharsets.US_ASCII));
+        }
+    }
 
- private void recordRandomLog() {
-  node = new Node(new MemoryStore());
-  Membership first = Membership.NONE.withFeatureLevel(Membership.NEWEST_FEATURE_LEVEL);
-  append(new ChangeMembership(first));
-  append(new ChangeMembership(first.withMembers(Memberships.VARIED.members())));
-  append(new ChangeMembership(first));
-  for (int entry = 0; entry < ENTRIES; entry++) {
-   if (random.nextInt(20) == 0) { node.nextTerm(); }
-   Command command = moves.next(random).value().against(node);
-   append(random.nextBoolean() ? command : withOptionalFields(command));
-  }
- }
+    private void recordRandomLog() {
+        node = new Node(new MemoryStore());
+        Membership first = Membership.NONE.withFeatureLevel(Membership.NEWEST_FEATURE_LEVEL);
+        append(new ChangeMembership(first));
+        append(new ChangeMembership(first.withMembers(Memberships.VARIED.members())));
+        append(new ChangeMembership(first));
+        for (int entry = 0; entry < ENTRIES; entry++) {
+            if (random.nextInt(20) == 0) {
+                node.nextTerm();
+            }
+            Command command = moves.next(random).value().against(node);
+            append(random.nextBoolean() ? command : withOptionalFields(command));
+        }
+    }
 
- /** Sets the fields that {@link SmallWorld} leaves out. */
- private Command withOptionalFields(Command command) {
-  if (command instanceof RegisterBroker register) {
-   return new RegisterBroker(register.registration(), register.base(), true, register.leaderTimeMillis(), BrokerProcess.values()[random.nextInt(BrokerProcess.values().length)], earlierIndex(), new SentAfter(earlierIndex(), earlierIndex()));
-  }
-  if (command instanceof UnregisterBroker unregister) {
-   return new UnregisterBroker(unregister.broker(), unregister.epoch(), true, random.nextBoolean() ? 5L : null);
-  }
-  if (command instanceof DropTopics drop) { return new DropTopics(drop.broker(), drop.base(), drop.topics(), true); }
-  if (command instanceof ExpireBroker expire) { return new ExpireBroker(expire.broker(), expire.epoch(), expire.term(), someVersion(expire.broker())); }
-  if (command instanceof FenceBroker fence) { return new FenceBroker(fence.broker(), fence.epoch(), fence.term(), FenceCause.CHANNEL_SILENT, 8, someVersion(fence.broker())); }
-  return command;
- }
+    /** Sets the fields that {@link SmallWorld} leaves out. */
+    private Command withOptionalFields(Command command) {
+        if (command instanceof RegisterBroker register) {
+            return new RegisterBroker(
+                    register.registration(),
+                    register.base(),
+                    true,
+                    register.leaderTimeMillis(),
+                    BrokerProcess.values()[random.nextInt(BrokerProcess.values().length)],
+                    earlierIndex(),
+                    new SentAfter(earlierIndex(), earlierIndex()));
+        }
+        if (command instanceof UnregisterBroker unregister) {
+            return new UnregisterBroker(
+                    unregister.broker(), unregister.epoch(), true, random.nextBoolean() ? 5L : null);
+        }
+        if (command instanceof DropTopics drop) {
+            return new DropTopics(drop.broker(), drop.base(), drop.topics(), true);
+        }
+        if (command instanceof ExpireBroker expire) {
+            return new ExpireBroker(expire.broker(), expire.epoch(), expire.term(), someVersion(expire.broker()));
+        }
+        if (command instanceof FenceBroker fence) {
+            return new FenceBroker(
+                    fence.broker(),
+                    fence.epoch(),
+                    fence.term(),
+                    FenceCause.CHANNEL_SILENT,
+                    8,
+                    someVersion(fence.broker()));
+        }
+        return command;
+    }
 
- private LogIndex earlierIndex() { return new LogIndex(random.nextLong(node.index().value() + 1)); }
+    private LogIndex earlierIndex() {
+        return new LogIndex(random.nextLong(node.index().value() + 1));
+    }
 
- private DataVersion someVersion(BrokerKey broker) {
-  return node.member(broker).filter(member -> random.nextBoolean()).map(MemberRecord::dataVersion).orElse(SmallWorld.version(0));
- }
+    private DataVersion someVersion(BrokerKey broker) {
+        return node.member(broker)
+                .filter(member -> random.nextBoolean())
+                .map(MemberRecord::dataVersion)
+                .orElse(SmallWorld.version(0));
+    }
 
- /** Fills the key-value table and the sessions until they refuse, since their limits are part of the format. */
- private void recordLimits() {
-  node = new Node(new MemoryStore());
-  KvValue longest = new KvValue("v".repeat(KvValue.LENGTH_MAX));
-  for (int item = 0; item <= KvTable.BYTES_MAX / KvValue.LENGTH_MAX; item++) {
-   append(new PutKv(new KvKey(new KvNamespace("n"), "k" + item), longest));
-  }
-  for (int session = 0; session <= SessionRecord.SESSIONS_MAX; session++) { append(new OpenSession()); }
- }
+    /** Fills the key-value table and the sessions until they refuse, since their limits are part of the format. */
+    private void recordLimits() {
+        node = new Node(new MemoryStore());
+        KvValue longest = new KvValue("v".repeat(KvValue.LENGTH_MAX));
+        for (int item = 0; item <= KvTable.BYTES_MAX / KvValue.LENGTH_MAX; item++) {
+            append(new PutKv(new KvKey(new KvNamespace("n"), "k" + item), longest));
+        }
+        for (int session = 0; session <= SessionRecord.SESSIONS_MAX; session++) {
+            append(new OpenSession());
+        }
+    }
 
- private void append(Command command) {
-  LogIndex index = new LogIndex(node.index().value() + 1);
-  Origin origin = random.nextInt(4) == 0 ? Origin.NONE : new Origin(1_700_000_000_000L, "node 1", "a reason");
-  byte[] entry = OriginCodec.append(CommandCodec.encode(command), origin);
-  Batch batch = node.machine().begin();
-  Outcome outcome = batch.apply(index, node.term(), CommandCodec.decode(ByteBuffer.wrap(entry)));
-  StateDigest digest = batch.commit().applied().digest();
-  HexFormat hex = HexFormat.of();
-  lines.add(index.value() + " " + node.term().number() + " " + hex.formatHex(entry) + " " + hex.formatHex(OutcomeCodec.encode(outcome)) + " " + digest);
- }
+    private void append(Command command) {
+        LogIndex index = new LogIndex(node.index().value() + 1);
+        Origin origin = random.nextInt(4) == 0 ? Origin.NONE : new Origin(1_700_000_000_000L, "node 1", "a reason");
+        byte[] entry = OriginCodec.append(CommandCodec.encode(command), origin);
+        Batch batch = node.machine().begin();
+        Outcome outcome = batch.apply(index, node.term(), CommandCodec.decode(ByteBuffer.wrap(entry)));
+        StateDigest digest = batch.commit().applied().digest();
+        HexFormat hex = HexFormat.of();
+        lines.add(index.value() + " " + node.term().number() + " " + hex.formatHex(entry) + " "
+                + hex.formatHex(OutcomeCodec.encode(outcome)) + " " + digest);
+    }
 }

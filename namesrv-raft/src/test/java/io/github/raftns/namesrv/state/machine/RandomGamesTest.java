@@ -126,12 +126,14 @@ class RandomGamesTest {
         for (MemberRecord member : node.members()) {
             assertThat(node.append(new ExpireBroker(
                             member.key(), new Epoch(member.epoch().index() - 1), node.term())))
-                    .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                            .isEqualTo(Refusal.STALE_EPOCH));
+                    .isInstanceOfSatisfying(
+                            Outcome.Refused.class,
+                            refused -> assertThat(refused.reason()).isEqualTo(Refusal.STALE_EPOCH));
             assertThat(node.append(new ExpireBroker(
                             member.key(), member.epoch(), new Term(node.term().number() - 1))))
-                    .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                            .isEqualTo(Refusal.WRONG_TERM));
+                    .isInstanceOfSatisfying(
+                            Outcome.Refused.class,
+                            refused -> assertThat(refused.reason()).isEqualTo(Refusal.WRONG_TERM));
             assertThat(node.member(member.key())).contains(member);
         }
     }
@@ -178,8 +180,12 @@ class RandomGamesTest {
         // what is too large, too new or offered never reaches the machine, and a small world fills no table;
         // the simulation delays registrations and records unregistrations
         assertThat(refusals)
-                .isEqualTo(EnumSet.complementOf(
-                        EnumSet.of(Refusal.TOO_LARGE, Refusal.BODY_REQUIRED, Refusal.TABLE_FULL, Refusal.OVERTAKEN, Refusal.FEATURE_LEVEL_TOO_LOW)));
+                .isEqualTo(EnumSet.complementOf(EnumSet.of(
+                        Refusal.TOO_LARGE,
+                        Refusal.BODY_REQUIRED,
+                        Refusal.TABLE_FULL,
+                        Refusal.OVERTAKEN,
+                        Refusal.FEATURE_LEVEL_TOO_LOW)));
         // the games change routes; the membership is one row that no other command reads
         assertThat(changes)
                 .containsExactlyInAnyOrderElementsOf(Stream.of(RouteChange.class.getPermittedSubclasses())

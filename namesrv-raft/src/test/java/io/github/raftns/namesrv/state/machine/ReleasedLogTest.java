@@ -1,74 +1,105 @@
 package io.github.raftns.namesrv.state.machine;
 
-import io.github.raftns.namesrv.state.command.Outcome;
-import java.util.zip.GZIPInputStream;
-import java.util.HexFormat;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.io.UncheckedIOException;
-import java.io.InputStream;
-import io.github.raftns.rpc.model.LogIndex;
-import io.github.raftns.namesrv.state.command.OriginCodec;
-import io.github.raftns.rpc.model.Term;
-import org.junit.jupiter.api.Test;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import io.github.raftns.namesrv.state.command.CommandEntry;
-import java.nio.charset.StandardCharsets;
+
 import io.github.raftns.namesrv.state.command.CommandCodec;
+import io.github.raftns.namesrv.state.command.CommandEntry;
+import io.github.raftns.namesrv.state.command.OriginCodec;
+import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.OutcomeCodec;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Term;
 import io.github.raftns.store.memory.MemoryStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
 
 /**
  * Replays logs that release 0.2.0 wrote and applied. A failure means that this code and that release would diverge in one
  * cluster: express the new rule as a new command or field of a higher feature level, and leave the file as it is.
  */
 class ReleasedLogTest {
- private static final HexFormat HEX = HexFormat.of();
+    private static final HexFormat HEX = HexFormat.of();
 
- private final List<Recorded> entries = read();
+    private final List<Recorded> entries = read();
 
- private record Recorded(LogIndex index, Term term, String hex, Outcome outcome, String digest) {
-  static Recorded parse(String line) {
-   String[] words = line.split(" ", -1);
-   return new Recorded(new LogIndex(Long.parseLong(words[0])), new Term(Long.parseLong(words[1])), words[2], OutcomeCodec.decode(ByteBuffer.wrap(HEX.parseHex(words[3]))), words[4]);
-  }
+    private record Recorded(LogIndex index, Term term, String hex, Outcome outcome, String digest) {
+        static Recorded parse(String line) {
+            String[] words = line.split(" ", -1);
+            return new Recorded(
+                    new LogIndex(Long.parseLong(words[0])),
+                    new Term(Long.parseLong(words[1])),
+                    words[2],
+                    OutcomeCodec.decode(ByteBuffer.wrap(HEX.parseHex(words[3]))),
+                    words[4]);
+        }
 
-  CommandEntry content() { return CommandCodec.decode(ByteBuffer.wrap(HEX.parseHex(hex))); }
- }
+        CommandEntry content() {
+            return CommandCodec.decode(ByteBuffer.wrap(HEX.parseHex(hex)));
+        }
+    }
 
- @Test
- void everyEntryGivesTheOutcomeAndTheDigestOfTheRelease() {
-  StateMachine machine = null;
-  for (Recorded entry : entries) {
-   if (entry.index().value() == 1) { machine = new StateMachine(new MemoryStore()); }
-   CommandEntry content = entry.content();
-   Batch batch = machine.begin();
+    @Test
+    void everyEntryGivesTheOutcomeAndTheDigestOfTheRelease() {
+        StateMachine machine = null;
+        for (Recorded entry : entries) {
+            if (entry.index().value() == 1) {
+                machine = new StateMachine(new MemoryStore());
+            }
+            CommandEntry content = entry.content();
+            Batch batch = machine.begin();
 
-   assertThat(batch.apply(entry.index(), entry.term(), content)).as("the outcome of entry %s, %s", entry.index(), content).isEqualTo(entry.outcome());
-   assertThat(batch.commit().applied().digest()).as("the digest after entry %s, %s", entry.index(), content).hasToString(entry.digest());
-  }
- }
+            assertThat(batch.apply(entry.index(), entry.term(), content))
+                    .as("the outcome of entry %s, %s", entry.index(), content)
+                    .isEqualTo(entry.outcome());
+            assertThat(batch.commit().applied().digest())
+                    .as("the digest after entry %s, %s", entry.index(), content)
+                    .hasToString(entry.digest());
+        }
+    }
 
- @Test
- void everyEntryNeedsLevelOneAndIsStillWrittenAsTheReleaseWroteIt() {
-  for (Recorded entry : entries) {
-   CommandEntry content = entry.content();
+    @Test
+    void everyEntryNeedsLevelOneAndIsStillWrittenAsTheReleaseWroteIt() {
+        for (Recorded entry : entries) {
+            CommandEntry content = entry.content();
 
-   assertThat(content.command().requiredLevel()).as("%s", content).isEqualTo(1);
-   assertThat(HEX.formatHex(OriginCodec.append(CommandCodec.encode(content.command()), content.origin()))).as("%s", content).isEqualTo(entry.hex());
-  }
- }
+            assertThat(content.command().requiredLevel()).as("%s", content).isEqualTo(1);
+            assertThat(HEX.formatHex(OriginCodec.append(CommandCodec.encode(content.command()), content.origin())))
+                    .as("%s", content)
+                    .isEqualTo(entry.hex());
+        }
+    }
 
- @Test
- void theLogsApplyEveryCommandOfTheReleaseAndHaveEveryRefusalOfItsStateMachine() {
-  assertThat(entries.stream().filter(entry -> entry.outcome().isSuccess()).map(entry -> entry.content().command().getClass().getSimpleName()).distinct()).hasSize(18);
-  assertThat(entries.stream().map(Recorded::outcome).filter(Outcome.Refused.class::isInstance).map(outcome -> ((Outcome.Refused) outcome).reason().number()).distinct()).containsExactlyInAnyOrder(1, 2, 3, 4, 5, 7, 8, 9, 11);
- }
+    @Test
+    void theLogsApplyEveryCommandOfTheReleaseAndHaveEveryRefusalOfItsStateMachine() {
+        assertThat(entries.stream()
+                        .filter(entry -> entry.outcome().isSuccess())
+                        .map(entry -> entry.content().command().getClass().getSimpleName())
+                        .distinct())
+                .hasSize(18);
+        assertThat(entries.stream()
+                        .map(Recorded::outcome)
+                        .filter(Outcome.Refused.class::isInstance)
+                        .map(outcome -> ((Outcome.Refused) outcome).reason().number())
+                        .distinct())
+                .containsExactlyInAnyOrder(1, 2, 3, 4, 5, 7, 8, 9, 11);
+    }
 
- private static List<Recorded> read() {
-  try (InputStream file = new GZIPInputStream(ReleasedLogTest.class.getResourceAsStream("/release-0.2.0/log.txt.gz"))) {
-   return new String(file.readAllBytes(), StandardCharsets.US_ASCII).lines().map(Recorded::parse).toList();
-  } catch (IOException failure) { throw new UncheckedIOException(failure); }
- }
+    private static List<Recorded> read() {
+        try (InputStream file =
+                new GZIPInputStream(ReleasedLogTest.class.getResourceAsStream("/release-0.2.0/log.txt.gz"))) {
+            return new String(file.readAllBytes(), StandardCharsets.US_ASCII)
+                    .lines()
+                    .map(Recorded::parse)
+                    .toList();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
 }

@@ -68,8 +68,10 @@ class SessionsTest {
     }
 
     private static void assertRefused(Outcome outcome, Refusal reason) {
-        assertThat(outcome).isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                .isEqualTo(reason));
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(reason));
     }
 
     private void assertExpired(SessionId session, long sequence, long lowest) {

@@ -76,13 +76,17 @@ class StateMachineTest {
     }
 
     private static void assertApplied(Outcome outcome, long count) {
-        assertThat(outcome).isInstanceOfSatisfying(Outcome.Applied.class, applied -> assertThat(applied.count())
-                .isEqualTo(count));
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        Outcome.Applied.class,
+                        applied -> assertThat(applied.count()).isEqualTo(count));
     }
 
     private static void assertRefused(Outcome outcome, Refusal reason) {
-        assertThat(outcome).isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                .isEqualTo(reason));
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(reason));
     }
 
     private MemberRecord member(long id) {
@@ -395,7 +399,8 @@ class StateMachineTest {
         node.append(new UnregisterBroker(MASTER, new Epoch(1)));
 
         assertThat(node.rows()).isEmpty();
-        assertThat(node.machine().applied().digest()).isEqualTo(io.github.raftns.namesrv.state.command.StateDigest.EMPTY);
+        assertThat(node.machine().applied().digest())
+                .isEqualTo(io.github.raftns.namesrv.state.command.StateDigest.EMPTY);
     }
 
     @Test
@@ -910,8 +915,9 @@ class StateMachineTest {
 
         assertApplied(node.append(new ChangeMembership(second)), 0);
         assertThat(node.append(new ChangeMembership(first.without(new NodeId("2")))))
-                .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                        .isEqualTo(Refusal.BASE_MOVED));
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Refusal.BASE_MOVED));
         assertThat(node.lastChanges()).isEmpty();
     }
 

@@ -85,8 +85,9 @@ final class Twins {
                 moved++;
                 Outcome outcome = entry(difference, new MarkState());
                 assertThat(outcome)
-                        .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                                .isEqualTo(Refusal.BASE_MOVED));
+                        .isInstanceOfSatisfying(
+                                Outcome.Refused.class,
+                                refused -> assertThat(refused.reason()).isEqualTo(Refusal.BASE_MOVED));
                 fresh = true;
             } else if (difference.complete()) {
                 Outcome outcome = entry(difference, SmallWorld.whole(registration));

@@ -126,8 +126,8 @@ final class RouteHistory {
             case "unit" -> Optional.of(view.unitTopics(UnitTopicsRequest.Kind.valueOf(words[1])));
             case "members" -> Optional.of(view.memberGroup(new ClusterName("CL"), new BrokerName(words[1])));
             case "tag" -> Optional.of(EncodedBody.utf8(view.routeTag(new TopicName(words[1]))));
-            case "route" -> view.route(
-                    new TopicName(words[1]), words[2].equals("standard"), words.length > 3 ? words[3] : null);
+            case "route" ->
+                view.route(new TopicName(words[1]), words[2].equals("standard"), words.length > 3 ? words[3] : null);
             default -> throw new IllegalArgumentException(question);
         };
     }

@@ -29,12 +29,14 @@ class RouteViewScaleTest {
 
     @BeforeEach
     void register() {
-        views.reset(at(1), sink -> IntStream.range(0, BROKERS).forEach(number -> {
-            String name = "broker-" + number;
-            sink.accept(group(name));
-            sink.accept(member(name, 0, "127.0.0.1:" + number).put());
-            Rows.topics(name, copy(table(name))).forEach(sink);
-        }));
+        views.reset(
+                at(1),
+                sink -> IntStream.range(0, BROKERS).forEach(number -> {
+                    String name = "broker-" + number;
+                    sink.accept(group(name));
+                    sink.accept(member(name, 0, "127.0.0.1:" + number).put());
+                    Rows.topics(name, copy(table(name))).forEach(sink);
+                }));
     }
 
     private static TopicSet table(String broker) {
@@ -75,8 +77,9 @@ class RouteViewScaleTest {
 
         assertThat(route(changed)).isNotEqualTo(before.get(changed));
         before.keySet().removeIf(topic -> TopicChunk.bucketOf(topic) == TopicChunk.bucketOf(changed));
-        assertThat(before).hasSizeGreaterThan(90).allSatisfy((topic, body) -> assertThat(route(topic))
-                .isSameAs(body));
+        assertThat(before)
+                .hasSizeGreaterThan(90)
+                .allSatisfy((topic, body) -> assertThat(route(topic)).isSameAs(body));
     }
 
     @Test
