@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Shares the checks of NameServers among all client instances of the process. A server is checked once a second for as
- * long as some instance asks about it, through whichever instance asks first. Thread-safe.
+ * Shares the checks of NameServers among all client instances of the process. A server that answers is checked once a
+ * second for as long as some instance asks about it, through whichever instance asks first. Thread-safe.
  */
 final class ServerMonitor {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
@@ -43,7 +43,10 @@ final class ServerMonitor {
         Server server = servers.computeIfAbsent(key, unknown -> new Server(nanoClock));
         server.expiry.reset(FORGET_AFTER);
         if (server.isBeingChecked) {
-            return server.timeout.hasPassed() ? ServerState.SILENT : server.state;
+            if (server.timeout.hasPassed()) {
+                update(server, ServerState.SILENT);
+            }
+            return server.state;
         }
         if (server.nextCheck.hasPassed()) {
             server.nextCheck.reset(CHECK_INTERVAL);
@@ -66,7 +69,7 @@ final class ServerMonitor {
 
     private synchronized void finish(Server server, ServerState state) {
         server.isBeingChecked = false;
-        server.state = state;
+        update(server, state);
         if (state == ServerState.SILENT) {
             server.nextCheck.reset(server.backoff);
             server.backoff = Collections.min(Arrays.asList(server.backoff.multipliedBy(2), CHECK_INTERVAL_MAX));
@@ -74,6 +77,16 @@ final class ServerMonitor {
             server.backoff = CHECK_INTERVAL;
             server.lastAnswer = state;
         }
+    }
+
+    /** The clients of a server that has just fallen silent need another one, so no check waits for its backoff. */
+    private void update(Server server, ServerState state) {
+        if (state == ServerState.SILENT && server.state != ServerState.SILENT) {
+            servers.values().stream()
+                    .filter(other -> other.state == ServerState.SILENT)
+                    .forEach(other -> other.nextCheck.reset(Duration.ZERO));
+        }
+        server.state = state;
     }
 
     private static final class Server {

@@ -58,6 +58,27 @@ final class ServerMonitorTest {
     }
 
     @Test
+    void aBackoffEndsWhenAnotherServerFallsSilent() {
+        server = last -> ServerState.SILENT;
+        for (int second = 0; second <= 20; second++) {
+            stateAt(second * 1_000L);
+            monitor.state("other", checks::add, last -> ServerState.NO_LEADER);
+            checks.forEach(Runnable::run);
+            checks.clear();
+        }
+        server = last -> ServerState.HAS_LEADER;
+        for (int second = 21; second <= 22; second++) {
+            stateAt(second * 1_000L);
+            monitor.state("other", neverEnds -> {}, last -> last);
+        }
+
+        stateAt(22_100);
+        checks.forEach(Runnable::run);
+
+        assertThat(stateAt(22_200)).isEqualTo(ServerState.HAS_LEADER);
+    }
+
+    @Test
     void anOldResultIsNotTrusted() {
         stateAt(0);
         checks.remove(0).run();
