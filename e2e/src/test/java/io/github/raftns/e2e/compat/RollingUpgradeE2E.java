@@ -5,6 +5,8 @@ import static io.github.raftns.it.BrokerScenario.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.bench.load.BrokerTable;
+import io.github.raftns.bench.scenario.LiveBrokers;
 import io.github.raftns.e2e.Lifecycle;
 import io.github.raftns.it.BrokerScenario;
 import io.github.raftns.lab.node.LogEvents;
@@ -46,10 +48,12 @@ final class RollingUpgradeE2E {
     private static final FormerRelease FORMER = FormerRelease.V0_2_0;
     private static final RocketmqVersion STOCK = RocketmqVersion.V5_5_0;
     private static final int SENDS_PER_SECOND = 20;
+    private static final int LARGE_TABLE = 2_000;
 
     private final Lab lab = Lab.open("rolling-upgrade", Duration.ofMinutes(20));
     private final long begunNanos = System.nanoTime();
     private final List<String> createdTopics = new ArrayList<>();
+    private final List<LiveBrokers> simulated = new ArrayList<>();
     private RaftnsCluster cluster;
     private StockBroker broker;
     private Producer producer;
@@ -58,7 +62,7 @@ final class RollingUpgradeE2E {
     @BeforeEach
     void startFormerRelease() throws InterruptedException {
         // Each release is to start from snapshots that the other one wrote.
-        Map<String, String> settings = Map.of("raft.snapshotInterval", "10s");
+        Map<String, String> settings = Map.of("raft.snapshotInterval", "3s");
         cluster = RaftnsCluster.startRelease(lab, 3, new ReadyzLeaderLookup(), settings, FORMER.nodeClassPath());
         Lifecycle.awaitVoters(cluster);
         broker = StockBroker.startWithTopics(lab, BrokerScenario.spec(STOCK, cluster), List.of(TOPIC));
@@ -72,6 +76,7 @@ final class RollingUpgradeE2E {
 
     @AfterEach
     void close() throws IOException {
+        simulated.forEach(LiveBrokers::close);
         lab.close();
     }
 
@@ -94,6 +99,10 @@ final class RollingUpgradeE2E {
             assertThat(node.events().since(begunNanos))
                     .extracting(LogEvents.Event::name)
                     .doesNotContain("alarm", "damaged");
+            assertThat(node.events().since(begunNanos))
+                    .filteredOn(event -> event.isAbout(broker.address().toString()))
+                    .extracting(LogEvents.Event::name)
+                    .doesNotContain("fence", "expiry", "left");
         }
         assertThat(Lifecycle.ns(lab, cluster, "upgrade", "status"))
                 .as("once there is a level 2, this test must finalize")
@@ -103,6 +112,9 @@ final class RollingUpgradeE2E {
     private void rollTo(String classPath) throws IOException, InterruptedException {
         RaftnsNode last = cluster.nodes().get(2);
         for (RaftnsNode node : cluster.nodes()) {
+            await("a snapshot of node " + node.id())
+                    .atMost(PATIENCE)
+                    .until(() -> node.meters().snapshotIndex() > 0);
             node.process().terminate(PATIENCE);
             node.process().useClassPath(classPath);
             node.process().restart();
@@ -114,7 +126,17 @@ final class RollingUpgradeE2E {
             }
             awaitTraffic();
             Lifecycle.verifyDeep(lab, cluster);
+            if (node == cluster.nodes().get(0)) {
+                healFromTheOtherRelease(node);
+            }
         }
+    }
+
+    /** An empty node can only join by installing the leader's snapshot. */
+    private void healFromTheOtherRelease(RaftnsNode node) throws InterruptedException {
+        Lifecycle.wipe(node);
+        node.process().restart();
+        Lifecycle.awaitVoters(cluster);
     }
 
     private Set<String> releases() {
@@ -130,7 +152,7 @@ final class RollingUpgradeE2E {
     /** The leader must take a registration from the follower, which runs the other release, and expire it. */
     private void changeRoutes(RaftnsNode leader, RaftnsNode follower) throws IOException, InterruptedException {
         cluster.transferLeadership(leader, PATIENCE);
-        long removals = leader.meters().removals();
+        forwardTableAndChange(follower);
         registerSilentBroker(follower);
 
         String topic = "created-" + createdTopics.size();
@@ -139,9 +161,22 @@ final class RollingUpgradeE2E {
         createdTopics.add(topic);
 
         awaitTraffic();
-        await("an expiry by node " + leader.id())
-                .atMost(PATIENCE)
-                .until(() -> leader.meters().removals() > removals);
+        for (RaftnsNode node : cluster.nodes()) {
+            await("the expiry at node " + node.id())
+                    .atMost(PATIENCE)
+                    .until(() -> !RawClient.clusterInfo(node.address(), PATIENCE)
+                            .body()
+                            .contains("silent"));
+        }
+    }
+
+    /** The table is large, so the follower offers it first. Of the second one it forwards only what differs. */
+    private void forwardTableAndChange(RaftnsNode follower) throws InterruptedException {
+        int number = createdTopics.size();
+        BrokerTable table = BrokerTable.of(number, "first-" + number, LARGE_TABLE);
+        simulated.add(LiveBrokers.register(follower.address(), List.of(table)));
+        simulated.add(LiveBrokers.register(follower.address(), List.of(table.withPrefix("second-" + number))));
+        BrokerScenario.awaitTopic(cluster.nodes(), BrokerTable.topic("second-" + number, LARGE_TABLE - 1));
     }
 
     private static void registerSilentBroker(RaftnsNode node) throws IOException {
