@@ -77,6 +77,7 @@ public final class RaftReplication implements AutoCloseable {
     private static final Duration SUCCESSOR_POLL = Duration.ofMillis(20);
 
     private final ReplicationConfig config;
+    private final FeatureGate gate;
     private final StoreOpener stores;
     private final PeerNetwork network;
     private final LeadershipWatch watch;
@@ -121,6 +122,7 @@ public final class RaftReplication implements AutoCloseable {
             Timers timers,
             PeerNetwork network) {
         this.config = config;
+        this.gate = gate;
         this.stores = new WatchedStores(stores, work.stateWrites());
         this.network = network;
         this.watch = watch;
@@ -224,7 +226,7 @@ public final class RaftReplication implements AutoCloseable {
             throw new ReplicationNotStarted(
                     "node " + config.self().id() + " cannot start: " + fault.reason(), fault.cause());
         }
-        network.attach(config.historyId(), controller, queryHandler);
+        network.attach(config.historyId(), gate, controller, queryHandler);
         live.open();
         toClose.push(live::close);
         watchForStalls();

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.replication.lifecycle;
 
+import io.github.raftns.namesrv.state.cluster.FeatureGated;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.StateDigest;
 import java.util.Optional;
 
@@ -8,4 +10,9 @@ import java.util.Optional;
  *
  * @param digest of the state at the index asked for, if the node knows it
  */
-public record HelloReply(NodeReport report, Optional<StateDigest> digest) {}
+public record HelloReply(NodeReport report, Optional<StateDigest> digest) implements FeatureGated {
+    @Override
+    public int requiredLevel() {
+        return Membership.FIRST_FEATURE_LEVEL;
+    }
+}

@@ -28,9 +28,10 @@ final class ForwardProcessor extends PeerProcessor<ForwardRequest> {
 
     @Override
     CompletionStage<byte[]> answer(ForwardRequest request) {
-        return addressee(request, replica)
-                .controller()
+        ReplicaHandlers handlers = addressee(request, replica);
+        return handlers.controller()
                 .handle(ControllerRequestCodec.decode(ByteBuffer.wrap(request.content())))
+                .thenApply(handlers.gate()::require)
                 .exceptionally(ForwardProcessor::failed)
                 .thenApply(OutcomeCodec::encode);
     }

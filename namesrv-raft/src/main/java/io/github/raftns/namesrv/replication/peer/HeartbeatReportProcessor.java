@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.replication.peer;
 
 import io.github.raftns.namesrv.replication.leadership.ControllerApi;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,8 +20,11 @@ final class HeartbeatReportProcessor extends PeerProcessor<HeartbeatReportReques
 
     @Override
     CompletionStage<byte[]> answer(HeartbeatReportRequest request) {
-        return CompletableFuture.completedStage(HeartbeatReportCodec.encode(addressee(request, replica)
-                .controller()
-                .handleReport(HeartbeatReportCodec.decodeReport(request.content()))));
+        ReplicaHandlers handlers = addressee(request, replica);
+        HeartbeatReportResult result =
+                handlers.controller().handleReport(HeartbeatReportCodec.decodeReport(request.content()));
+        return CompletableFuture.completedStage(result)
+                .thenApply(handlers.gate()::require)
+                .thenApply(HeartbeatReportCodec::encode);
     }
 }

@@ -20,9 +20,10 @@ final class LivenessQueryProcessor extends PeerProcessor<LivenessQueryRequest> {
 
     @Override
     CompletionStage<byte[]> answer(LivenessQueryRequest request) {
-        return addressee(request, replica)
-                .queries()
+        ReplicaHandlers handlers = addressee(request, replica);
+        return handlers.queries()
                 .handleQuery(LivenessQueryCodec.decodeQuery(request.content()))
+                .thenApply(handlers.gate()::require)
                 .thenApply(LivenessQueryCodec::encode);
     }
 }

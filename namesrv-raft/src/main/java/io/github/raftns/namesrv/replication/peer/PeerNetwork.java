@@ -11,6 +11,7 @@ import io.github.raftns.namesrv.replication.leadership.ControllerApi;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.replication.lifecycle.PeerCallHandler;
 import io.github.raftns.namesrv.replication.lifecycle.PeerCalls;
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.net.InetSocketAddress;
@@ -59,8 +60,8 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     /** Passes the forwarded writes and liveness messages of this history to a replica, until {@link #detach}. */
-    public void attach(UUID historyId, ControllerApi controller, LivenessQueryHandler queries) {
-        replica = Optional.of(new ReplicaHandlers(historyId.toString(), controller, queries));
+    public void attach(UUID historyId, FeatureGate gate, ControllerApi controller, LivenessQueryHandler queries) {
+        replica = Optional.of(new ReplicaHandlers(historyId.toString(), gate, controller, queries));
     }
 
     public void detach() {

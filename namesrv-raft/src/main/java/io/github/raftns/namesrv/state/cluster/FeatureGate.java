@@ -4,10 +4,13 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /**
- * Decides whether the cluster's feature level allows a command or a message. Every proposal and every message of a
- * replica passes it, so that a member of an older release is never given what it cannot read. Thread-safe.
+ * Decides whether the cluster's feature level allows a command or a message. Every proposal and every message to
+ * another node passes it, so that a member of an older release is never given what it cannot read. Thread-safe.
  */
 public final class FeatureGate {
+    /** For the calls by which a node learns the cluster's level, which every release must be able to read. */
+    public static final FeatureGate FIRST_LEVEL = new FeatureGate(() -> Membership.FIRST_FEATURE_LEVEL);
+
     private final IntSupplier clusterLevel;
 
     /** @param clusterLevel the level that this node has applied. It never falls, so a late value is safe */
@@ -23,5 +26,17 @@ public final class FeatureGate {
         }
         return Optional.of(value.getClass().getSimpleName() + " needs feature level " + value.requiredLevel()
                 + ", but the cluster runs at level " + level + "; upgrade all members and run \"ns upgrade finalize\"");
+    }
+
+    /**
+     * Returns the value, where there is no caller to whom it could be refused.
+     *
+     * @throws IllegalStateException if the level does not allow it
+     */
+    public <T extends FeatureGated> T require(T value) {
+        whyRefused(value).ifPresent(why -> {
+            throw new IllegalStateException(why);
+        });
+        return value;
     }
 }

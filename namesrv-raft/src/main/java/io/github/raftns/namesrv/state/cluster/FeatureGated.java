@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.state.cluster;
 
-/** Marks what one node writes for others to read: a command, or a message that its replica sends to another node. */
+/** Marks what one node writes for others to read: a command, or a message between nodes. */
 public interface FeatureGated {
     /**
      * Returns the lowest feature level at which every member can read this value and gives it the same meaning. A field

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.state.command;
 
+import io.github.raftns.namesrv.state.cluster.FeatureGated;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.Objects;
 
@@ -7,7 +9,7 @@ import java.util.Objects;
  * Reports the result of a request or command. The type tells the caller what to do next, and only {@link Applied} and
  * {@link Unchanged} mean success.
  */
-public sealed interface Outcome
+public sealed interface Outcome extends FeatureGated
         permits Outcome.Success, Outcome.Refused, Outcome.NotLeader, Outcome.Overloaded, Outcome.Unknown {
     /** The state reflects the request. */
     sealed interface Success extends Outcome permits Applied, Unchanged {
@@ -69,5 +71,10 @@ public sealed interface Outcome
     /** Whether the state reflects the request. */
     default boolean isSuccess() {
         return this instanceof Success;
+    }
+
+    @Override
+    default int requiredLevel() {
+        return this instanceof Refused refused ? refused.reason().level() : Membership.FIRST_FEATURE_LEVEL;
     }
 }

@@ -5,43 +5,50 @@ public enum Refusal {
     /**
      * The broker has registered anew since, or is gone: the expiry, fence or unregister was meant for an older epoch.
      */
-    STALE_EPOCH(1),
+    STALE_EPOCH(1, 1),
     /** A decision that the leader made in one term arrived in an entry of another term. */
-    WRONG_TERM(2),
+    WRONG_TERM(2, 1),
     /** The rows that a difference was computed from have changed. */
-    BASE_MOVED(3),
+    BASE_MOVED(3, 1),
     /** The id is held by another address that reports a later state version (a newer master epoch). */
-    NEWER_STATE_VERSION(4),
+    NEWER_STATE_VERSION(4, 1),
     /** There is no such broker. */
-    UNKNOWN_BROKER(5),
+    UNKNOWN_BROKER(5, 1),
     /**
      * The request exceeds the size of a log entry or of a message between nodes, or a broker name would have too many
      * members.
      */
-    TOO_LARGE(6),
+    TOO_LARGE(6, 1),
     /**
      * The broker name or id is held by another broker, and names are strict
      * ({@link ClusterSetting#STRICT_BROKER_NAMES}).
      */
-    NAME_TAKEN(7),
+    NAME_TAKEN(7, 1),
     /** The state has reached {@code raft.tableBytesMax}, or the key-value items or the sessions are at their limit. */
-    TABLE_FULL(8),
+    TABLE_FULL(8, 1),
     /**
      * The session is not known any more, or the write lies below its window: whether it was applied before is
      * forgotten.
      */
-    SESSION_EXPIRED(9),
+    SESSION_EXPIRED(9, 1),
     /** The leader needs the whole registration, of which it was sent only a difference or an offer. */
-    BODY_REQUIRED(10),
+    BODY_REQUIRED(10, 1),
     /** An unregistration or a new epoch may have overtaken the registration. A running broker's is sent again. */
-    OVERTAKEN(11),
+    OVERTAKEN(11, 1),
     /** The request needs a higher feature level than the cluster has. It was neither forwarded nor proposed. */
-    FEATURE_LEVEL_TOO_LOW(12);
+    FEATURE_LEVEL_TOO_LOW(12, 2);
 
     private final int number;
+    private final int level;
 
-    Refusal(int number) {
+    Refusal(int number, int level) {
         this.number = number;
+        this.level = level;
+    }
+
+    /** Returns the lowest feature level at which every member knows the number. */
+    int level() {
+        return level;
     }
 
     public int number() {

@@ -3,15 +3,18 @@ package io.github.raftns.namesrv.replication.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.remoting.exception.CodecException;
+import io.github.raftns.namesrv.state.cluster.FeatureGated;
 import io.github.raftns.namesrv.state.command.ControllerRequestCodec;
 import io.github.raftns.namesrv.state.command.OutcomeCodec;
 import io.github.raftns.namesrv.wire.PeerMessages;
 import io.github.raftns.namesrv.wire.PeerMessages.LifecycleCall;
+import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +61,22 @@ class ReleasedMessagesTest {
         assertThat(AdminRequest.parseFrom(
                         LifecycleCall.parseFrom(content("admin-request")).getAdminRequest()))
                 .isEqualTo(SampleMessages.ADMIN_REQUEST);
+        assertThat(AdminReply.parseFrom(content("admin-reply"))).isEqualTo(SampleMessages.ADMIN_REPLY);
+    }
+
+    @Test
+    void itsMessagesNeedOnlyLevelOne() {
+        List<FeatureGated> messages = List.of(
+                SampleMessages.WRITE,
+                SampleMessages.OUTCOME,
+                SampleMessages.REPORT,
+                SampleMessages.REPORT_RESULT,
+                SampleMessages.QUERY,
+                SampleMessages.QUERY_REPLY,
+                SampleMessages.HELLO,
+                SampleMessages.HELLO_REPLY);
+
+        assertThat(messages).extracting(FeatureGated::requiredLevel).containsOnly(1);
     }
 
     private byte[] content(String name) throws CodecException {

@@ -34,7 +34,10 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
+import io.github.raftns.rpc.wire.AdminResult;
+import io.github.raftns.rpc.wire.ClusterSummary;
 import io.github.raftns.rpc.wire.ListMembers;
 import java.util.HexFormat;
 import java.util.List;
@@ -42,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /** Builds messages for all eight envelopes. Its main method prints them as the file that {@link ReleasedMessagesTest} reads. */
 final class SampleMessages {
@@ -76,6 +80,11 @@ final class SampleMessages {
             .setListMembers(ListMembers.getDefaultInstance())
             .build();
 
+    static final AdminReply ADMIN_REPLY = AdminReply.newBuilder()
+            .setResult(AdminResult.DONE)
+            .setCluster(ClusterSummary.newBuilder().setLeaderId("1").setFeatureLevel(1))
+            .build();
+
     private SampleMessages() {}
 
     public static void main(String[] args) throws CodecException {
@@ -103,18 +112,21 @@ final class SampleMessages {
     }
 
     private static Map<String, Envelope> envelopes() {
-        return Map.of(
-                "write", new ForwardRequest(HISTORY, ControllerRequestCodec.encode(WRITE)),
-                "outcome", new ForwardReply("", OutcomeCodec.encode(OUTCOME)),
-                "refusal", new ForwardReply("another history", new byte[0]),
-                "report", new HeartbeatReportRequest(HISTORY, HeartbeatReportCodec.encode(REPORT)),
-                "report-result", new HeartbeatReportReply("", HeartbeatReportCodec.encode(REPORT_RESULT)),
-                "query", new LivenessQueryRequest(HISTORY, LivenessQueryCodec.encode(QUERY)),
-                "query-reply", new LivenessQueryReply("", LivenessQueryCodec.encode(QUERY_REPLY)),
-                "hello", request(LifecycleCall.newBuilder().setHello(HelloCodec.toWire(HELLO))),
+        Map<String, Envelope> all = new TreeMap<>();
+        all.put("write", new ForwardRequest(HISTORY, ControllerRequestCodec.encode(WRITE)));
+        all.put("outcome", new ForwardReply("", OutcomeCodec.encode(OUTCOME)));
+        all.put("refusal", new ForwardReply("another history", new byte[0]));
+        all.put("report", new HeartbeatReportRequest(HISTORY, HeartbeatReportCodec.encode(REPORT)));
+        all.put("report-result", new HeartbeatReportReply("", HeartbeatReportCodec.encode(REPORT_RESULT)));
+        all.put("query", new LivenessQueryRequest(HISTORY, LivenessQueryCodec.encode(QUERY)));
+        all.put("query-reply", new LivenessQueryReply("", LivenessQueryCodec.encode(QUERY_REPLY)));
+        all.put("hello", request(LifecycleCall.newBuilder().setHello(HelloCodec.toWire(HELLO))));
+        all.put(
                 "hello-reply",
-                        new LifecycleReply("", HelloCodec.toWire(HELLO_REPLY).toByteArray()),
-                "admin-request", request(LifecycleCall.newBuilder().setAdminRequest(ADMIN_REQUEST.toByteString())));
+                new LifecycleReply("", HelloCodec.toWire(HELLO_REPLY).toByteArray()));
+        all.put("admin-request", request(LifecycleCall.newBuilder().setAdminRequest(ADMIN_REQUEST.toByteString())));
+        all.put("admin-reply", new LifecycleReply("", ADMIN_REPLY.toByteArray()));
+        return all;
     }
 
     private static LifecycleRequest request(LifecycleCall.Builder call) {

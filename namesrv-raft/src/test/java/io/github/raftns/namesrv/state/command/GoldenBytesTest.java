@@ -53,6 +53,7 @@ class GoldenBytesTest {
 
         assertThat(written).as("%s: %s", file, written).isEqualTo(golden(file));
         assertThat(ControllerRequestCodec.decode(bytes(file))).isEqualTo(request);
+        assertThat(request.requiredLevel()).isEqualTo(1);
     }
 
     @ParameterizedTest

@@ -49,6 +49,7 @@ import net.jqwik.api.RandomGenerator;
 final class LogRecorder {
     private static final int LOGS = 40;
     private static final int ENTRIES = 150;
+    private static final List<BrokerProcess> PROCESSES = List.of(BrokerProcess.values());
 
     private final Random random = new Random(1);
     private final RandomGenerator<SmallWorld.Move> moves = SmallWorld.moves().generator(1_000);
@@ -91,7 +92,7 @@ final class LogRecorder {
                     register.base(),
                     true,
                     register.leaderTimeMillis(),
-                    BrokerProcess.values()[random.nextInt(BrokerProcess.values().length)],
+                    PROCESSES.get(random.nextInt(PROCESSES.size())),
                     earlierIndex(),
                     new SentAfter(earlierIndex(), earlierIndex()));
         }

@@ -1,0 +1,47 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.replication.leadership.ControllerApi;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
+import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.ControllerRequestCodec;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.OutcomeCodec;
+import io.github.raftns.namesrv.state.command.Refusal;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+class ForwardProcessorTest implements ControllerApi {
+    private static final Outcome OF_LEVEL_TWO = new Outcome.Refused(Refusal.FEATURE_LEVEL_TOO_LOW, "too new");
+
+    @Test
+    void aFollowerGetsNoOutcomeThatItsReleaseMayNotKnow() {
+        assertThat(answerAt(1)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(answerAt(2)).isEqualTo(OF_LEVEL_TWO);
+    }
+
+    private Outcome answerAt(int level) {
+        ReplicaHandlers handlers = new ReplicaHandlers("history", new FeatureGate(() -> level), this, null);
+        byte[] reply = new ForwardProcessor(() -> Optional.of(handlers), Runnable::run)
+                .answer(new ForwardRequest("history", ControllerRequestCodec.encode(SampleMessages.WRITE)))
+                .toCompletableFuture()
+                .join();
+        return OutcomeCodec.decode(ByteBuffer.wrap(reply));
+    }
+
+    @Override
+    public CompletionStage<Outcome> handle(ControllerRequest request) {
+        return CompletableFuture.completedStage(OF_LEVEL_TWO);
+    }
+
+    @Override
+    public HeartbeatReportResult handleReport(HeartbeatReport report) {
+        throw new AssertionError("no report is sent");
+    }
+}
