@@ -111,7 +111,7 @@
     <!-- What a node's JVM needs, in tests as in production; see docs/operations/install.md. -->
     <node.jvm.flags>-Dcom.google.protobuf.use_unsafe_pre22_gencode=true --add-opens=java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</node.jvm.flags>
     <test.jvm.flags>${node.jvm.flags} -Xmx2g "-Djdk.net.hosts.file=${maven.multiModuleProjectDirectory}/etc/test-hosts" "-Dmaven.home=${maven.home}" "-Draftns.basedir=${maven.multiModuleProjectDirectory}"</test.jvm.flags>
-    <!-- These JVMs are short-lived, so the optimising compiler would cost more CPU time than it saves. .mvn/jvm.config says the same for Maven. -->
+    <!-- These JVMs are short-lived, so the optimising compiler would cost more CPU time than it saves. -->
     <test.jvm.tuning>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC</test.jvm.tuning>
   </properties>
 

@@ -849,6 +849,7 @@ class ArchitectureTest {
                 .areDeclaredInClassesThat()
                 .resideOutsideOfPackages(ROOT + "rpc.wire", ROOT + "namesrv.wire")
                 .and()
+                .areDeclaredInClassesThat()
                 .resideOutsideOfPackages(RAFT)
                 .and()
                 .arePublic()
