@@ -15,7 +15,8 @@ public final class TlsFailures {
                 return Optional.of("the peer does not speak TLS"); // Netty's message holds all the bytes
             }
             if (cause instanceof SSLException || cause instanceof PreambleRefused) {
-                boolean unknownAuthority = TlsFault.reason(cause).startsWith("PKIX path building failed");
+                // Newer JDKs put the name of the TLS alert first.
+                boolean unknownAuthority = TlsFault.reason(cause).contains("PKIX path building failed");
                 return Optional.of(
                         unknownAuthority ? "its certificate is not from a trusted authority" : TlsFault.reason(cause));
             }

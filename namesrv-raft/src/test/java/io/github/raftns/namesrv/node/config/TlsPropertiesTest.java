@@ -76,8 +76,9 @@ class TlsPropertiesTest {
         system.remove("tls.config.file");
 
         assertThat(apply(directory.resolve("missing")).tls()).isEqualTo(TlsSettings.selfSigned(TlsMode.PERMISSIVE));
-        // nobody can tell whether there is something below what is no directory
-        Path hidden = file.resolve("tls.properties");
+        // Nobody can tell what lies below a link to itself, not even root.
+        Path loop = directory.resolve("loop");
+        Path hidden = Files.createSymbolicLink(loop, loop).resolve("tls.properties");
         assertThatThrownBy(() -> apply(hidden))
                 .isInstanceOf(ConfigFault.class)
                 .hasMessageContaining(hidden + " cannot be read");
