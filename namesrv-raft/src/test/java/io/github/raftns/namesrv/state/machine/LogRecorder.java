@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.zip.GZIPOutputStream;
 import net.jqwik.api.RandomGenerator;
+import net.jqwik.api.sessions.JqwikSession;
 
 /**
  * Writes the file that {@link ReleasedLogTest} replays. Run it once on the commit of a release, with the file's path as
@@ -52,7 +53,7 @@ final class LogRecorder {
     private static final List<BrokerProcess> PROCESSES = List.of(BrokerProcess.values());
 
     private final Random random = new Random(1);
-    private final RandomGenerator<SmallWorld.Move> moves = SmallWorld.moves().generator(1_000);
+
     private final List<String> lines = new ArrayList<>();
     private Node node;
 
@@ -60,9 +61,11 @@ final class LogRecorder {
 
     public static void main(String[] args) throws IOException {
         LogRecorder recorder = new LogRecorder();
-        for (int log = 0; log < LOGS; log++) {
-            recorder.recordRandomLog();
-        }
+        JqwikSession.run(() -> {
+            for (int log = 0; log < LOGS; log++) {
+                recorder.recordRandomLog();
+            }
+        });
         recorder.recordLimits();
         try (OutputStream file = new GZIPOutputStream(Files.newOutputStream(Path.of(args[0])))) {
             file.write(String.join("\n", recorder.lines).getBytes(StandardCharsets.US_ASCII));
@@ -71,6 +74,7 @@ final class LogRecorder {
 
     private void recordRandomLog() {
         node = new Node(new MemoryStore());
+        RandomGenerator<SmallWorld.Move> moves = SmallWorld.moves().generator(1_000);
         Membership first = Membership.NONE.withFeatureLevel(Membership.NEWEST_FEATURE_LEVEL);
         append(new ChangeMembership(first));
         append(new ChangeMembership(first.withMembers(Memberships.VARIED.members())));
