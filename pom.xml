@@ -100,7 +100,8 @@
 
     <!-- How many test classes run at a time. Integration tests wait more than they compute. -->
     <test.forks>2</test.forks>
-    <it.forks>3</it.forks>
+    <it.forks>4</it.forks>
+    <excludedGroups>slow</excludedGroups>
     <!-- true skips the unit tests and leaves the integration tests; skipTests skips both -->
     <skipUnitTests>${skipTests}</skipUnitTests>
     <skipTests>false</skipTests>
@@ -575,11 +576,32 @@
         <executions>
           <execution>
             <id>selected-tests</id>
+            <phase>validate</phase>
             <goals>
               <goal>bsh-property</goal>
             </goals>
             <configuration>
-              <source>source(session.getRequest().getMultiModuleProjectDirectory() + "/etc/selected-tests.bsh");</source>
+              <source>source("${maven.multiModuleProjectDirectory}/etc/test-reports.bsh"); requireSelectedTests();</source>
+            </configuration>
+          </execution>
+          <execution>
+            <id>unit-test-total</id>
+            <phase>test</phase>
+            <goals>
+              <goal>bsh-property</goal>
+            </goals>
+            <configuration>
+              <source>source("${maven.multiModuleProjectDirectory}/etc/test-reports.bsh"); printTotal("surefire");</source>
+            </configuration>
+          </execution>
+          <execution>
+            <id>integration-test-total</id>
+            <phase>post-integration-test</phase>
+            <goals>
+              <goal>bsh-property</goal>
+            </goals>
+            <configuration>
+              <source>source("${maven.multiModuleProjectDirectory}/etc/test-reports.bsh"); printTotal("failsafe");</source>
             </configuration>
           </execution>
         </executions>
@@ -699,7 +721,7 @@
   </build>
 
   <profiles>
-    <!-- mvn verify -Pe2e [-Dgroups=compat|faults|scale|simulation] runs the long tests, and no others. -->
+    <!-- mvn verify -Pe2e [-Dgroups=compat|faults|scale|simulation|slow] runs the long tests, and no others. -->
     <profile>
       <id>e2e</id>
       <properties>
@@ -707,6 +729,8 @@
         <!-- Some of these tests measure how soon a process reacts, so nothing else may run beside them. -->
         <it.forks>1</it.forks>
         <test.jvm.tuning/>
+        <groups>any()</groups>
+        <excludedGroups/>
         <failsafe.printSummary>true</failsafe.printSummary>
       </properties>
       <build>
@@ -717,6 +741,9 @@
             <configuration>
               <includes>
                 <include>**/*E2E.java</include>
+                <!-- Of these, only the group slow has a tag. -->
+                <include>**/*IT.java</include>
+                <include>**/*Test.java</include>
               </includes>
             </configuration>
           </plugin>

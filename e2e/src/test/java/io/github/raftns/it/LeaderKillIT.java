@@ -19,10 +19,12 @@ import io.github.raftns.lab.rocketmq.Producer;
 import io.github.raftns.lab.rocketmq.PushConsumer;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.testkit.Group;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
  * {@code NodeKillE2E} does so with every version, more messages and {@code mqadmin}.
  */
 @Timeout(600)
+@Tag(Group.SLOW)
 final class LeaderKillIT {
     private static final RocketmqVersion VERSION = RocketmqVersion.V5_5_0;
     private static final String LATER_TOPIC = "CreatedAfterTheKill";

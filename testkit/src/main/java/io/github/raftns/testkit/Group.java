@@ -14,5 +14,8 @@ public final class Group {
     /** Thousands of seeds of the simulations, the bugs that they must find, and all interleavings of short scripts. */
     public static final String SIMULATION = "simulation";
 
+    /** The unit and integration tests that take too long for every build. They stay beside the others. */
+    public static final String SLOW = "slow";
+
     private Group() {}
 }

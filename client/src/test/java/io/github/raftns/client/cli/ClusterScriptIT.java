@@ -3,6 +3,7 @@ package io.github.raftns.client.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.testkit.FreePorts;
+import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @EnabledOnOs(OS.LINUX)
+@Tag(Group.SLOW)
 class ClusterScriptIT {
     private static final int NODES = 3;
 

@@ -211,7 +211,8 @@ class NsProxyIT {
                         listen,
                         "--address",
                         cluster)
-                .redirectError(ProcessBuilder.Redirect.INHERIT);
+                .redirectError(ProcessBuilder.Redirect.appendTo(
+                        Path.of("target", "ns-proxy.log").toFile()));
         builder.environment()
                 .putAll(Map.of(
                         "RAFTNS_NS_CLASSPATH",

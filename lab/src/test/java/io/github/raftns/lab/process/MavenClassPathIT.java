@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.testkit.Group;
 import java.io.File;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Checks that the lab resolves the jars of each RocketMQ version, and reports Maven's output when it cannot. */
 @Timeout(120)
+@Tag(Group.SLOW)
 final class MavenClassPathIT {
     private static final String BROKEN = """
             <project>

@@ -2,10 +2,12 @@ package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.testkit.Group;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class ClientAddressesIT {
     @Test
+    @Tag(Group.SLOW)
     void everyNodeNamesThoseThatAreWell(@TempDir Path directory) {
         try (Cluster cluster = Cluster.start(directory, Map.of())) {
             awaitLists(cluster, cluster.numbers(), cluster.numbers());

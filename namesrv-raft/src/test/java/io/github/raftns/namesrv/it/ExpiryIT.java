@@ -6,6 +6,7 @@ import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.rpc.wire.BrokerRow;
+import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -62,6 +64,7 @@ class ExpiryIT {
     }
 
     @Test
+    @Tag(Group.SLOW)
     void aNewLeaderGrantsAFullLease() throws Exception {
         int old = cluster.leader();
         int asked = cluster.others(old).get(0);

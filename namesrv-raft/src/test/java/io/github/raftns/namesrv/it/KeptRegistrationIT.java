@@ -34,6 +34,7 @@ import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.transport.EventLoops;
 import io.github.raftns.rpc.wire.BrokerRow;
+import io.github.raftns.testkit.Group;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -43,6 +44,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +68,7 @@ class KeptRegistrationIT {
     }
 
     @Test
+    @Tag(Group.SLOW)
     void itKeepsItsEpochWhileNodesFail(@TempDir Path directory) {
         try (Cluster cluster = Cluster.start(directory, Map.of());
                 Calls calls = calls(cluster);

@@ -8,12 +8,14 @@ import io.github.raftns.namesrv.testing.ListeningBroker;
 import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.wire.BrokerRow;
+import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +37,7 @@ class NativeBrokerIT {
      * its beats and its channel can speak for it.
      */
     @Test
+    @Tag(Group.SLOW)
     void aNativeBrokerStaysRegisteredWhileItsNodeFails() throws IOException {
         try (Cluster cluster = Cluster.start(directory, Map.of());
                 ListeningBroker port = new ListeningBroker();

@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.node.TestNodes;
 import io.github.raftns.namesrv.request.access.RefusalLog;
 import io.github.raftns.rpc.tls.TemporaryAuthority;
 import io.github.raftns.rpc.tls.TlsOptions;
+import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -22,6 +23,7 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,6 +113,7 @@ class RaftTlsIT {
     }
 
     @Test
+    @Tag(Group.SLOW)
     void twoRollingRestartsTurnTlsOnAndTheAuthorityThenChangesWithoutOne() throws Exception {
         try (Cluster cluster = Cluster.start(directory, Map.of())) {
             restart(cluster, 1, "permissive");

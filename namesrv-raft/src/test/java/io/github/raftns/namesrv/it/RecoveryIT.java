@@ -7,6 +7,7 @@ import io.github.raftns.rpc.client.RpcException;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.SortedSet;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -102,6 +104,7 @@ class RecoveryIT {
     }
 
     @Test
+    @Tag(Group.SLOW)
     void withoutALeaderInSightANodeServesWhatItKnowsOnlyIfItsLastContactIsRecentEnough() throws Exception {
         registerAt(cluster.leader(), "alone", "Alone");
         cluster.stabilise();

@@ -36,6 +36,7 @@ import io.github.raftns.rpc.model.TopicMapping;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicTable;
 import io.github.raftns.store.memory.MemoryStore;
+import io.github.raftns.testkit.Group;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 
 /**
@@ -96,6 +98,7 @@ class HostileRegistrationsTest {
     }
 
     @Property(tries = 5)
+    @Tag(Group.SLOW)
     void aGroupOfThousandsIsNoPoison(@ForAll("names") String name) {
         try (MemoryStore store = new MemoryStore()) {
             StateMachine machine = new StateMachine(store);

@@ -18,6 +18,7 @@ import io.github.raftns.rpc.tls.TlsMode;
 import io.github.raftns.rpc.tls.TlsSettings;
 import io.github.raftns.rpc.transport.EventLoops;
 import io.github.raftns.testkit.CapturedLog;
+import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,6 +37,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -206,6 +208,7 @@ class RpcServerTlsIT {
     }
 
     @Test
+    @Tag(Group.SLOW)
     void aTlsConnectionThatDoesNotReadIsNotReadEither() throws Exception {
         start(selfSigned(TlsMode.PERMISSIVE));
         handler.inlineReply = Response.ok(EncodedBody.owning(new byte[1 << 20]));

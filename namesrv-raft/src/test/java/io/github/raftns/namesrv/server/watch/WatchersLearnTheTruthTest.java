@@ -23,6 +23,7 @@ import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.server.PeerAnswer;
+import io.github.raftns.testkit.Group;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /**
  * Two nodes apply the same log in different batches, one of them late; watchers of few, of many and of all topics answer
@@ -57,6 +59,7 @@ class WatchersLearnTheTruthTest {
     private record Seat(Watcher watcher, String[] topics, int[] node) {}
 
     @Property(tries = 1_000)
+    @Tag(Group.SLOW)
     void whateverBefallsThem(@ForAll long seed) {
         Random random = new Random(seed);
         List<WatchedNode> nodes = List.of(new WatchedNode(LIMITS), new WatchedNode(LIMITS));

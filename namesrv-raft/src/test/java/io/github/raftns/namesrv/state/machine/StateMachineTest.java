@@ -54,11 +54,13 @@ import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicTable;
 import io.github.raftns.store.memory.MemoryStore;
+import io.github.raftns.testkit.Group;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The transition table of {@link StateMachine}, line by line. */
@@ -701,6 +703,7 @@ class StateMachineTest {
     }
 
     @Test
+    @Tag(Group.SLOW)
     void aFullConfigurationRefusesWhatIsNewAndTakesWhatIsNotLonger() {
         String value = "v".repeat(KvValue.LENGTH_MAX);
         int items = 0;

@@ -27,6 +27,7 @@ import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.testkit.Group;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,6 +41,7 @@ import java.util.TreeSet;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /**
  * A fence against its twin: a second log of the same entries in which the broker is removed where it is fenced in the
@@ -88,6 +90,7 @@ class FencedAnswersTest {
      * again).
      */
     @Property(tries = 150)
+    @Tag(Group.SLOW)
     void whateverHappensAroundAFencedBrokerIsAnsweredAsWithoutIt(@ForAll long seed) {
         Random random = new Random(seed);
         InMemoryLog fenced = new InMemoryLog();
