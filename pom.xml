@@ -100,7 +100,7 @@
 
     <!-- How many test classes run at a time. Integration tests wait more than they compute. -->
     <test.forks>2</test.forks>
-    <it.forks>4</it.forks>
+    <it.forks>5</it.forks>
     <excludedGroups>slow</excludedGroups>
     <!-- true skips the unit tests and leaves the integration tests; skipTests skips both -->
     <skipUnitTests>${skipTests}</skipUnitTests>
@@ -460,6 +460,8 @@
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
             <forkCount>${it.forks}</forkCount>
+            <!-- The same on every machine, and it starts the long tests of replication first. -->
+            <runOrder>reversealphabetical</runOrder>
             <!-- Child JVMs get this class path, so it names the classes and not the jar. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <argLine>${test.jvm.flags} ${test.jvm.tuning}</argLine>

@@ -3,6 +3,8 @@ package io.github.raftns.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.sidebyside.SideBySide;
+import io.github.raftns.testkit.Group;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -11,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
  * {@code SideBySideE2E} sends the whole corpus and random sequences.
  */
 @Timeout(600)
+@Tag(Group.SLOW)
 final class StockComparisonIT {
     @Test
     void repliesEqualThoseOfStockExceptForTheToleratedDifferences() throws Exception {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.github.raftns.namesrv.node.NodeMain;
 import io.github.raftns.rpc.wire.MemberSummary;
+import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -16,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
 import java.util.SortedSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +58,7 @@ class AddressesIT {
 
     /** The node has its own process, because a JVM has one hosts file. */
     @Test
+    @Tag(Group.SLOW)
     void aNodeWaitsUntilItsNameResolves() throws Exception {
         try (Cluster cluster = Cluster.prepare(directory, 1, Map.of())) {
             cluster.files().move(1, "late.test");
@@ -107,6 +110,7 @@ class AddressesIT {
     }
 
     @Test
+    @Tag(Group.SLOW)
     void aMemberUnderANewAddressIsReadyOnlyOnceItIsRecordedAndHasCaughtUp() throws IOException {
         try (Cluster cluster = Cluster.start(directory, Map.of("raft.maxStaleness", MAX_STALENESS.toMillis() + "ms"))) {
             Operator operator = new Operator(cluster);

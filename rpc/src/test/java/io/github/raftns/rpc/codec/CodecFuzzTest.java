@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.testing.RawFrame;
+import io.github.raftns.testkit.Group;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.From;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
@@ -170,6 +172,7 @@ class CodecFuzzTest {
     }
 
     @Property(tries = 200)
+    @Tag(Group.SLOW)
     void bombsOfEveryFillingStayWithinTheLimit(
             @ForAll byte filling, @ForAll @IntRange(min = 1, max = 8) int mebibytes) {
         byte[] bomb = new byte[mebibytes << 20];
