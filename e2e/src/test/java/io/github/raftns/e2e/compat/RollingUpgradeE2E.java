@@ -170,7 +170,7 @@ final class RollingUpgradeE2E {
         }
     }
 
-    /** The table is large, so the follower offers it first. Of the second one it forwards only what differs. */
+    /** Sends a large table and then other topics to the follower alone, so that it must forward both. */
     private void forwardTableAndChange(RaftnsNode follower) throws InterruptedException {
         int number = createdTopics.size();
         BrokerTable table = BrokerTable.of(number, "first-" + number, LARGE_TABLE);

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /**
- * Decides whether the cluster's feature level allows a command or a message. Every proposal and every message to
- * another node passes it, so that a member of an older release is never given what it cannot read. Thread-safe.
+ * Decides whether the cluster's feature level allows a command or a message, so that a member of an older release is
+ * never given what it cannot read. JRaft's own messages and forwarded cluster commands do not pass it. Thread-safe.
  */
 public final class FeatureGate {
     /** For the calls by which a node learns the cluster's level, which every release must be able to read. */
@@ -29,7 +29,7 @@ public final class FeatureGate {
     }
 
     /**
-     * Returns the value, where there is no caller to whom it could be refused.
+     * Returns the value if the level allows it. This is for messages where a refusal can only mean a bug.
      *
      * @throws IllegalStateException if the level does not allow it
      */
