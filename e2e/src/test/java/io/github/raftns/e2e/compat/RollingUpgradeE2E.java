@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.bench.load.BrokerTable;
-import io.github.raftns.bench.scenario.LiveBrokers;
 import io.github.raftns.e2e.Lifecycle;
 import io.github.raftns.it.BrokerScenario;
 import io.github.raftns.lab.node.LogEvents;
@@ -21,10 +20,12 @@ import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
+import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.wire.MemberSummary;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,12 +49,12 @@ final class RollingUpgradeE2E {
     private static final FormerRelease FORMER = FormerRelease.V0_2_0;
     private static final RocketmqVersion STOCK = RocketmqVersion.V5_5_0;
     private static final int SENDS_PER_SECOND = 20;
-    private static final int LARGE_TABLE = 2_000;
+    private static final int LARGE_TABLE = 5_000;
 
     private final Lab lab = Lab.open("rolling-upgrade", Duration.ofMinutes(20));
     private final long begunNanos = System.nanoTime();
     private final List<String> createdTopics = new ArrayList<>();
-    private final List<LiveBrokers> simulated = new ArrayList<>();
+    private final List<Socket> simulated = new ArrayList<>();
     private RaftnsCluster cluster;
     private StockBroker broker;
     private Producer producer;
@@ -76,7 +77,9 @@ final class RollingUpgradeE2E {
 
     @AfterEach
     void close() throws IOException {
-        simulated.forEach(LiveBrokers::close);
+        for (Socket connection : simulated) {
+            connection.close();
+        }
         lab.close();
     }
 
@@ -170,13 +173,35 @@ final class RollingUpgradeE2E {
         }
     }
 
-    /** Sends a large table and then other topics to the follower alone, so that it must forward both. */
-    private void forwardTableAndChange(RaftnsNode follower) throws InterruptedException {
-        int number = createdTopics.size();
-        BrokerTable table = BrokerTable.of(number, "first-" + number, LARGE_TABLE);
-        simulated.add(LiveBrokers.register(follower.address(), List.of(table)));
-        simulated.add(LiveBrokers.register(follower.address(), List.of(table.withPrefix("second-" + number))));
-        BrokerScenario.awaitTopic(cluster.nodes(), BrokerTable.topic("second-" + number, LARGE_TABLE - 1));
+    /** Sends a large table and then one changed topic to the follower alone. Only that topic may enter the log. */
+    private void forwardTableAndChange(RaftnsNode follower) throws IOException, InterruptedException {
+        String prefix = "large-" + createdTopics.size();
+        BrokerTable table = BrokerTable.of(createdTopics.size(), prefix, LARGE_TABLE);
+        Socket connection =
+                new Socket(follower.address().host(), follower.address().port());
+        simulated.add(connection);
+        connection.setSoTimeout((int) PATIENCE.toMillis());
+        long whole = appliedBytesOf(table, connection, follower);
+        assertThat(appliedBytesOf(table.changed(), connection, follower)).isLessThan(whole / 2);
+        for (RaftnsNode node : cluster.nodes()) {
+            await("the changed topic")
+                    .atMost(PATIENCE)
+                    .until(() -> RawClient.route(node.address(), BrokerTable.topic(prefix, 0), PATIENCE)
+                            .body()
+                            .contains("\"writeQueueNums\":9"));
+        }
+    }
+
+    private static long appliedBytesOf(BrokerTable table, Socket connection, RaftnsNode node)
+            throws IOException, InterruptedException {
+        long before = node.meters().appliedBytes();
+        OutgoingRequest request = table.registration();
+        connection
+                .getOutputStream()
+                .write(RawClient.frame(
+                        request.code(), request.extFields(), request.body().toByteArray()));
+        assertThat(RawClient.read(connection).code()).isZero();
+        return node.meters().appliedBytes() - before;
     }
 
     private static void registerSilentBroker(RaftnsNode node) throws IOException {

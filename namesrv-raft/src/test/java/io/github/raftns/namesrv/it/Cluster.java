@@ -8,8 +8,6 @@ import io.github.raftns.client.node.NodeConnector;
 import io.github.raftns.namesrv.node.NameServerNode;
 import io.github.raftns.namesrv.node.StartRefused;
 import io.github.raftns.namesrv.node.TestNodes;
-import io.github.raftns.namesrv.node.config.NodeConfig;
-import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.server.http.Readiness;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Membership;
@@ -110,7 +108,7 @@ public final class Cluster implements AutoCloseable {
         Cluster cluster = prepare(root, count, settings);
         boolean started = false;
         try {
-            cluster.numbers().forEach(node -> cluster.launch(node, TestNodes::startQuickly));
+            cluster.numbers().forEach(node -> cluster.launch(node, Membership.NEWEST_FEATURE_LEVEL, true));
             cluster.stabilise();
             started = true;
             return cluster;
@@ -258,26 +256,17 @@ public final class Cluster implements AutoCloseable {
     /** Starts the node as a release that supports this feature level. */
     void start(int node, int featureLevel) {
         heal(node);
-        launch(node, featureLevel);
+        launch(node, featureLevel, false);
     }
 
     /** Starts a node that can call the others, while they cannot call it until {@link #heal()}. */
     void startUnreachable(int node) {
         heal(node);
         others(node).forEach(other -> links.cutCalls(member(other), member(node)));
-        launch(node, Membership.NEWEST_FEATURE_LEVEL);
+        launch(node, Membership.NEWEST_FEATURE_LEVEL, false);
     }
 
-    private interface Starter {
-        NameServerNode start(NodeConfig config, NameServerNode.FatalErrorHandler fatal, LinkFilter filter)
-                throws StartRefused;
-    }
-
-    private void launch(int node, int featureLevel) {
-        launch(node, (config, fatal, filter) -> TestNodes.start(config, fatal, filter, featureLevel));
-    }
-
-    private void launch(int node, Starter starter) {
+    private void launch(int node, int featureLevel, boolean quickly) {
         NameServerNode.FatalErrorHandler record = (reason, cause) -> {
             if (cause instanceof StartRefused) {
                 refusals.put(node, reason);
@@ -287,7 +276,9 @@ public final class Cluster implements AutoCloseable {
         };
         try {
             Files.createDirectories(dataDirectory(node));
-            running.put(node, starter.start(files.configuration(node), record, links.of(member(node))));
+            running.put(
+                    node,
+                    TestNodes.start(files.configuration(node), record, links.of(member(node)), featureLevel, quickly));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         } catch (StartRefused refused) {

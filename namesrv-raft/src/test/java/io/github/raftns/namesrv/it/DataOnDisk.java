@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.testing.ZippedDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,8 +15,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 
 /** Reads, damages and replaces the files in the data directory of a node. Only a stopped node's may be changed. */
 record DataOnDisk(Path directory) {
@@ -50,13 +49,7 @@ record DataOnDisk(Path directory) {
 
     /** Fills the directory from a zip file among the resources, which is named without its ending. */
     void unpack(String name) throws IOException {
-        try (ZipInputStream zip = new ZipInputStream(DataOnDisk.class.getResourceAsStream("/" + name + ".zip"))) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                Path target = directory.resolve(entry.getName());
-                Files.createDirectories(target.getParent());
-                Files.copy(zip, target);
-            }
-        }
+        ZippedDirectory.unpack(name, directory);
     }
 
     /** Returns the SHA-256 checksum of each file that a node sets aside when it replaces its data, by relative path. */

@@ -12,27 +12,23 @@ import java.time.Duration;
 public final class TestNodes {
     private TestNodes() {}
 
-    /** Starts a node that supports this feature level, and whose messages to other nodes pass through {@code links}. */
+    /**
+     * Starts a node that supports this feature level, and whose messages to other nodes pass through {@code links}.
+     *
+     * @param quickly it founds at once and does not warm up, for tests in which the first start is only a preparation
+     */
     public static NameServerNode start(
-            NodeConfig config, NameServerNode.FatalErrorHandler fatal, LinkFilter links, int featureLevel)
+            NodeConfig config,
+            NameServerNode.FatalErrorHandler fatal,
+            LinkFilter links,
+            int featureLevel,
+            boolean quickly)
             throws StartRefused {
+        Duration listening = quickly ? Duration.ZERO : LifecycleSettings.LISTEN_BEFORE_FOUNDING;
         return NameServerNode.start(
                 config,
-                new NodeOptions(
-                        links,
-                        NodeOptions.production().stores(),
-                        featureLevel,
-                        LifecycleSettings.LISTEN_BEFORE_FOUNDING,
-                        true),
+                new NodeOptions(links, NodeOptions.production().stores(), featureLevel, listening, !quickly),
                 fatal);
-    }
-
-    /** Starts a node that founds at once and does not warm up, for tests in which the first start is only a preparation. */
-    public static NameServerNode startQuickly(
-            NodeConfig config, NameServerNode.FatalErrorHandler fatal, LinkFilter links) throws StartRefused {
-        NodeOptions usual = NodeOptions.production();
-        return NameServerNode.start(
-                config, new NodeOptions(links, usual.stores(), usual.supportedLevel(), Duration.ZERO, false), fatal);
     }
 
     public static RaftReplication replication(NameServerNode node) {

@@ -48,18 +48,13 @@ final class DigestCheck {
                 mismatches.remove(peer.toString());
             } else {
                 String release = reply.report().version();
-                boolean sameRelease = release.equals(self.version());
-                if (sameRelease) {
+                if (release.equals(self.version())) {
                     differing.computeIfAbsent(digest, none -> new ArrayList<>()).add(peer);
                 }
-                String releases = sameRelease
-                        ? ""
-                        : ", which runs release " + release + " and not " + self.version()
-                                + "; do not go on with the upgrade";
                 mismatches.putIfAbsent(
                         peer.toString(),
                         "the state digest at index " + index + " is " + own.get() + " here but " + digest + " on node "
-                                + peer.id() + releases + "; run \"ns verify --deep\" to see the rows that differ");
+                                + peer.id() + advice(self.version(), release));
             }
         }));
         return differing.entrySet().stream()
@@ -71,5 +66,13 @@ final class DigestCheck {
 
     List<String> alarms() {
         return List.copyOf(mismatches.values());
+    }
+
+    private static String advice(String ownRelease, String otherRelease) {
+        String verify = "; run \"ns verify --deep\" to see the rows that differ";
+        return otherRelease.equals(ownRelease)
+                ? verify
+                : ", which runs release " + otherRelease + " and not " + ownRelease + "; do not go on with the upgrade"
+                        + verify;
     }
 }

@@ -9,6 +9,7 @@ import io.github.raftns.namesrv.state.cluster.MemberRole;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.machine.StateRows;
+import io.github.raftns.namesrv.testing.ZippedDirectory;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.WallClock;
 import io.github.raftns.store.Disk;
@@ -27,8 +28,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 
 /** Creates, copies and compares the data directories of these tests. */
 final class Directories {
@@ -129,17 +128,7 @@ final class Directories {
     }
 
     static Path unpackFormatOne(String name, Path to) throws IOException {
-        try (ZipInputStream zip =
-                new ZipInputStream(Directories.class.getResourceAsStream("/format-1/" + name + ".zip"))) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                Path target = to.resolve(entry.getName());
-                Files.createDirectories(entry.isDirectory() ? target : target.getParent());
-                if (!entry.isDirectory()) {
-                    Files.copy(zip, target);
-                }
-            }
-        }
-        return to;
+        return ZippedDirectory.unpack("format-1/" + name, to);
     }
 
     /** Returns the newest write-ahead log of the Raft log. */

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class ReleasedLogTest {
     private static final HexFormat HEX = HexFormat.of();
 
-    private final List<Recorded> entries = read();
+    private static final List<Recorded> ENTRIES = read();
 
     private record Recorded(LogIndex index, Term term, String hex, Outcome outcome, String digest) {
         static Recorded parse(String line) {
@@ -48,7 +48,7 @@ class ReleasedLogTest {
     @Test
     void everyEntryGivesTheOutcomeAndTheDigestOfTheRelease() {
         StateMachine machine = null;
-        for (Recorded entry : entries) {
+        for (Recorded entry : ENTRIES) {
             if (entry.index().value() == 1) {
                 machine = new StateMachine(new MemoryStore());
             }
@@ -66,7 +66,7 @@ class ReleasedLogTest {
 
     @Test
     void everyEntryNeedsLevelOneAndIsStillWrittenAsTheReleaseWroteIt() {
-        for (Recorded entry : entries) {
+        for (Recorded entry : ENTRIES) {
             CommandEntry content = entry.content();
 
             assertThat(content.command().requiredLevel()).as("%s", content).isEqualTo(1);
@@ -78,12 +78,12 @@ class ReleasedLogTest {
 
     @Test
     void theLogsApplyEveryCommandOfTheReleaseAndHaveEveryRefusalOfItsStateMachine() {
-        assertThat(entries.stream()
+        assertThat(ENTRIES.stream()
                         .filter(entry -> entry.outcome().isSuccess())
                         .map(entry -> entry.content().command().getClass().getSimpleName())
                         .distinct())
                 .hasSize(18);
-        assertThat(entries.stream()
+        assertThat(ENTRIES.stream()
                         .map(Recorded::outcome)
                         .filter(Outcome.Refused.class::isInstance)
                         .map(outcome -> ((Outcome.Refused) outcome).reason().number())
