@@ -54,9 +54,9 @@
     <rocksdb.version>10.10.1.1</rocksdb.version>
     <protobuf.version>4.33.6</protobuf.version>
     <protoc.version>4.33.5</protoc.version>
-    <netty.version>4.1.137.Final</netty.version>
+    <netty.version>4.1.142.Final</netty.version>
 
-    <jackson.version>2.21.7</jackson.version>
+    <jackson.version>2.21.10</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.38</logback.version>
