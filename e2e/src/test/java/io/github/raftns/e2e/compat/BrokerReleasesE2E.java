@@ -9,7 +9,7 @@ import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.MessageRoundTrip;
-import io.github.raftns.lab.rocketmq.OldRelease;
+import io.github.raftns.lab.rocketmq.OtherRelease;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockRelease;
@@ -67,10 +67,11 @@ final class BrokerReleasesE2E {
         cluster.awaitReady(READY_TIMEOUT);
         Files.writeString(BrokerLogs.rocketmqHome(lab).resolve("conf/plain_acl.yml"), ACCOUNTS);
         for (BrokerSpec spec : List.of(
-                master(OldRelease.V4_3_2, "plain"),
-                master(OldRelease.V4_7_1, "plain"),
+                master(OtherRelease.V4_3_2, "plain"),
+                master(OtherRelease.V4_7_1, "plain"),
                 master(RocketmqVersion.V4_9_7, "plain"),
                 master(RocketmqVersion.V5_5_0, "plain"),
+                master(OtherRelease.V5_5_1, "plain"),
                 master(RocketmqVersion.V4_9_7, "acl").with("aclEnable", "true"),
                 withAuthentication(master(RocketmqVersion.V5_5_0, "acl")),
                 master(RocketmqVersion.V4_9_7, "tls").withFlag("-Dtls.server.mode=enforcing"),
@@ -115,10 +116,10 @@ final class BrokerReleasesE2E {
 
     @Test
     @Order(3)
-    void messagesPassThroughTheOldBrokers() throws Exception {
+    void messagesPassThroughTheOldestAndTheNewestBrokers() throws Exception {
         List<String> topics = brokers.stream()
                 .map(StockBroker::spec)
-                .filter(spec -> spec.version() instanceof OldRelease)
+                .filter(spec -> spec.version() instanceof OtherRelease)
                 .map(BrokerReleasesE2E::topicOf)
                 .toList();
 

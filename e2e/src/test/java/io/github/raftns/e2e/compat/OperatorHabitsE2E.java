@@ -10,7 +10,7 @@ import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.MqAdmin;
-import io.github.raftns.lab.rocketmq.OldRelease;
+import io.github.raftns.lab.rocketmq.OtherRelease;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockRelease;
@@ -135,7 +135,7 @@ final class OperatorHabitsE2E {
     @Test
     void aTopicWithAnEmptyNameDoesNotKeepTheOthersOfAnOldBrokerFromTheRoutes() throws Exception {
         String topic = "BesideTheEmptyName";
-        BrokerSpec spec = master(OldRelease.V4_3_2, "old");
+        BrokerSpec spec = master(OtherRelease.V4_3_2, "old");
         StockBroker broker = StockBroker.startWithTopics(lab, spec, List.of(topic));
         broker.awaitReady();
         Routes.awaitWritable(cluster, topic, broker);

@@ -35,7 +35,7 @@ public final class StockApplication {
         words.addAll(JavaProgram.SMALL);
         words.add("-Djava.io.tmpdir=" + lab.directory("tmp"));
         // Every release needs the same flags.
-        words.addAll(StockHome.flags(OldRelease.V4_7_1, lab.directory(name + "-" + UUID.randomUUID()), "256m"));
+        words.addAll(StockHome.flags(OtherRelease.V4_7_1, lab.directory(name + "-" + UUID.randomUUID()), "256m"));
         words.addAll(spec.flags());
         words.addAll(launch);
         words.addAll(spec.arguments());

@@ -3,7 +3,7 @@ package io.github.raftns.lab.rocketmq;
 import java.util.List;
 
 /** Names a RocketMQ release that the lab runs unmodified, with the class path from its own POM. */
-public sealed interface StockRelease permits RocketmqVersion, OldRelease {
+public sealed interface StockRelease permits RocketmqVersion, OtherRelease {
     /** As in the names of its artifacts. */
     String number();
 

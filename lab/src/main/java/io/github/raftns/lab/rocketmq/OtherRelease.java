@@ -1,17 +1,18 @@
 package io.github.raftns.lab.rocketmq;
 
 /**
- * Lists the older RocketMQ releases, of which the lab runs only the broker and {@code mqadmin}. They are not in
+ * Lists the RocketMQ releases of which the lab runs only the broker and {@code mqadmin}. They are not in
  * {@link RocketmqVersion}, because many tests repeat themselves for each value of that.
  */
-public enum OldRelease implements StockRelease {
+public enum OtherRelease implements StockRelease {
     /** Has no ACL, and accepts any name for a topic. */
     V4_3_2("4.3.2"),
-    V4_7_1("4.7.1");
+    V4_7_1("4.7.1"),
+    V5_5_1("5.5.1");
 
     private final String number;
 
-    OldRelease(String number) {
+    OtherRelease(String number) {
         this.number = number;
     }
 
