@@ -1,8 +1,12 @@
 package io.github.raftns.rpc.tls;
 
+import static io.github.raftns.rpc.tls.Der.INTEGER;
+import static io.github.raftns.rpc.tls.Der.OCTET_STRING;
+import static io.github.raftns.rpc.tls.Der.SEQUENCE;
+import static io.github.raftns.rpc.tls.Der.der;
+
 import io.netty.util.NetUtil;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -37,13 +41,10 @@ import javax.security.auth.x500.X500Principal;
  */
 record CertificateSigner(String issuer, PrivateKey key) {
     private static final int BOOLEAN = 0x01;
-    private static final int INTEGER = 0x02;
     private static final int BIT_STRING = 0x03;
-    private static final int OCTET_STRING = 0x04;
     private static final int OBJECT_IDENTIFIER = 0x06;
     private static final int UTC_TIME = 0x17;
     private static final int GENERALIZED_TIME = 0x18;
-    private static final int SEQUENCE = 0x30;
     private static final int KEY_IDENTIFIER = 0x80;
     private static final int DNS_NAME = 0x82;
     private static final int IP_ADDRESS = 0x87;
@@ -137,26 +138,6 @@ record CertificateSigner(String issuer, PrivateKey key) {
 
     private static byte[] identifier(String hex) {
         return der(OBJECT_IDENTIFIER, HexFormat.of().parseHex(hex));
-    }
-
-    /** Encodes one value: its tag, its length (below 64 KiB) and its parts. */
-    private static byte[] der(int tag, byte[]... parts) {
-        ByteArrayOutputStream content = new ByteArrayOutputStream();
-        for (byte[] part : parts) {
-            content.writeBytes(part);
-        }
-        ByteArrayOutputStream value = new ByteArrayOutputStream();
-        value.write(tag);
-        int length = content.size();
-        if (length > 0xff) {
-            value.write(0x82);
-            value.write(length >> 8);
-        } else if (length > 0x7f) {
-            value.write(0x81);
-        }
-        value.write(length);
-        value.writeBytes(content.toByteArray());
-        return value.toByteArray();
     }
 
     /** Leaves the key out. */

@@ -69,29 +69,14 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
 
     /** Returns a client that shows the certificate of the files. */
     static SslContextBuilder client(TlsFiles files, TlsContents contents) throws TlsFault {
-        certificates(files.chain(), contents.chain());
-        try {
-            return SslContextBuilder.forClient()
-                    .keyManager(
-                            stream(contents.chain()),
-                            stream(contents.key()),
-                            files.keyPassword().orElse(null));
-        } catch (IllegalArgumentException wrong) {
-            // the chain was readable just now
-            throw new TlsFault(
-                    files.key()
-                            + ": holds no private key that can be read with the given password; expected PKCS#8 in PEM"
-                            + causeOf(wrong),
-                    wrong);
-        }
+        X509Certificate[] chain = certificates(files.chain(), contents.chain());
+        return SslContextBuilder.forClient()
+                .keyManager(PrivateKeys.read(files, contents.key(), chain[0].getPublicKey()), chain);
     }
 
-    /** Call it after {@link #client}, which reports files that cannot be read. */
-    private static SslContextBuilder server(TlsFiles files, TlsContents contents) {
-        return SslContextBuilder.forServer(
-                stream(contents.chain()),
-                stream(contents.key()),
-                files.keyPassword().orElse(null));
+    private static SslContextBuilder server(TlsFiles files, TlsContents contents) throws TlsFault {
+        X509Certificate[] chain = certificates(files.chain(), contents.chain());
+        return SslContextBuilder.forServer(PrivateKeys.read(files, contents.key(), chain[0].getPublicKey()), chain);
     }
 
     /** With a certificate for this one start, whose key is never written to disk. */
@@ -159,9 +144,5 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
 
     private static InputStream stream(ByteBuffer content) {
         return new ByteBufInputStream(Unpooled.wrappedBuffer(content));
-    }
-
-    private static String causeOf(Throwable thrown) {
-        return thrown.getCause() == null ? "" : ": " + TlsFault.reason(thrown.getCause());
     }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
  * The files that a server's identity comes from, all in PEM.
  *
  * @param chain certificates, the server's own first
- * @param key its private key, PKCS#8
+ * @param key its private key
  * @param keyPassword of an encrypted key
  * @param trusted authorities that clients' certificates must come from; empty = those of the JDK. Read only when
  *     clients are verified
