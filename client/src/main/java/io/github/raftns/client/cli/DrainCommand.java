@@ -41,6 +41,11 @@ abstract class DrainCommand implements Callable<Integer> {
                     + (reply.getTopics() == 1 ? " topic)" : " topics)")
                     + (drain ? "; to end the drain, run: " + Masks.undrainCommand(broker.value()) : ""));
         }
+        for (String topic : reply.getOrderTopicsList()) {
+            ns.note("warning: producers of " + topic + " still send to " + broker
+                    + ", because its order configuration names it; to stop them, run this without that name: "
+                    + ShellText.command("ns kv put ORDER_TOPIC_CONFIG", topic) + " 'BROKER:QUEUES;...'");
+        }
         return 0;
     }
 

@@ -47,4 +47,13 @@ class NsDrainIT {
                 .containsExactly("ns: there is no broker name 'b'; did you mean 'b1' or 'b2'?"
                         + " It may have left; to find out, run: ns events --broker b");
     }
+
+    @Test
+    void aTopicThatTheDrainDoesNotStopIsNamedWithTheCommand() {
+        cluster.node(1).drain = request ->
+                DrainReply.newBuilder().setKnown(true).addOrderTopics("Orders").build();
+
+        assertThat(Ns.ask(cluster.all(), "drain", "b").err())
+                .contains("producers of Orders still send to b", "ns kv put ORDER_TOPIC_CONFIG Orders");
+    }
 }

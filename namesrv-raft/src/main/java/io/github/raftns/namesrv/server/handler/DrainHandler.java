@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.inspect.OrderConfiguration;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.NativeRequest;
@@ -13,6 +14,7 @@ import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.NearNames;
 import io.github.raftns.rpc.wire.DrainReply;
 import io.github.raftns.rpc.wire.DrainRequest;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -52,6 +54,8 @@ final class DrainHandler {
         return DrainReply.newBuilder()
                 .setKnown(true)
                 .setChanged(changed)
+                .addAllOrderTopics(
+                        group != null && group.isMasked() ? OrderConfiguration.topicsSentTo(name, view) : List.of())
                 .setTopics(group == null ? 0 : group.topicCount())
                 .build();
     }

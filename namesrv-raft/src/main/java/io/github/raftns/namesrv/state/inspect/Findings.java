@@ -10,18 +10,22 @@ import io.github.raftns.rpc.codec.SkippedTopic;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.ShellText;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.Finding;
 import java.util.List;
+import java.util.Optional;
 
 /** Words each cause that {@link TopicExplainer} finds for one topic, and says what to do about it. A command stands last, without a full stop, so that it can be copied. */
 final class Findings {
     private final TopicFacts facts;
     private final TopicName topic;
+    private final Optional<OrderConfiguration> order;
 
-    Findings(TopicFacts facts) {
+    Findings(TopicFacts facts, Optional<OrderConfiguration> order) {
+        this.order = order;
         this.facts = facts;
         this.topic = facts.topic;
     }
@@ -170,6 +174,9 @@ final class Findings {
     Finding masked(GroupView group) {
         GroupRecord.Mask mask = group.row().mask();
         String undrain = "run: " + ShellText.command("ns undrain", group.name().value());
+        String ending = mask.drained()
+                ? "To end the drain, " + undrain
+                : "A restart of the master ends the wipe, or " + undrain;
         return finding(
                 mask.drained() ? "drained" : "wiped",
                 List.of(group.name()),
@@ -177,10 +184,54 @@ final class Findings {
                 (mask.drained()
                                 ? "Broker name " + group.name() + " is drained"
                                 : "The write permission of " + group.name() + " is wiped")
-                        + ", so producers do not send to it.",
-                mask.drained()
-                        ? "To end the drain, " + undrain
-                        : "A restart of the master ends the wipe, or " + undrain);
+                        + effectOnProducers(group),
+                isInOrder(group) ? "To stop them, leave the name out. " + changeOrder() : ending);
+    }
+
+    private boolean isInOrder(GroupView group) {
+        return order.filter(configuration -> configuration.names(group.name().value()))
+                .isPresent();
+    }
+
+    private String effectOnProducers(GroupView group) {
+        return isInOrder(group)
+                ? ", but producers still send to it, because the topic's order configuration names it."
+                : ", so producers do not send to it.";
+    }
+
+    Finding orderUnusable(OrderConfiguration configuration) {
+        return finding(
+                "order-unusable",
+                List.of(),
+                Origin.NONE,
+                "Producers find no queue in the order configuration \"" + Printable.excerpt(configuration.text())
+                        + "\".",
+                changeOrder());
+    }
+
+    Finding orderNamesMissing(List<String> names) {
+        return finding(
+                "order-missing-broker",
+                List.of(),
+                Origin.NONE,
+                "The order configuration names " + EventText.listed(names, names.size())
+                        + ", which the route lacks, so sends to those queues fail.",
+                "Bring the broker back, or leave it out. " + changeOrder());
+    }
+
+    Finding orderOmits(List<String> names) {
+        return finding(
+                "order-omits-broker",
+                List.of(),
+                Origin.NONE,
+                "The order configuration leaves out " + EventText.listed(names, names.size())
+                        + ", so producers send nothing there.",
+                changeOrder());
+    }
+
+    private String changeOrder() {
+        return "Changing the order configuration moves keys to other queues. To do so, run: "
+                + ShellText.command("ns kv put ORDER_TOPIC_CONFIG", topic.value()) + " 'BROKER:QUEUES;...'";
     }
 
     Finding readOnly(GroupView group, TopicConfig reported) {
@@ -188,8 +239,7 @@ final class Findings {
                 "read-only",
                 List.of(group.name()),
                 Origin.NONE,
-                reports(group, reported, reported.writeQueues() + " write queues")
-                        + ", so producers do not send to it.",
+                reports(group, reported, reported.writeQueues() + " write queues") + effectOnProducers(group),
                 changeTopic());
     }
 

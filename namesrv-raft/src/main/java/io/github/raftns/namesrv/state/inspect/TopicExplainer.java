@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -37,13 +38,18 @@ public final class TopicExplainer {
     private final RouteView view;
     private final TopicName topic;
     private final Findings words;
+    private final List<RouteEntry> route;
+    private final Optional<OrderConfiguration> order;
     private final List<Finding> findings = new ArrayList<>();
 
     private TopicExplainer(TopicFacts facts) {
         this.facts = facts;
         this.view = facts.view;
         this.topic = facts.topic;
-        this.words = new Findings(facts);
+        TopicRoute described = view.describeRoute(topic, facts.zone);
+        this.route = entries(described);
+        this.order = OrderConfiguration.of(described);
+        this.words = new Findings(facts, order);
     }
 
     public static TopicExplanation.Builder explain(TopicFacts facts) {
@@ -51,11 +57,12 @@ public final class TopicExplainer {
     }
 
     private TopicExplanation.Builder explain() {
-        List<RouteEntry> route = entries(view.describeRoute(topic, facts.zone));
+
         Set<String> routed = route.stream().map(RouteEntry::getBroker).collect(Collectors.toSet());
         for (BrokerName name : view.brokersOf(topic)) {
             examineHolder(view.group(name), routed.contains(name.value()));
         }
+        order.ifPresent(configuration -> examineOrder(configuration, routed));
         examineLosses();
         facts.refused.forEach(broker -> findings.add(words.tableFull(broker)));
         view.groups().forEach(this::examineOther);
@@ -66,7 +73,7 @@ public final class TopicExplainer {
             Stream<String> known = view.routedTopics().stream().map(TopicName::value);
             explanation.addAllNearNames(NearNames.of(topic.value(), known, NEAR_NAMES_MAX));
         }
-        long writable = route.stream().filter(TopicExplainer::isWritable).count();
+        long writable = route.stream().filter(this::isWritable).count();
         long readable = route.stream().filter(TopicExplainer::isReadable).count();
         return explanation
                 .setTopic(topic.value())
@@ -101,10 +108,10 @@ public final class TopicExplainer {
     }
 
     /** A stock producer skips a broker name without a master. */
-    private static boolean isWritable(RouteEntry entry) {
-        return Permission.of(entry.getPermission()).isWritable()
-                && entry.getWriteQueues() > 0
-                && !entry.getMasterAddress().isEmpty();
+    private boolean isWritable(RouteEntry entry) {
+        return !entry.getMasterAddress().isEmpty()
+                && order.map(configuration -> configuration.names(entry.getBroker()))
+                        .orElse(Permission.of(entry.getPermission()).isWritable() && entry.getWriteQueues() > 0);
     }
 
     private static boolean isReadable(RouteEntry entry) {
@@ -131,6 +138,26 @@ public final class TopicExplainer {
         }
         if (!reported.permission().isReadable() || reported.readQueues() <= 0) {
             findings.add(words.notReadable(group, reported));
+        }
+    }
+
+    private void examineOrder(OrderConfiguration configuration, Set<String> routed) {
+        if (configuration.queues().isEmpty()) {
+            findings.add(words.orderUnusable(configuration));
+            return;
+        }
+        List<String> missing = configuration.queues().keySet().stream()
+                .filter(name -> !routed.contains(name))
+                .toList();
+        if (!missing.isEmpty()) {
+            findings.add(words.orderNamesMissing(missing));
+        }
+        List<String> omitted = routed.stream()
+                .filter(name -> !configuration.names(name))
+                .sorted()
+                .toList();
+        if (!omitted.isEmpty()) {
+            findings.add(words.orderOmits(omitted));
         }
     }
 

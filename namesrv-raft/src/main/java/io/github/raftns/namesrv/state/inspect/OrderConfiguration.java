@@ -1,0 +1,65 @@
+package io.github.raftns.namesrv.state.inspect;
+
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.view.Configuration;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.message.TopicRoute;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.TopicName;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Holds a route's {@code orderTopicConf}, such as {@code broker-a:8;broker-b:8}. A stock producer takes its queues from
+ * that alone, and ignores the permissions in the route.
+ *
+ * @param queues by broker name, without those that get none; empty if a producer cannot read the text
+ */
+public record OrderConfiguration(String text, SortedMap<String, Integer> queues) {
+    private static final Pattern ITEM = Pattern.compile("([^:]*):([-+]?[0-9]{1,9})(:.*)?");
+
+    static Optional<OrderConfiguration> of(TopicRoute route) {
+        return Optional.ofNullable(route.orderConfiguration())
+                .filter(text -> !text.isEmpty())
+                .map(OrderConfiguration::parse);
+    }
+
+    private static OrderConfiguration parse(String text) {
+        SortedMap<String, Integer> queues = new TreeMap<>();
+        for (String item : text.split(";", 0)) {
+            Matcher parts = ITEM.matcher(item);
+            if (!parts.matches()) {
+                return new OrderConfiguration(text, Collections.emptySortedMap());
+            }
+            queues.merge(parts.group(1), Integer.valueOf(parts.group(2)), Math::max);
+        }
+        queues.values().removeIf(count -> count <= 0);
+        return new OrderConfiguration(text, queues);
+    }
+
+    /** Returns the topics whose producers send to this broker name even while it is drained, sorted. */
+    public static List<String> topicsSentTo(BrokerName broker, RouteView view) {
+        Configuration cluster = view.configuration();
+        SortedMap<String, KvValue> items = cluster.items(KvNamespace.ORDER_TOPIC_CONFIG);
+        if (items == null || !cluster.settings().isOn(ClusterSetting.ORDER_MESSAGE_ENABLE)) {
+            return List.of();
+        }
+        return view.topicsOf(broker).names().stream()
+                .map(TopicName::value)
+                .filter(topic -> items.containsKey(topic)
+                        && parse(items.get(topic).text()).names(broker.value()))
+                .sorted()
+                .toList();
+    }
+
+    boolean names(String broker) {
+        return queues.containsKey(broker);
+    }
+}
