@@ -3,6 +3,7 @@ package io.github.raftns.client.call;
 import io.github.raftns.client.api.Freshness;
 import io.github.raftns.rpc.auth.SignedRequest;
 import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.RequestText;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.Printable;
@@ -101,7 +102,7 @@ public record Call(
 
     /** Returns the code and the fields, for messages. A proxy's call has its caller's signature, which is left out. */
     String describe() {
-        return "request " + code
+        return RequestText.of(code)
                 + (fields.isEmpty()
                         ? ""
                         : " "

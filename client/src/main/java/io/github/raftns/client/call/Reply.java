@@ -5,6 +5,7 @@ import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.api.NameServerException.Reason;
 import io.github.raftns.client.api.Stamp;
 import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Printable;
@@ -56,7 +57,12 @@ public record Reply(
     /** The exception for an answer that is none of those the caller expects. */
     public NameServerException refusal(Call call) {
         String remark = response.remark() == null ? "" : ": " + Printable.excerpt(response.remark());
-        return refusal(call, "refused with code " + response.code() + remark);
+        return refusal(
+                call,
+                (response.code() == ResponseCode.NO_PERMISSION
+                                ? "no permission"
+                                : "refused with code " + response.code())
+                        + remark);
     }
 
     NameServerException refusal(Call call, String outcome) {

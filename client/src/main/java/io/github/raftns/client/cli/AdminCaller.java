@@ -250,7 +250,7 @@ final class AdminCaller implements AutoCloseable {
             }
             return "no node accepts the command: " + reasons + "; "
                     + (token.isEmpty() ? "" : "each node has its own token, so ")
-                    + "run it on a node against a loopback address, or copy the file admin-token from the data"
+                    + "copy the file admin-token from the data"
                     + " directory of one of these nodes and give it with --token-file, or give an admin's --credentials";
         }
     }

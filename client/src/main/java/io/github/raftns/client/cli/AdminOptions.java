@@ -19,8 +19,9 @@ final class AdminOptions {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description =
-                    "A copy of admin-token from the data directory of a node in --address. Not needed over loopback.")
+            defaultValue = "${env:NS_TOKEN_FILE}",
+            description = "A copy of admin-token from the data directory of a node in --address. "
+                    + "Not needed by an admin, or where loopback is trusted. Default: NS_TOKEN_FILE")
     private Path tokenFile;
 
     @Option(
@@ -52,7 +53,7 @@ final class AdminOptions {
     }
 
     private String token() throws CliFailure {
-        if (tokenFile == null) {
+        if (tokenFile == null || tokenFile.toString().isEmpty()) {
             return "";
         }
         byte[] content;

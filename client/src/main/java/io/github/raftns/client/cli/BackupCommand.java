@@ -20,7 +20,10 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code ns backup}, which has a node write a backup and downloads it. */
 @Command(
         name = "backup",
-        description = "Writes the cluster's state to one verified file, for raft.restoreFrom.",
+        description = {
+            "Writes the cluster's state to one verified file.",
+            "A new cluster starts from it with raft.restoreFrom."
+        },
         footer = "  ns backup raftns.backup")
 final class BackupCommand implements Callable<Integer> {
     @Mixin

@@ -5,6 +5,9 @@ import java.util.List;
 
 /** Prints events as the rows of one table, or as one JSON object a line, in as many batches as they come. */
 final class EventPrinter {
+    /** Set by {@code bin/ns} on a terminal. In a pipe or a file, an event stays one line. */
+    private static final int SCREEN_WIDTH = Integer.getInteger("ns.columns", Integer.MAX_VALUE);
+
     private final NsMain ns;
     private final Table table = new Table("SEQ", "TIME", "KIND", "BY", "WHAT");
 
@@ -24,7 +27,7 @@ final class EventPrinter {
                         event.getRequester(),
                         event.getDetail());
             }
-            table.printTo(ns.out());
+            table.printTo(ns.out(), SCREEN_WIDTH);
         }
     }
 }

@@ -15,6 +15,7 @@ import io.github.raftns.rpc.model.TopicName;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,6 +25,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
@@ -39,6 +41,9 @@ import picocli.CommandLine.Spec;
         scope = ScopeType.INHERIT,
         versionProvider = VersionFromJar.class,
         synopsisSubcommandLabel = "COMMAND",
+        abbreviateSynopsis = true,
+        commandListHeading = "%nCommands:%n",
+        optionListHeading = "%nOptions:%n",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done, nothing is wrong",
@@ -82,8 +87,8 @@ public final class NsMain {
             defaultValue = "${env:NAMESRV_ADDR:-127.0.0.1:9876;127.0.0.1:9877;127.0.0.1:9878}",
             description = "Some nodes, separated by commas or semicolons; the default port is 9876, and the other nodes"
                     + " are discovered. Or one source of"
-                    + " addresses: dns:///name:port, or http://host:port/path of a page with such a list."
-                    + " Default: NAMESRV_ADDR, or else the local cluster: 127.0.0.1:9876, 9877 and 9878")
+                    + " addresses:%ndns:///name:port, or%nhttp://host:port/path of a page with such a list."
+                    + "%nDefault: NAMESRV_ADDR, or else the local cluster:%n127.0.0.1:9876, 9877 and 9878")
     private List<AddressArgument> places;
 
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON instead of a table.")
@@ -122,12 +127,26 @@ public final class NsMain {
     /** What {@link #main} does but for the end of the process. */
     static int run(PrintWriter out, PrintWriter err, String... args) {
         CommandLine line = commandLine(out, err);
+        line.setHelpSectionKeys(withCommandsFirst(line.getHelpSectionKeys()));
+        if (args.length == 0) {
+            line.usage(err);
+            return CommandLine.ExitCode.USAGE;
+        }
         // An argument such as @options stands for the words in that file, but a key or value may start with @ too.
         boolean isKv = Stream.of(args)
                 .filter(line.getSubcommands()::containsKey)
                 .limit(1)
                 .anyMatch("kv"::equals);
         return line.setExpandAtFiles(!isKv).execute(args);
+    }
+
+    private static List<String> withCommandsFirst(List<String> sections) {
+        List<String> commands =
+                List.of(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, UsageMessageSpec.SECTION_KEY_COMMAND_LIST);
+        List<String> reordered = new ArrayList<>(sections);
+        reordered.removeAll(commands);
+        reordered.addAll(reordered.indexOf(UsageMessageSpec.SECTION_KEY_OPTION_LIST_HEADING), commands);
+        return reordered;
     }
 
     static CommandLine commandLine(PrintWriter out, PrintWriter err) {

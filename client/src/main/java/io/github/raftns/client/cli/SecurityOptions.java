@@ -49,7 +49,7 @@ final class SecurityOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
             defaultValue = "${env:NS_TLS_KEY}",
-            description = "The key of that certificate, as PKCS#8 in PEM. Default: NS_TLS_KEY")
+            description = "The key of that certificate, in PEM. Default: NS_TLS_KEY")
     private Path key;
 
     @Option(

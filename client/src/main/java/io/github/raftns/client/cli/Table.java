@@ -4,11 +4,14 @@ import io.github.raftns.rpc.model.Printable;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
- * Prints text in aligned columns, two blanks apart. A row is always one line, whatever characters its cells contain.
+ * Prints text in aligned columns, two blanks apart. No character in a cell ends a line.
  */
 final class Table {
+    private static final String INDENT = "     ";
+
     private final List<List<String>> rows = new ArrayList<>();
     private final int columns;
     private final int[] widths;
@@ -48,6 +51,11 @@ final class Table {
 
     /** Prints the rows that were added since the last call, the first time with the headers. No column shrinks. */
     void printTo(PrintWriter out) {
+        printTo(out, Integer.MAX_VALUE);
+    }
+
+    /** Does the same, but the last cell of a row that is wider than the screen goes on lines of its own. */
+    void printTo(PrintWriter out, int screenWidth) {
         for (List<String> row : rows) {
             for (int i = 0; i < columns; i++) {
                 widths[i] = Math.max(widths[i], width(row.get(i)));
@@ -62,10 +70,21 @@ final class Table {
                     line.append(" ".repeat(widths[i] - width(cell) + 2));
                 }
             }
-            out.println(line);
+            if (line.length() <= screenWidth) {
+                out.println(line);
+            } else {
+                String last = row.get(columns - 1);
+                out.println(line.substring(0, line.length() - last.length()).stripTrailing());
+                printWrapped(out, last, screenWidth);
+            }
         }
         rows.clear();
         hasNewRows = false;
+    }
+
+    private static void printWrapped(PrintWriter out, String text, int screenWidth) {
+        Pattern line = Pattern.compile("(.{1," + Math.max(1, screenWidth - INDENT.length()) + "}|\\S+)( |$)");
+        line.matcher(text).results().forEach(part -> out.println(INDENT + part.group(1)));
     }
 
     private static int width(String cell) {

@@ -8,6 +8,7 @@ import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.RequestText;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
@@ -241,7 +242,7 @@ public final class NodeConnection implements AutoCloseable {
                         parser.parseFrom(response.body().buffer()));
             } catch (InvalidProtocolBufferException unreadable) {
                 return CompletableFuture.failedFuture(
-                        new CallFailed("its answer to request " + code + " cannot be read", unreadable));
+                        new CallFailed("its answer to " + RequestText.of(code) + " cannot be read", unreadable));
             }
         });
     }
@@ -265,7 +266,10 @@ public final class NodeConnection implements AutoCloseable {
     /** A node that enforces TLS closes a plain connection at its first byte. */
     private CallFailed explained(CallFailed failed) {
         return mayNeedTls && !connection.isOpen()
-                ? new CallFailed(failed.kind(), failed.getMessage() + ", as a node does that requires TLS", failed)
+                ? new CallFailed(
+                        failed.kind(),
+                        failed.getMessage() + "; it may have stopped, or it may accept only TLS (--tls)",
+                        failed)
                 : failed;
     }
 
@@ -274,10 +278,9 @@ public final class NodeConnection implements AutoCloseable {
             return new CallFailed("it does not know this request: not a raftns node, or an older one");
         }
         String remark = response.remark() == null ? "" : ": " + firstLine(response.remark());
-        CallFailed.Kind kind = response.code() == ResponseCode.NO_PERMISSION
-                ? CallFailed.Kind.NOT_PERMITTED
-                : CallFailed.Kind.BAD_ANSWER;
-        return new CallFailed(kind, "it answers code " + response.code() + remark, null);
+        return response.code() == ResponseCode.NO_PERMISSION
+                ? new CallFailed(CallFailed.Kind.NOT_PERMITTED, "no permission" + remark, null)
+                : new CallFailed("it answers code " + response.code() + remark);
     }
 
     private static String firstLine(String text) {

@@ -35,6 +35,7 @@ public final class NodeConnector implements AutoCloseable {
         this.timeout = timeout;
         this.encrypted = tls.isPresent();
         rpc = new RpcClient(loops, time, ClientLimits.defaults(), ClientSecurity.of(tls, credentials, time));
+        rpc.warmUp();
     }
 
     /** The future ends within the timeout; one that fails does so with {@link CallFailed}. */

@@ -16,6 +16,6 @@ class CallDescriptionTest {
                 .with(new TreeMap<>(Map.of(
                         "topic", "orders", "AccessKey", "ops", "Signature", "replayable", "SecurityToken", "token")));
 
-        assertThat(relayed.describe()).isEqualTo("request 105 {AccessKey=ops, topic=orders}");
+        assertThat(relayed.describe()).isEqualTo("a request to look up a route (105) {AccessKey=ops, topic=orders}");
     }
 }

@@ -38,7 +38,7 @@ class AdminCallerIT {
         Ns ns = Ns.ask(cluster.all(), "upgrade", "finalize");
 
         assertThat(ns.code()).isEqualTo(1);
-        assertThat(ns.err()).hasLineCount(1).contains("admin-token", "--token-file", "loopback");
+        assertThat(ns.err()).hasLineCount(1).contains("admin-token", "--token-file", "--credentials");
         assertThat(cluster.node(1).adminRequests).hasSize(1);
     }
 

@@ -78,4 +78,13 @@ class NsHelpTest {
     private static String[] arguments(String line) {
         return line.substring("ns ".length()).split(" ", -1);
     }
+
+    @Test
+    void withoutArgumentsTheCommandsComeFirstAndNoNameIsBroken() {
+        Ns bare = Ns.exactly();
+
+        assertThat(bare.code()).isEqualTo(2);
+        assertThat(bare.err()).containsSubsequence("Commands:", "explain", "Options:", "dns:///name:port");
+        assertThat(Ns.exactly("backup", "--help").out()).contains("raft.restoreFrom");
+    }
 }

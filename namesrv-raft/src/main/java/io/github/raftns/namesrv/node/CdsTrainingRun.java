@@ -9,6 +9,7 @@ import io.github.raftns.rpc.client.RpcConnection;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.RequestText;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.transport.EventLoops;
@@ -148,7 +149,7 @@ final class CdsTrainingRun {
         awaitAll(answers);
         for (CompletableFuture<IncomingResponse> answer : answers) {
             if (!answer.get().isSuccess()) {
-                throw new IllegalStateException("request " + request.code() + " was answered with code "
+                throw new IllegalStateException(RequestText.of(request.code()) + " was answered with code "
                         + answer.get().code() + ": " + answer.get().remark());
             }
         }

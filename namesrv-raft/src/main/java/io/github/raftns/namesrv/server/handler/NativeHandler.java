@@ -17,6 +17,7 @@ import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.RequestText;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.EncodedBody;
@@ -117,7 +118,7 @@ final class NativeHandler {
     private static Response unreadable(NativeRequest request, InvalidProtocolBufferException why) {
         return Response.error(
                 ResponseCode.SYSTEM_ERROR,
-                "body of request " + request.code() + " is not readable: " + why.getMessage());
+                "the body of " + RequestText.of(request.code()) + " is not readable: " + why.getMessage());
     }
 
     private static boolean isRecount(int code) {

@@ -51,7 +51,7 @@ public final class EventText {
         return switch (change.kind()) {
             case BROKER_REGISTERED ->
                 member(change) + " registered" + replaced(change)
-                        + (change.topics().count() == 0 ? "" : " and added or changed " + topics(change)) + ".";
+                        + (change.topics().count() == 0 ? "" : " and added or changed " + counted(change)) + ".";
             case BROKER_CHANGED ->
                 member(change) + " reported another zone, HA address, timeout, acting-master flag or filter server.";
             case BROKER_UNREGISTERED -> member(change) + " unregistered." + lostTopics(change);
@@ -96,7 +96,12 @@ public final class EventText {
     }
 
     private static String lostTopics(Event.Change change) {
-        return change.topics().count() == 0 ? "" : " It was the last member, so the name lost " + topics(change) + ".";
+        return change.topics().count() == 0 ? "" : " It was the last member, so the name lost " + counted(change) + ".";
+    }
+
+    /** The first of all topics of a broker are its system topics, which tell nothing. */
+    private static String counted(Event.Change change) {
+        return change.topics().count() > LISTED_MAX ? change.topics().count() + " topics" : topics(change);
     }
 
     private static String topics(Event.Change change) {

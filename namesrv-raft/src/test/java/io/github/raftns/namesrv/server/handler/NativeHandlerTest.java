@@ -285,7 +285,7 @@ class NativeHandlerTest {
                 .answer();
 
         assertThat(answer.code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
-        assertThat(answer.remark()).startsWith("body of request 29002 is not readable");
+        assertThat(answer.remark()).startsWith("the body of a request to verify the state (29002) is not readable");
     }
 
     @Test

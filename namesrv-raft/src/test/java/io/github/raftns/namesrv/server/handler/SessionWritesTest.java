@@ -244,9 +244,10 @@ class SessionWritesTest {
                 .answer();
 
         assertThat(answer)
-                .isEqualTo(Response.error(
-                        ResponseCode.SYSTEM_ERROR,
-                        "body of request 29011 is not readable: session 0 is not 1 or more"));
+                .isEqualTo(
+                        Response.error(
+                                ResponseCode.SYSTEM_ERROR,
+                                "the body of a request to close a write session (29011) is not readable: session 0 is not 1 or more"));
     }
 
     private SessionId open() {
