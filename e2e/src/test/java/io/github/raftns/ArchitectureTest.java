@@ -334,6 +334,7 @@ class ArchitectureTest {
                 "rpc.wire");
         allow(
                 "namesrv.server.http",
+                "rpc.transport",
                 "namesrv.metrics",
                 "namesrv.replication.leadership",
                 "namesrv.request",
@@ -345,6 +346,7 @@ class ArchitectureTest {
                 "rpc.tls");
         allow(
                 "namesrv.server.console",
+                "namesrv.state.inspect",
                 "namesrv.request.access",
                 "namesrv.server.http",
                 "namesrv.state.cluster",
@@ -359,6 +361,8 @@ class ArchitectureTest {
                 "rpc.wire");
         allow(
                 "namesrv.node.config",
+                "namesrv.replication.disk",
+                "store",
                 "namesrv.replication.leadership",
                 "namesrv.request.access",
                 "namesrv.state.cluster",
@@ -545,6 +549,7 @@ class ArchitectureTest {
                 "namesrv.replication.peer");
         library(
                 "com.fasterxml.jackson..",
+                "namesrv.node",
                 "rpc.codec",
                 "namesrv.server.http",
                 "namesrv.server.console",

@@ -128,7 +128,7 @@ final class AccessRolloutE2E {
         mqadminPrints(NEW.ops(), SERVED, putKv());
         mqadminPrints(
                 StockCredentials.SAMPLE,
-                "CODE: 16  DESC: request 100 is refused: the role operator is needed",
+                "CODE: 16  DESC: a request to put a key-value item (100) is refused: the role operator is needed",
                 putKv());
         mqadminPrints(FORMER.ops(), "does not prove the secret of key ops", putKv());
         everyMessageWasSentAndConsumed();
@@ -190,7 +190,10 @@ final class AccessRolloutE2E {
         awaitStatus("the broker", status -> status.matches("(?s).*would refuse request (103|322) from anonymous.*"));
         restartSigningBroker(FORMER);
         mqadminPrints(StockCredentials.SAMPLE, SERVED, putKv());
-        awaitStatus("mqadmin", status -> status.contains("would refuse request 100 from anonymous at 127.0.0.1"));
+        awaitStatus(
+                "mqadmin",
+                status -> status.contains(
+                        "would refuse a request to put a key-value item (100) from anonymous at 127.0.0.1"));
         List<Long> audited = auditedCounts();
         assertThat(audited).allMatch(count -> count > 0);
 

@@ -100,7 +100,9 @@ public final class NameServerNode implements AutoCloseable {
             NodeSecurity security = new NodeSecurity(config, () -> knownMembers.get(), securityTime);
             DataDirectory directory = openDirectory(options);
             toClose.push(directory::close);
-            AdminGateway admin = new AdminGateway(loadToken(), security.refusals, this::administer);
+            recordOwner();
+            AdminGateway admin = new AdminGateway(
+                    loadToken(), config.security().trustLoopback(), security.refusals, this::administer);
             PeerNetwork network = new PeerNetwork(
                     config.dataDirectory(),
                     ConfiguredLimits.timing(config),
@@ -152,6 +154,14 @@ public final class NameServerNode implements AutoCloseable {
             return DataDirectory.open(ConfiguredLimits.directory(config), options.stores(), healthTime);
         } catch (DirectoryRefused refused) {
             throw new StartRefused(refused.getMessage(), refused);
+        }
+    }
+
+    private void recordOwner() throws StartRefused {
+        try {
+            config.directoryOwner().ifPresent(owner -> owner.write(config.dataDirectory()));
+        } catch (StoreFault unwritable) {
+            throw new StartRefused(unwritable.getMessage(), unwritable);
         }
     }
 
@@ -215,6 +225,7 @@ public final class NameServerNode implements AutoCloseable {
                         .map(running -> running.parts().watchdog.health())
                         .orElse(Health.LIVE),
                 this::readiness,
+                this::strictReadiness,
                 () -> replica().map(running -> running.parts().registry.text()).orElseGet(NodeGauges::withoutReplica),
                 () -> replica().map(running -> running.parts().addresses.text()).orElse(listed),
                 context.admin());
@@ -269,6 +280,23 @@ public final class NameServerNode implements AutoCloseable {
                         0,
                         "",
                         0));
+    }
+
+    /** Reports whether a rolling restart may go on to the next node. */
+    private Readiness strictReadiness() {
+        Readiness now = readiness();
+        boolean caughtUp = replica()
+                .filter(running -> running.parts().memberState.hasCaughtUp())
+                .isPresent();
+        return caughtUp || !now.ready()
+                ? now
+                : new Readiness(
+                        false,
+                        "this node serves its stored state, but has not caught up with a leader since its start",
+                        now.role(),
+                        now.term(),
+                        now.leader(),
+                        now.appliedIndex());
     }
 
     /** Returns whether the node can do nothing until other nodes start or the operator acts. */

@@ -42,7 +42,9 @@ import io.github.raftns.namesrv.server.handler.WorkerPool;
 import io.github.raftns.namesrv.server.watch.WatchLimits;
 import io.github.raftns.namesrv.server.watch.WatchManager;
 import io.github.raftns.namesrv.state.cluster.FeatureGate;
+import io.github.raftns.namesrv.state.command.EventHistory;
 import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.machine.StoredEvents;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.client.ClientLimits;
@@ -112,6 +114,7 @@ final class NodeAssembly {
     final RouteViewHolder views = new RouteViewHolder();
     final LeadershipWatch leadership = new LeadershipWatch();
     final RaftReplication replication;
+    final LostBrokers lostBrokers;
     final LeaderAge leaderAge;
     final MarkedStates marked;
 
@@ -171,6 +174,7 @@ final class NodeAssembly {
                 time,
                 time,
                 context.network());
+        lostBrokers = new LostBrokers(this::events, time::millis);
         members = new ClusterMembers(config, views, replication.addresses());
         backups = new BackupExports(
                 config.dataDirectory(),
@@ -334,7 +338,7 @@ final class NodeAssembly {
                         pauses,
                         loopLag,
                         marked,
-                        () -> new StoredEvents(replication.stateSnapshot()),
+                        this::events,
                         controller::refusedReportsOf,
                         watches,
                         deletions,
@@ -348,6 +352,10 @@ final class NodeAssembly {
                 HandlerLimits.of(config.maxStaleness(), config.security().hostSharePercent()));
     }
 
+    private EventHistory events() {
+        return new StoredEvents(replication.stateSnapshot());
+    }
+
     /** Collects the problems that {@code ns status} shows for this node. */
     private NodeCondition condition() {
         List<String> troubles = new ArrayList<>(memberState.status().alarms());
@@ -358,6 +366,7 @@ final class NodeAssembly {
         }
         troubles.addAll(controller.troubles());
         config.missingController().ifPresent(troubles::add);
+        config.errors().all().forEach(error -> troubles.add("configuration error: " + error));
         Health health = watchdog.health();
         for (Health.Stuck stuck : health.stuck()) {
             troubles.add(stuck.part() + " has been stuck for " + stuck.millis() + " ms");

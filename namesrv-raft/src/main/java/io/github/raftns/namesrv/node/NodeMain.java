@@ -4,19 +4,23 @@ import io.github.raftns.namesrv.node.config.ConfigFault;
 import io.github.raftns.namesrv.node.config.ConfigReader;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.node.config.ProcessInputs;
+import io.github.raftns.rpc.model.Printable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Starts one node from the command line, with the options of the stock {@code mqnamesrv}. */
 @Command(
@@ -34,6 +38,8 @@ import picocli.CommandLine.Option;
 public final class NodeMain implements Callable<Integer> {
     /** As the stock command exits for a bad option. */
     private static final int EXIT_USAGE = 1;
+
+    private static final String HOW_TO_SET = "write -DKEY=VALUE for a key, or -c FILE for a file";
 
     /** Linux shows the host name of the reader's UTS namespace here, which in a pod is the name of the pod. */
     private static final Path KERNEL_HOST_NAME = Path.of("/proc/sys/kernel/hostname");
@@ -76,6 +82,9 @@ public final class NodeMain implements Callable<Integer> {
     @SuppressWarnings("UnusedVariable") // picocli acts on it
     private boolean version;
 
+    @Parameters(hidden = true)
+    private List<String> ignoredWords = new ArrayList<>();
+
     /** Gives picocli the line for {@code --version}. */
     static final class Version implements CommandLine.IVersionProvider {
         @Override
@@ -105,6 +114,17 @@ public final class NodeMain implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        for (String word : ignoredWords) {
+            String name = Printable.excerpt(word.split("=", 2)[0]); // the value may be a secret
+            if (word.startsWith("raft.")
+                    || word.startsWith("tls.")
+                    || (configFile == null && word.endsWith(".properties"))) {
+                System.err.println("mqnamesrv: the argument " + name + " is no option; " + HOW_TO_SET);
+                return EXIT_USAGE;
+            }
+            System.err.println(
+                    "mqnamesrv: warning: the argument " + name + " is ignored, as by the stock command; " + HOW_TO_SET);
+        }
         ProcessInputs inputs = new ProcessInputs(
                 options,
                 System.getProperties(),
@@ -142,6 +162,7 @@ public final class NodeMain implements Callable<Integer> {
             config.effective().forEach((key, value) -> out.println(key + "=" + value));
         }
         config.warnings().forEach(warning -> System.err.println("mqnamesrv: " + warning));
+        config.errors().all().forEach(error -> System.err.println("mqnamesrv: error: " + error));
         config.missingController().ifPresent(reason -> System.err.println("mqnamesrv: error: " + reason));
         FormerDataDirectory.refusal(config).ifPresent(reason -> System.err.println("mqnamesrv: error: " + reason));
     }

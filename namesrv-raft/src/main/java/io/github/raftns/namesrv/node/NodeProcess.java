@@ -3,8 +3,10 @@ package io.github.raftns.namesrv.node;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.disk.DataDirectory;
 import io.github.raftns.namesrv.replication.disk.DirectoryRefused;
+import io.github.raftns.rpc.model.Printable;
 import java.security.Security;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
@@ -32,6 +34,11 @@ final class NodeProcess {
     /** Returns after a clean stop. */
     static void run(NodeConfig config) throws StartRefused {
         cacheNamesBriefly();
+        List<String> mistyped = config.errors().mistypedKeys();
+        if (!mistyped.isEmpty() && !DataDirectory.holdsData(config.dataDirectory())) {
+            throw new StartRefused(
+                    mistyped.get(0) + ". A first start must not miss that setting, so correct or remove the name");
+        }
         Optional<String> dataLeftBehind = FormerDataDirectory.refusal(config);
         if (dataLeftBehind.isPresent()) {
             throw new StartRefused(dataLeftBehind.get());
@@ -58,6 +65,9 @@ final class NodeProcess {
                 Runtime.version(),
                 config.dataDirectory());
         config.warnings().forEach(LOG::warn);
+        config.errors()
+                .all()
+                .forEach(error -> LOG.error("event=configuration-error reason={}", Printable.quoted(error)));
         config.missingController().ifPresent(reason -> LOG.error("event=no-controller reason=\"{}\"", reason));
         CountDownLatch stopped = new CountDownLatch(1);
         NameServerNode node = NameServerNode.start(config, NodeProcess::endWithFault);

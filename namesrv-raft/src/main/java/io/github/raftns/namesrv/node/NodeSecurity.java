@@ -149,6 +149,11 @@ final class NodeSecurity {
             warnings.add("the access policy names certificates, but none is verified; set tls.server.authClient=true,"
                     + " tls.server.need.client.auth=optional and tls.server.trustCertPath");
         }
+        if (access.isEnforcing() && config.raftTls() != TlsMode.ENFORCING) {
+            warnings.add(
+                    "the access policy is enforced, but the Raft port accepts plain connections, so whoever reaches it"
+                            + " controls the cluster; set raft.tls.mode to permissive on all nodes, and then to enforcing");
+        }
         addCertificateWarnings("remoting", remoting, warnings);
         addCertificateWarnings("Raft", raft, warnings);
         List<String> plain = peers.plainConnections();

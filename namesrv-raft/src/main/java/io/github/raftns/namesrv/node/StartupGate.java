@@ -4,12 +4,14 @@ import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.lifecycle.LifecycleStatus;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.server.RpcServer;
 import io.github.raftns.rpc.time.Timers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -79,15 +81,22 @@ final class StartupGate {
                     LOG.info("event=not-warm reason=\"{}\"", failure.toString());
                     return null; // a node that is slow at first is better than none
                 });
+        Optional<StockKvFile> stockItems = parts.config.stockKvFile().map(StockKvFile::new);
         CompletionStage<Void> upToDate = parts.memberState
                 .firstActive()
                 .thenCompose(active -> parts.replication.caughtUp())
                 .thenRun(() -> {
                     parts.memberState.markCaughtUp();
+                    stockItems.ifPresent(this::warnUnlessImported);
                     waitingFor.set("warming up");
                 });
         port.openAfter(upToDate.runAfterBoth(warm, () -> {}), "caught up with the leader");
         return staleCheck;
+    }
+
+    private void warnUnlessImported(StockKvFile file) {
+        file.warning(parts.views.view().configuration(), parts.config.self().remoting())
+                .ifPresent(reason -> LOG.warn("event=not-imported reason={}", Printable.quoted(reason)));
     }
 
     private void checkStaleStart(StaleStart staleStart) {

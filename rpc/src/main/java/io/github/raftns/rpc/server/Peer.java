@@ -30,7 +30,7 @@ public interface Peer {
     /** Returns the names in the peer's certificate, or none unless it was verified. Call it as {@link #isTls}. */
     List<String> certificateNames();
 
-    /** Returns whether the socket itself comes from a loopback address, and did not begin with a PROXY header. */
+    /** Returns whether the socket comes over loopback, is no sidecar's, and did not begin with a PROXY header. */
     boolean isLoopback();
 
     /** What the handler attached, or null. Event loop of this peer only. */

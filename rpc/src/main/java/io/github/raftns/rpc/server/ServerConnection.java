@@ -10,6 +10,7 @@ import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.tls.PreambleRefused;
 import io.github.raftns.rpc.tls.ServerTls;
 import io.github.raftns.rpc.transport.HostShares;
+import io.github.raftns.rpc.transport.LocalSockets;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -20,7 +21,6 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -151,9 +151,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     @Override
     public boolean isLoopback() {
-        return !proxied
-                && channel.remoteAddress() instanceof InetSocketAddress socket
-                && socket.getAddress().isLoopbackAddress();
+        return !proxied && LocalSockets.isLocal(channel);
     }
 
     @Override

@@ -25,7 +25,6 @@ import org.slf4j.LoggerFactory;
  * (the writer) replaces and closes; any thread takes snapshots.
  */
 public final class StateDirectory implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(StateDirectory.class);
 
     private final Path directory;
     private final StoreOpener opener;
@@ -116,7 +115,7 @@ public final class StateDirectory implements AutoCloseable {
         }
         Generation old = current;
         pointTo(next);
-        LOG.info("the state in {} was replaced by the checkpoint {}", path, checkpoint);
+        log().info("the state in {} was replaced by the checkpoint {}", path, checkpoint);
         old.retire();
         return next.store;
     }
@@ -172,7 +171,7 @@ public final class StateDirectory implements AutoCloseable {
         try {
             Disk.deleteTree(generation);
         } catch (StoreFault e) {
-            LOG.warn("{} is obsolete but could not be deleted; the next start will try again", generation, e);
+            log().warn("{} is obsolete but could not be deleted; the next start will try again", generation, e);
         }
     }
 
@@ -200,5 +199,10 @@ public final class StateDirectory implements AutoCloseable {
             }
             owner.users.release();
         }
+    }
+
+    /** Not a constant: a node calls {@link #currentGeneration} before it has configured its log. */
+    private static Logger log() {
+        return LoggerFactory.getLogger(StateDirectory.class);
     }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node.config;
 
+import io.github.raftns.namesrv.replication.disk.DirectoryOwner;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
@@ -54,6 +55,7 @@ public final class ConfigReader {
     private final ProcessInputs inputs;
     private final ConfigValues values;
     private final Path stockHome;
+    private final List<Assignment> misplacedTls = new ArrayList<>();
 
     private ConfigReader(ProcessInputs inputs) {
         Set<String> keys = new TreeSet<>(Settings.all().keySet());
@@ -91,7 +93,7 @@ public final class ConfigReader {
         List<Member> members = peers.isPresent() ? peers.get() : alone(nodeId, bindAddress, listenPort);
         Member self = self(members, nodeId, listenPort);
         Optional<UUID> clusterId = clusterId(members);
-        ChosenDirectory chosen = dataDirectory(nodeId);
+        ChosenDirectory chosen = dataDirectory(nodeId, file);
         Path dataDirectory = chosen.path().toAbsolutePath().normalize();
         deriveStockPaths(file);
         int httpPort = httpPort(self);
@@ -100,7 +102,7 @@ public final class ConfigReader {
         long tableBytesMax = tableBytesMax();
         LifecycleConfig lifecycle = lifecycle(self);
         SocketConfig sockets = sockets();
-        TlsSettings tls = TlsProperties.read(values, inputs.defaultTlsFile());
+        TlsSettings tls = TlsProperties.read(values, inputs.defaultTlsFile(), misplacedTls);
         SecurityConfig security = SecurityConfig.read(values, tls);
         EffectiveValues effective = values.effective();
         return new NodeConfig(
@@ -109,7 +111,9 @@ public final class ConfigReader {
                 members,
                 bindAddress,
                 dataDirectory,
-                new FormerReading(formerDataDirectory(formerReading, nodeId).orElse(dataDirectory), chosen.source()),
+                chosen.owner(),
+                new FormerReading(
+                        formerDataDirectory(formerReading, nodeId, chosen).orElse(dataDirectory), chosen.source()),
                 httpPort,
                 values.value(Settings.IDLE_CLOSE),
                 electionTimeout,
@@ -129,7 +133,8 @@ public final class ConfigReader {
                 clusterSettings(),
                 new ChangeRules(values.value(Settings.CONFIG_BLACK_LIST), effective),
                 effective,
-                values.warnings());
+                values.warnings(),
+                values.errors());
     }
 
     /** Adds the node's file to the sources, and returns what raftns 0.1 saw in it. */
@@ -147,8 +152,7 @@ public final class ConfigReader {
             }
             previousKey = line.key();
             if (TlsProperties.all().containsKey(line.key())) {
-                values.warn(line.origin() + ": " + line.key() + " is ignored in the node's file; set it with -D or "
-                        + Overrides.variable(line.key()));
+                misplacedTls.add(line);
             } else {
                 lines.add(line);
             }
@@ -217,22 +221,35 @@ public final class ConfigReader {
     }
 
     /** @param source what chose the directory, by its path or by the node id in the default path */
-    private record ChosenDirectory(Path path, ValueSource source) {}
+    private record ChosenDirectory(Path path, ValueSource source, Optional<DirectoryOwner> owner) {}
 
-    private ChosenDirectory dataDirectory(NodeId nodeId) throws ConfigFault {
+    private ChosenDirectory dataDirectory(NodeId nodeId, Optional<Path> file) throws ConfigFault {
         Optional<Path> explicit = values.optional(Settings.DATA_DIR);
         if (explicit.isPresent()) {
-            return new ChosenDirectory(explicit.get(), values.origin(Settings.DATA_DIR));
+            return new ChosenDirectory(explicit.get(), values.origin(Settings.DATA_DIR), Optional.empty());
         }
         String given = inputs.environment().getOrDefault(Overrides.DEFAULT_DATA_DIR, "");
         if (!given.isBlank()) {
             ValueSource variable = ValueSource.variable(Overrides.DEFAULT_DATA_DIR);
             Assignment assignment =
                     new Assignment(Settings.DATA_DIR.key(), given.strip(), ValueSource.derivedFrom(variable.text()));
-            return new ChosenDirectory(values.use(Settings.DATA_DIR, assignment), variable);
+            return new ChosenDirectory(values.use(Settings.DATA_DIR, assignment), variable, Optional.empty());
+        }
+        return chooseDefaultDirectory(nodeId, file);
+    }
+
+    private ChosenDirectory chooseDefaultDirectory(NodeId nodeId, Optional<Path> file) throws ConfigFault {
+
+        DirectoryOwner owner = DirectoryOwner.of(values.value(Settings.LISTEN_PORT), file);
+        DefaultDataDirectory defaults = new DefaultDataDirectory(defaultDataDirectory(nodeId.value()), nodeId, owner);
+        Path path = defaults.choose(values.optional(Settings.PEERS).isPresent());
+        List<Path> withData = defaults.withData();
+        if (!withData.isEmpty() && !withData.contains(path)) {
+            values.warn("this node starts empty in " + path + ", because " + withData.get(0)
+                    + " belongs to a node with another listenPort; if that was this node, set raft.dataDir to it");
         }
         return new ChosenDirectory(
-                values.derived(Settings.DATA_DIR, defaultDataDirectory(nodeId.value()), "raft.nodeId"), nodeIdSource());
+                values.derived(Settings.DATA_DIR, path, "raft.nodeId"), nodeIdSource(), Optional.of(owner));
     }
 
     private ValueSource nodeIdSource() throws ConfigFault {
@@ -250,7 +267,7 @@ public final class ConfigReader {
      * Version 0.1 took the file's values literally, and ignored variables and system properties. It refused the option
      * {@code -D}, so what that option sets has no other reading.
      */
-    private Optional<Path> formerDataDirectory(Properties formerReading, NodeId nodeId) {
+    private Optional<Path> formerDataDirectory(Properties formerReading, NodeId nodeId, ChosenDirectory chosen) {
         if (isOption(Settings.DATA_DIR)) {
             return Optional.empty();
         }
@@ -260,7 +277,10 @@ public final class ConfigReader {
             Path path = directory.isBlank()
                     ? defaultDataDirectory(id.isBlank() ? Settings.NODE_ID.defaultText() : id.trim())
                     : Path.of(directory.trim());
-            return Optional.of(path.toAbsolutePath().normalize());
+            boolean wasConsidered = chosen.owner().isPresent() && path.equals(defaultDataDirectory(nodeId.value()));
+            return wasConsidered
+                    ? Optional.empty()
+                    : Optional.of(path.toAbsolutePath().normalize());
         } catch (InvalidPathException refusedThen) {
             return Optional.empty();
         }

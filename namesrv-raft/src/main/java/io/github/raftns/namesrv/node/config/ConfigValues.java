@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Gives each key its value from the strongest source that has one, and records that value with its origin. It also
@@ -18,7 +19,8 @@ final class ConfigValues {
     private final ValueText valueText;
     private final List<Assignment> assignments; // the strongest source first
     private final SortedMap<String, Assignment> effective = new TreeMap<>();
-    private final List<String> unknown;
+    private final List<UnknownName> unknown;
+    private final List<String> ignoredDemands = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
     ConfigValues(Overrides overrides, ValueText valueText) {
@@ -32,7 +34,7 @@ final class ConfigValues {
         Map<String, Assignment> last = new LinkedHashMap<>();
         for (Assignment line : lines) {
             if (!known.containsKey(line.key())) {
-                unknown.add(NearestWord.unknownKey(line, known.keySet()));
+                unknown.add(UnknownName.ofKey(line, known.keySet()));
                 continue;
             }
             Assignment earlier = last.put(line.key(), line);
@@ -129,14 +131,28 @@ final class ConfigValues {
 
     /** Returns the warnings about names that match no key. */
     List<String> unknown() {
-        return List.copyOf(unknown);
+        return unknown.stream().map(UnknownName::message).toList();
+    }
+
+    void reportIgnoredDemand(String error) {
+        ignoredDemands.add(error);
+    }
+
+    ConfigErrors errors() {
+        return new ConfigErrors(
+                unknown.stream()
+                        .filter(UnknownName::isCritical)
+                        .map(UnknownName::message)
+                        .toList(),
+                ignoredDemands);
     }
 
     /** Returns all warnings. */
     List<String> warnings() {
-        List<String> all = new ArrayList<>(unknown);
-        all.addAll(warnings);
-        return all;
+        return Stream.concat(
+                        unknown.stream().filter(name -> !name.isCritical()).map(UnknownName::message),
+                        warnings.stream())
+                .toList();
     }
 
     EffectiveValues effective() {

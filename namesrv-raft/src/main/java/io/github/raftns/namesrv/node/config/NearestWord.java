@@ -1,7 +1,6 @@
 package io.github.raftns.namesrv.node.config;
 
 import io.github.raftns.rpc.model.NearNames;
-import io.github.raftns.rpc.model.Printable;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -20,11 +19,5 @@ final class NearestWord {
     /** Returns the suggestion to append to an "unknown key" message, or an empty string when there is none. */
     static String hint(Optional<String> nearest) {
         return nearest.map(word -> "; the nearest known one is " + word).orElse("");
-    }
-
-    /** Returns the warning about an assignment to an unknown key. It does not show the value, which may be a secret. */
-    static String unknownKey(Assignment assignment, Collection<String> keys) {
-        return assignment.origin() + ": unknown key " + Printable.excerpt(assignment.key()) + " is ignored"
-                + hint(of(assignment.key(), keys));
     }
 }

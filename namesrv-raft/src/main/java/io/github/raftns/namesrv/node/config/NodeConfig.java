@@ -1,8 +1,10 @@
 package io.github.raftns.namesrv.node.config;
 
+import io.github.raftns.namesrv.replication.disk.DirectoryOwner;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.rpc.tls.TlsSettings;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -19,6 +21,7 @@ import java.util.UUID;
  * @param self one of {@code members}
  * @param members the nodes of {@code raft.peers}: the founders of a new cluster, and later only where to look for it
  * @param bindAddress where the remoting and HTTP ports listen
+ * @param directoryOwner what to record in the data directory, if that is a default one
  * @param formerReading what raftns 0.1 would have taken from the same configuration
  * @param httpPort 0 means none
  * @param maxStaleness after this long without a leader, the node stops answering "no such topic"
@@ -38,6 +41,7 @@ public record NodeConfig(
         List<Member> members,
         String bindAddress,
         Path dataDirectory,
+        Optional<DirectoryOwner> directoryOwner,
         FormerReading formerReading,
         int httpPort,
         Duration idleClose,
@@ -58,7 +62,8 @@ public record NodeConfig(
         SortedMap<ClusterSetting, Boolean> clusterSettings,
         ChangeRules changeRules,
         EffectiveValues values,
-        List<String> warnings) {
+        List<String> warnings,
+        ConfigErrors errors) {
     public NodeConfig {
         members = Collections.unmodifiableList(members);
         clusterSettings = Collections.unmodifiableSortedMap(new TreeMap<>(clusterSettings));
@@ -79,5 +84,14 @@ public record NodeConfig(
                 Settings.ENABLE_CONTROLLER + "=true, but raftns runs no controller, so brokers that rely on it"
                         + " get no new master when theirs fails; run RocketMQ's mqcontroller as described in"
                         + " docs/operations/migration.md, then remove the key and restart this node");
+    }
+
+    /** Returns where a stock server with this configuration keeps its key-value items, if that can be a file here. */
+    public Optional<Path> stockKvFile() {
+        try {
+            return Optional.of(Path.of(effective().get(Settings.KV_CONFIG_PATH.key())));
+        } catch (InvalidPathException noFileHere) {
+            return Optional.empty();
+        }
     }
 }

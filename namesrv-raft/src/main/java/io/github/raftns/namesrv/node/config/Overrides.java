@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,13 +29,16 @@ final class Overrides {
 
     private final Set<String> keys;
     private final List<Assignment> assignments = new ArrayList<>();
-    private final List<String> unknown = new ArrayList<>();
+    private final List<UnknownName> unknown = new ArrayList<>();
 
     Overrides(ProcessInputs inputs, Set<String> keys) {
         this.keys = keys;
         new TreeMap<>(inputs.options()).forEach((key, text) -> add(new Assignment(key, text, ValueSource.option(key))));
         for (String key : new TreeSet<>(inputs.system().stringPropertyNames())) {
-            if (keys.contains(key) || key.startsWith("raft.") || key.startsWith(TlsProperties.PREFIX)) {
+            if (keys.contains(key)
+                    || key.startsWith("raft.")
+                    || key.startsWith(TlsProperties.PREFIX)
+                    || UnknownName.hasLettersOfCriticalKey(key)) {
                 add(new Assignment(key, inputs.system().getProperty(key), ValueSource.systemProperty(key)));
             }
         }
@@ -52,8 +56,8 @@ final class Overrides {
         return List.copyOf(assignments);
     }
 
-    /** Returns one warning for each name that seems meant for a node but matches no key. */
-    List<String> unknown() {
+    /** Returns each name that seems meant for a node but matches no key. */
+    List<UnknownName> unknown() {
         return List.copyOf(unknown);
     }
 
@@ -61,7 +65,7 @@ final class Overrides {
         if (keys.contains(assignment.key())) {
             assignments.add(assignment);
         } else {
-            unknown.add(NearestWord.unknownKey(assignment, keys));
+            unknown.add(UnknownName.ofKey(assignment, keys));
         }
     }
 
@@ -77,8 +81,10 @@ final class Overrides {
             }
             String key = keyByVariable.get(name);
             if (key == null) {
-                unknown.add("unknown variable " + Printable.excerpt(name) + " is ignored"
-                        + hint(name, keyByVariable.keySet()));
+                Optional<String> nearest = nearestVariable(name, keyByVariable.keySet());
+                unknown.add(new UnknownName(
+                        "unknown variable " + Printable.excerpt(name) + " is ignored" + NearestWord.hint(nearest),
+                        nearest.map(keyByVariable::get)));
             } else {
                 assignments.add(new Assignment(key, text, ValueSource.variable(name)));
             }
@@ -86,12 +92,12 @@ final class Overrides {
     }
 
     /** Compares without the prefix, which would make all short names seem near to each other. */
-    private static String hint(String name, Set<String> variables) {
+    private static Optional<String> nearestVariable(String name, Set<String> variables) {
         List<String> known = Stream.concat(
                         variables.stream().map(Overrides::withoutPrefix),
                         OF_SCRIPTS.stream().sorted())
                 .toList();
-        return NearestWord.hint(NearestWord.of(withoutPrefix(name), known).map(nearest -> PREFIX + nearest));
+        return NearestWord.of(withoutPrefix(name), known).map(nearest -> PREFIX + nearest);
     }
 
     private static String withoutPrefix(String variable) {

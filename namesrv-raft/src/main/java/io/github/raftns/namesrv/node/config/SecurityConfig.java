@@ -10,6 +10,7 @@ import java.util.Optional;
 /**
  * Holds the keys that secure a node, apart from the stock TLS properties of its remoting port.
  *
+ * @param trustLoopback whether every user of the host may send cluster commands
  * @param raftFiles empty if the Raft port has no TLS
  * @param raftSharedName a name that counts as a member's in a certificate, whatever the host
  * @param httpTls the HTTP port uses the certificate of the remoting port
@@ -18,6 +19,7 @@ import java.util.Optional;
  */
 public record SecurityConfig(
         Optional<Path> accessPolicy,
+        boolean trustLoopback,
         TlsMode raftTls,
         Optional<TlsFiles> raftFiles,
         Optional<String> raftSharedName,
@@ -45,6 +47,7 @@ public record SecurityConfig(
         }
         return new SecurityConfig(
                 values.optional(Settings.ACCESS_POLICY).map(Path::toAbsolutePath),
+                values.value(Settings.TRUST_LOOPBACK),
                 raftTls,
                 raftTls == TlsMode.DISABLED ? Optional.empty() : Optional.of(raftFiles(values)),
                 values.optional(Settings.RAFT_TLS_SHARED_NAME),

@@ -123,6 +123,8 @@ final class Settings {
             Setting.of("raft.logFilesMax", "10", "a number of files, 2 to 20", text -> Values.between(2, 20, text)));
 
     static final Setting<Path> ACCESS_POLICY = add(Setting.path("raft.accessPolicy", "", "a policy file"));
+    static final Setting<Boolean> TRUST_LOOPBACK =
+            add(Setting.of("raft.trustLoopback", "true", Values.FLAG, Values::flag));
     static final Setting<TlsMode> RAFT_TLS_MODE = tlsMode("raft.tls.mode");
     static final Setting<Path> RAFT_TLS_CERTIFICATE = add(Setting.path("raft.tls.certPath", "", "a file in PEM"));
     static final Setting<Path> RAFT_TLS_KEY = add(Setting.path("raft.tls.keyPath", "", "a file in PEM"));

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -48,6 +49,10 @@ final class TlsProperties {
     private static final Setting<List<String>> PROTOCOLS = list("tls.protocols", "protocols, like TLSv1.3,TLSv1.2");
     private static final Setting<List<String>> CIPHERS = list("tls.ciphers", "cipher suites, separated by commas");
 
+    /** The values that keep callers out, by key. */
+    private static final Map<String, String> DEMANDS = Map.of(
+            MODE.key(), "enforcing", CLIENTS.key(), "require", VERIFY_CLIENTS.key(), "true", TEST_MODE.key(), "false");
+
     static {
         // These belong to stock clients and brokers, which may share the file.
         String theirs = "a node uses only the server's TLS settings";
@@ -66,9 +71,11 @@ final class TlsProperties {
     /**
      * Adds the TLS file to the sources, and returns the settings.
      *
+     * @param inNodeFile the TLS properties in the node's file, where they have no effect
      * @throws ConfigFault when a value is wrong, or the file cannot be read; only the default file may be absent
      */
-    static TlsSettings read(ConfigValues values, Optional<Path> defaultFile) throws ConfigFault {
+    static TlsSettings read(ConfigValues values, Optional<Path> defaultFile, List<Assignment> inNodeFile)
+            throws ConfigFault {
         TlsProperties properties = new TlsProperties(values);
         Path named = values.value(CONFIG_FILE);
         // An unreadable file may demand more than the defaults, so it must be known not to exist.
@@ -77,6 +84,9 @@ final class TlsProperties {
                 : defaultFile.filter(path -> !Files.notExists(path));
         if (file.isPresent()) {
             properties.addFile(file.get());
+        }
+        for (Assignment line : inNodeFile) {
+            properties.reportIgnored(line, "is ignored in the node's file");
         }
         return properties.settings();
     }
@@ -90,8 +100,7 @@ final class TlsProperties {
         List<Assignment> lines = new ArrayList<>();
         for (Assignment line : lines(path)) {
             if (line.key().equals(MODE.key()) || line.key().equals(CONFIG_FILE.key())) {
-                values.warn(line.origin() + ": " + line.key() + " has no effect in this file, as in the stock server;"
-                        + " set it with -D or " + Overrides.variable(line.key()));
+                reportIgnored(line, "has no effect in this file, as in the stock server");
                 continue;
             }
             lines.add(line);
@@ -104,6 +113,29 @@ final class TlsProperties {
             }
         }
         values.addFile(lines, KNOWN);
+    }
+
+    /** An ignored line is an error if it demands something that no other source does. */
+    private void reportIgnored(Assignment line, String why) throws ConfigFault {
+        String message =
+                line.origin() + ": " + line.key() + " " + why + "; set it with -D or " + Overrides.variable(line.key());
+        if (isUnmetDemand(line)) {
+            values.reportIgnoredDemand(message);
+        } else {
+            values.warn(message);
+        }
+    }
+
+    private boolean isUnmetDemand(Assignment line) throws ConfigFault {
+        if (line.key().equals(CONFIG_FILE.key())) {
+            return values.explicit(CONFIG_FILE).isEmpty()
+                    && !line.text().isBlank()
+                    && !line.text().contains(CONFIG_FILE.defaultText());
+        }
+        String demand = DEMANDS.get(line.key());
+        return demand != null
+                && line.text().toLowerCase(Locale.ROOT).contains(demand)
+                && !demand.equalsIgnoreCase(values.value(KNOWN.get(line.key())).toString());
     }
 
     private List<Assignment> lines(Path path) throws ConfigFault {
@@ -123,7 +155,13 @@ final class TlsProperties {
         Optional<Path> chain = values.optional(CHAIN);
         Optional<Path> key = values.optional(KEY);
         if (values.value(TEST_MODE)) {
-            if (mode != TlsMode.DISABLED && (chain.isPresent() || key.isPresent())) {
+            if (mode != TlsMode.DISABLED && (clients == ClientCertificates.REQUIRE || verifyClients)) {
+                values.reportIgnoredDemand(values.located(
+                        "client certificates are neither asked for nor verified, because " + TEST_MODE.key()
+                                + " is true (the default); set it to false",
+                        CLIENTS,
+                        VERIFY_CLIENTS));
+            } else if (mode != TlsMode.DISABLED && (chain.isPresent() || key.isPresent())) {
                 values.warn(TEST_MODE.key() + " is true (the default), so " + CHAIN.key() + " and " + KEY.key()
                         + " are not used: the node uses a self-signed certificate");
             }

@@ -37,7 +37,8 @@ import org.slf4j.LoggerFactory;
  * and two processes never share one. {@link NodeStorage} says which threads may call it.
  */
 public final class DataDirectory implements NodeStorage, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
+    /** Not static: a node calls {@link #holdsData} before it has configured its log. */
+    private final Logger log = LoggerFactory.getLogger(DataDirectory.class);
 
     /**
      * Describes the node that wants to use a directory.
@@ -114,9 +115,11 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
         JvmSettings.apply(path); // an inspection loads classes of JRaft that read these
         try {
             if (!Files.exists(path)) {
-                Files.createDirectories(path);
+                Files.createDirectories(path.toAbsolutePath().getParent());
+                Files.createDirectories(path, Layout.PRIVATE);
                 Disk.sync(path.toAbsolutePath().getParent());
             }
+            NativeLibraries.prepare(path);
             return new DataDirectory(options, stores, clock, afterStep).prepared();
         } catch (IOException | StoreFault failed) {
             throw new DirectoryRefused("data directory " + path + " cannot be used: " + failed.getMessage(), failed);
@@ -250,7 +253,7 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
     private long fillFromNothing(FirstState first) {
         first.putSettings(options.initialSettings());
         if (!options.initialSettings().isEmpty()) {
-            LOG.info("event=initial-settings index=1 switches={}", options.initialSettings());
+            log.info("event=initial-settings index=1 switches={}", options.initialSettings());
         }
         return 1;
     }
@@ -291,7 +294,7 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
             return Optional.of(
                     new Promise(new NodeId(values.get("founder")), UUID.fromString(values.get("historyId"))));
         } catch (Damage damage) {
-            LOG.warn("{}; this node goes on without that promise, as after the loss of its disk", damage.getMessage());
+            log.warn("{}; this node goes on without that promise, as after the loss of its disk", damage.getMessage());
             return Optional.empty();
         }
     }

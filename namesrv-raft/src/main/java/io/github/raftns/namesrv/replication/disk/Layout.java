@@ -4,20 +4,27 @@ import io.github.raftns.store.checkpoint.DirectoryLock;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Names the files of a data directory. */
 record Layout(Path root) {
     static final String IDENTITY = "identity.properties";
 
+    static final FileAttribute<Set<PosixFilePermission>> PRIVATE =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+
     /** What belongs to one incarnation and is set aside with it. The identity leaves first and arrives last. */
     static final List<String> CONTENT = List.of(IDENTITY, "raft", "state", "leader-contact", "damaged");
 
     /** What says nothing about whether a directory is empty, or whose it is. */
     private static final Pattern NEUTRAL = Pattern.compile(DirectoryLock.FILE_NAME
-            + "|lost\\+found|set-aside|staging|backup-export.*"
-            + "|(admin-token|promise|proven-paths)(\\..*)?"
+            + "|lost\\+found|set-aside|staging|backup-export.*|raftns-rocksdb.*|libnetty_.*"
+            + "|(admin-token|owner|promise|proven-paths)(\\..*)?"
             + "|(identity\\.properties|leader-contact|damaged)\\.tmp"
             + "|(node_describe|node_metrics|thread_pool_metrics)\\.log.*");
 
@@ -51,6 +58,10 @@ record Layout(Path root) {
 
     Path promise() {
         return root.resolve("promise");
+    }
+
+    Path owner() {
+        return root.resolve("owner");
     }
 
     Path staging() {

@@ -7,6 +7,7 @@ import io.github.raftns.rpc.auth.SignedRequest;
 import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.RequestText;
 import io.github.raftns.rpc.message.SequencedRequest;
 import io.github.raftns.rpc.message.UnsupportedRequest;
 import io.github.raftns.rpc.server.Call;
@@ -98,7 +99,7 @@ public final class AccessControl {
                         present,
                         decision,
                         call.peer().host(),
-                        call.request() instanceof UnsupportedRequest ? "an unknown request" : "request " + code);
+                        call.request() instanceof UnsupportedRequest ? "an unknown request" : RequestText.of(code));
     }
 
     private static Privilege neededFor(Call call) {
@@ -134,7 +135,10 @@ public final class AccessControl {
     public Decision decideClusterCommand(Proof proof) {
         PolicyRules present = rules;
         Decision decision = present.decide(proof, Privilege.ADMINISTER, AccessControl::namesNoBroker);
-        return decision.verified() || present.policy().mode() != AccessMode.OFF ? decision : Decision.UNCHECKED;
+        if (!decision.verified() && present.policy().mode() == AccessMode.OFF) {
+            return Decision.UNCHECKED;
+        }
+        return proof.key().filter(present::isWrong).isPresent() ? decision.withWrongKey() : decision;
     }
 
     private static Optional<String> namesNoBroker(BrokerScope scope) {

@@ -9,10 +9,20 @@ import java.util.Optional;
  * @param verified whether the caller has proven an identity of the policy
  * @param mayOperate whether an operator's request of this caller would be served too
  * @param refusal why the request must not be served, for its sender
+ * @param wrongKey whether a cluster command came with a key that is unknown, or whose secret it did not prove
  */
-public record Decision(String caller, boolean verified, boolean mayOperate, Optional<String> refusal) {
+public record Decision(
+        String caller, boolean verified, boolean mayOperate, Optional<String> refusal, boolean wrongKey) {
     /** The decision on every request while the mode is {@code off}. */
     public static final Decision UNCHECKED = new Decision("", false, true, Optional.empty());
+
+    public Decision(String caller, boolean verified, boolean mayOperate, Optional<String> refusal) {
+        this(caller, verified, mayOperate, refusal, false);
+    }
+
+    Decision withWrongKey() {
+        return new Decision(caller, verified, mayOperate, refusal, true);
+    }
 
     /** Returns whether the caller is verified and has the privilege that was asked for. */
     public boolean isProven() {

@@ -57,6 +57,11 @@ final class PolicyRules {
         return byCertificate != null ? byCertificate : decideAnonymous(proof, needed);
     }
 
+    boolean isWrong(Proof.Key claim) {
+        Identity key = keys.get(claim.accessKey());
+        return key == null || !claim.current() || key.secrets().stream().noneMatch(claim.madeWith());
+    }
+
     private boolean mayOperate(Role role) {
         return policy.mode() != AccessMode.ENFORCE || Privilege.OPERATE.isGrantedTo(role);
     }

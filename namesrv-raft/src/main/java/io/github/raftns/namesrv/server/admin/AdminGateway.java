@@ -25,13 +25,18 @@ public final class AdminGateway implements ClusterAdministration {
     private static final Logger LOG = LoggerFactory.getLogger(AdminGateway.class);
 
     private final AdminToken token;
+    private final boolean trustLoopback;
     private final RefusalLog refusals;
     private final AtomicReference<AdminRequest> lastPending = new AtomicReference<>();
     private final Function<AdminRequest, CompletionStage<AdminReply>> commands;
 
     public AdminGateway(
-            AdminToken token, RefusalLog refusals, Function<AdminRequest, CompletionStage<AdminReply>> commands) {
+            AdminToken token,
+            boolean trustLoopback,
+            RefusalLog refusals,
+            Function<AdminRequest, CompletionStage<AdminReply>> commands) {
         this.token = token;
+        this.trustLoopback = trustLoopback;
         this.refusals = refusals;
         this.commands = commands;
     }
@@ -54,8 +59,14 @@ public final class AdminGateway implements ClusterAdministration {
             return AdminReplies.now(AdminResult.REFUSED, "the request is not readable: " + unreadable.getMessage());
         }
         Decision access = sender.access();
-        if (!access.isProven() && !sender.onLoopback() && !token.matches(request.getToken())) {
-            String reason = "cluster commands are accepted only over loopback, from a verified admin, or with the file "
+        boolean local = trustLoopback
+                && sender.onLoopback()
+                && !access.wrongKey()
+                && request.getToken().isEmpty();
+        if (!access.isProven() && !local && !token.matches(request.getToken())) {
+            String reason = "cluster commands are accepted only "
+                    + (trustLoopback ? "over loopback without a proxy or wrong credentials, " : "")
+                    + "from a verified admin, or with the file "
                     + AdminToken.FILE_NAME + " from this node's data directory"
                     + access.refusal().map(why -> "; " + why).orElse("");
             refusals.record(RefusalLog.Result.REFUSED, access.requesterAt(sender.host()), "a cluster command", reason);
@@ -64,7 +75,7 @@ public final class AdminGateway implements ClusterAdministration {
         AdminRequest command = request.toBuilder()
                 .setRequester(access.requesterAt(sender.address()))
                 .build();
-        log(command, access.isProven() ? "role" : sender.onLoopback() ? "loopback" : "token");
+        log(command, access.isProven() ? "role" : local ? "loopback" : "token");
         return commands.apply(command).whenComplete((reply, failure) -> {
             if (failure == null && reply.getResult() == AdminResult.PENDING) {
                 lastPending.set(command);

@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.request.access.Proof;
 import io.github.raftns.rpc.tls.ServerTls;
 import io.github.raftns.rpc.tls.TlsDetector;
 import io.github.raftns.rpc.tls.TlsMode;
+import io.github.raftns.rpc.transport.LocalSockets;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -26,9 +27,10 @@ import java.util.Optional;
  */
 public record HttpSecurity(ServerTls tls, TlsMode mode, AccessControl access) {
     private static final String BASIC = "Basic ";
+    private static final Proof.Key UNKNOWN_KEY = new Proof.Key("", secret -> false, true);
 
     /** Describes the client of a connection. */
-    record Client(InetAddress address, boolean encrypted, List<String> certificateNames) {}
+    record Client(InetAddress address, boolean onLoopback, boolean encrypted, List<String> certificateNames) {}
 
     /** Returns the handler that comes first in a connection. Which routes need TLS is decided for each request. */
     ChannelHandler detector() {
@@ -39,6 +41,7 @@ public record HttpSecurity(ServerTls tls, TlsMode mode, AccessControl access) {
         SslHandler encryption = channel.pipeline().get(SslHandler.class);
         return new Client(
                 channel.remoteAddress().getAddress(),
+                LocalSockets.isLocal(channel),
                 encryption != null,
                 encryption == null ? List.of() : tls.verifiedNames(encryption));
     }
@@ -72,7 +75,7 @@ public record HttpSecurity(ServerTls tls, TlsMode mode, AccessControl access) {
     private static Optional<Proof.Key> keyOf(HttpHeaders headers) {
         String header = headers.get("Authorization", "");
         if (!header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
-            return Optional.empty();
+            return header.isEmpty() ? Optional.empty() : Optional.of(UNKNOWN_KEY);
         }
         String[] parts;
         try {
@@ -82,7 +85,7 @@ public record HttpSecurity(ServerTls tls, TlsMode mode, AccessControl access) {
                             StandardCharsets.UTF_8)
                     .split(":", 2);
         } catch (IllegalArgumentException malformed) {
-            return Optional.empty(); // like any other header that proves nothing
+            return Optional.of(UNKNOWN_KEY);
         }
         byte[] password = (parts.length == 2 ? parts[1] : "").getBytes(StandardCharsets.UTF_8);
         return Optional.of(new Proof.Key(

@@ -14,12 +14,14 @@ public final class NodeRoutes {
     public static List<Route> of(
             Supplier<Health> health,
             Supplier<Readiness> readiness,
+            Supplier<Readiness> strictReadiness,
             Supplier<String> metrics,
             Supplier<String> addresses,
             ClusterAdministration admin) {
         return List.of(
-                Route.probe("/livez", () -> livez(health.get())),
-                Route.probe("/readyz", () -> readyz(readiness.get())),
+                Route.probe("/livez", request -> livez(health.get())),
+                Route.probe(
+                        "/readyz", request -> readyz(request.flag("strict") ? strictReadiness.get() : readiness.get())),
                 Route.get(
                         "/metrics",
                         "metrics",
@@ -27,7 +29,7 @@ public final class NodeRoutes {
                                 Response.ok("text/plain; version=0.0.4", metrics.get()))),
                 // Stock clients ask for nsaddr or their configured subgroup, and may append their unit. All get the
                 // same list, without a line end, which some would take for a part of the last address.
-                Route.probe("/rocketmq/*", () -> Response.ok("text/plain", addresses.get())),
+                Route.probe("/rocketmq/*", request -> Response.ok("text/plain", addresses.get())),
                 Route.post("/admin", "admin", new AdminRoute(admin)));
     }
 

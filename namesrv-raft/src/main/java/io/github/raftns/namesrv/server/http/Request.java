@@ -4,10 +4,10 @@ import io.github.raftns.namesrv.request.access.Decision;
 import io.github.raftns.rpc.model.Printable;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /** Gives a handler one complete HTTP request. Immutable. */
@@ -16,7 +16,7 @@ public final class Request {
     private final String query;
     private final HttpHeaders headers;
     private final byte[] body;
-    private final InetAddress peer;
+    private final HttpSecurity.Client peer;
     private final Decision access;
     private final Executor executor;
 
@@ -25,7 +25,7 @@ public final class Request {
             String query,
             HttpHeaders headers,
             byte[] body,
-            InetAddress peer,
+            HttpSecurity.Client peer,
             Decision access,
             Executor executor) {
         this.path = path;
@@ -48,11 +48,18 @@ public final class Request {
 
     /** Returns a parameter of the query, or the empty string if it is missing. */
     public String text(String name) {
+        return parameter(name).orElse("");
+    }
+
+    /** Returns whether the query has this parameter, with any value but {@code false}, or with none. */
+    public boolean flag(String name) {
+        return parameter(name).filter(value -> !value.equals("false")).isPresent();
+    }
+
+    private Optional<String> parameter(String name) {
         try {
             return new QueryStringDecoder(query, StandardCharsets.UTF_8, false, 64, true)
-                    .parameters()
-                    .getOrDefault(name, List.of(""))
-                    .get(0);
+                    .parameters().getOrDefault(name, List.of()).stream().findFirst();
         } catch (IllegalArgumentException malformed) {
             throw RequestFailed.badRequest("the query is not percent-encoded correctly; write a percent sign as %25");
         }
@@ -84,7 +91,7 @@ public final class Request {
         return ByteBuffer.wrap(body).asReadOnlyBuffer();
     }
 
-    InetAddress peer() {
+    HttpSecurity.Client peer() {
         return peer;
     }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Connects a path of the HTTP port with the code that answers it.
@@ -26,13 +26,13 @@ public record Route(
     }
 
     /** Returns a route that waits for no other request. It runs on the event loop, so it must never block. */
-    static Route probe(String path, Supplier<Response> answer) {
+    static Route probe(String path, Function<Request, Response> answer) {
         return new Route(
                 READ_METHODS,
                 path,
                 Optional.empty(),
                 Optional.empty(),
-                request -> CompletableFuture.completedFuture(answer.get()));
+                request -> CompletableFuture.completedFuture(answer.apply(request)));
     }
 
     /** Returns a route for {@code GET} and {@code HEAD} that may take its time. */

@@ -64,7 +64,7 @@ final class Router implements AutoCloseable {
         }
         Decision access = security.check(route, head.headers(), client);
         Function<Executor, CompletionStage<Response>> call = executor -> route.handler()
-                .handle(new Request(path, target.rawQuery(), head.headers(), body, client.address(), access, executor));
+                .handle(new Request(path, target.rawQuery(), head.headers(), body, client, access, executor));
         return route.worker().map(name -> workers.get(name).submit(call)).orElseGet(() -> call.apply(Runnable::run));
     }
 

@@ -12,11 +12,14 @@ import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
+import java.time.Duration;
 import java.util.SortedMap;
 import org.pcollections.PSortedMap;
 
 /** Holds one broker name with its master and slaves, as of one view. Immutable; any thread. */
 public final class GroupView {
+    private static final Duration OLD_WIPE = Duration.ofHours(1);
+
     private final GroupRecord row;
     private final SortedMap<BrokerId, MemberRecord> members;
     private final TopicSet topics;
@@ -106,6 +109,16 @@ public final class GroupView {
     /** Whether the group has a member that is not fenced; replies show only those. */
     public boolean hasLiveMember() {
         return summary != null;
+    }
+
+    /** Whether routes show only slaves of the name. */
+    public boolean lacksMaster() {
+        return summary != null && !summary.group().hasMaster();
+    }
+
+    /** Whether it was wiped over an hour ago. A wipe is meant to last only until a restart. */
+    public boolean hasOldWipe(long nowMillis) {
+        return isWiped() && nowMillis - row.mask().sinceMillis() > OLD_WIPE.toMillis();
     }
 
     public boolean isMasked() {

@@ -168,6 +168,7 @@ class ConfigFileTest {
                         node: raft.tls.mode=disabled
                         node: raft.tls.sharedName=
                         node: raft.tls.trustCertPath=
+                        node: raft.trustLoopback=true
                         node: serverChannelMaxIdleTimeSeconds=120
                         node: serverSelectorThreads=
                         node: serverSocketBacklog=1024

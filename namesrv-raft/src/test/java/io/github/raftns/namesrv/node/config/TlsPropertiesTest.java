@@ -102,7 +102,7 @@ class TlsPropertiesTest {
         write("tls.server.mode=enforcing");
 
         assertThat(apply().tls().mode()).isEqualTo(TlsMode.PERMISSIVE);
-        assertThat(apply().warnings())
+        assertThat(apply().errors().all())
                 .singleElement()
                 .asString()
                 .startsWith(file + ":1: tls.server.mode has no effect in this file");
@@ -123,7 +123,7 @@ class TlsPropertiesTest {
         system.setProperty("tls.server.keyPasswort", "s3cret");
 
         assertThat(apply().effective().toString()).doesNotContain("s3cret");
-        assertThat(apply().warnings())
+        assertThat(apply().errors().all())
                 .anyMatch(warning -> warning.contains("unknown key tls.server.keyPasswort"))
                 .noneMatch(warning -> warning.contains("s3cret"));
     }
@@ -136,7 +136,8 @@ class TlsPropertiesTest {
 
         assertThat(apply().warnings())
                 .contains(
-                        "system property -Dtls.keystoreOfAnotherProgram: unknown key tls.keystoreOfAnotherProgram is ignored")
+                        "system property -Dtls.keystoreOfAnotherProgram: unknown key tls.keystoreOfAnotherProgram is ignored");
+        assertThat(apply().errors().mistypedKeys())
                 .anyMatch(warning -> warning.startsWith(file + ":1: unknown key tls.server.certpaths")
                         && warning.endsWith("tls.server.certPath"))
                 .anyMatch(warning -> warning.startsWith("system property -Dtls.server.modus: unknown key"));

@@ -36,6 +36,7 @@ class AdminGatewayTest {
     @Test
     void aCallerOnLoopbackNeedsNoToken() throws IOException {
         assertThat(send(withToken(""), true).getResult()).isEqualTo(AdminResult.DONE);
+        assertThat(send(withToken("wrong"), true).getResult()).isEqualTo(AdminResult.NOT_AUTHORIZED);
     }
 
     @Test
@@ -97,8 +98,8 @@ class AdminGatewayTest {
     void aCommandIsLoggedOnceWhileItIsPendingAndAgainWhenItComesAnew() throws IOException {
         Iterator<AdminResult> results =
                 List.of(AdminResult.PENDING, AdminResult.DONE, AdminResult.DONE).iterator();
-        AdminGateway gateway =
-                new AdminGateway(AdminToken.load(directory), refusals, command -> AdminReplies.now(results.next(), ""));
+        AdminGateway gateway = new AdminGateway(
+                AdminToken.load(directory), true, refusals, command -> AdminReplies.now(results.next(), ""));
         byte[] backup = AdminRequest.newBuilder()
                 .setBeginBackup(BeginBackup.getDefaultInstance())
                 .build()
@@ -128,7 +129,7 @@ class AdminGatewayTest {
     }
 
     private AdminReply send(byte[] request, boolean fromLoopback) throws IOException {
-        AdminGateway gateway = new AdminGateway(AdminToken.load(directory), refusals, command -> {
+        AdminGateway gateway = new AdminGateway(AdminToken.load(directory), true, refusals, command -> {
             passedOn.add(command);
             return AdminReplies.now(AdminResult.DONE, "");
         });

@@ -42,6 +42,7 @@ class HttpEndpointIT {
                 NodeRoutes.of(
                         () -> health,
                         () -> readiness,
+                        () -> readiness,
                         () -> "raftns_ready 1\n",
                         () -> addresses,
                         (request, sender) -> CompletableFuture.completedFuture(

@@ -38,8 +38,8 @@ class HttpLimitsIT {
 
     private void start(HttpLimits limits) throws IOException {
         List<Route> routes = List.of(
-                Route.probe("/livez", () -> Response.ok("text/plain", "live")),
-                Route.probe("/large", () -> Response.ok("text/plain", new byte[LARGE_BYTES])),
+                Route.probe("/livez", request -> Response.ok("text/plain", "live")),
+                Route.probe("/large", request -> Response.ok("text/plain", new byte[LARGE_BYTES])),
                 Route.get("/slow", "slow", request -> {
                     slowEntered.release();
                     return CompletableFuture.completedFuture(slowAnswer.join());

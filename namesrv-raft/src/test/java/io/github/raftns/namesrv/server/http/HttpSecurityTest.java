@@ -45,6 +45,6 @@ class HttpSecurityTest {
                 .check(
                         Route.get("/metrics", "metrics", request -> new CompletableFuture<>()),
                         headers,
-                        new HttpSecurity.Client(InetAddress.getByName(host), encrypted, List.of()));
+                        new HttpSecurity.Client(InetAddress.getByName(host), false, encrypted, List.of()));
     }
 }

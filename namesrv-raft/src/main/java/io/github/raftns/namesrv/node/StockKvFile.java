@@ -1,0 +1,69 @@
+package io.github.raftns.namesrv.node;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonStreamContext;
+import com.fasterxml.jackson.core.JsonToken;
+import io.github.raftns.namesrv.state.view.Configuration;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.ShellText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Notices a stock server's {@code kvConfig.json} that was never imported, without which ordered topics get other queues.
+ * The file counts as imported when the cluster has all its keys, whatever their values.
+ */
+final class StockKvFile {
+    private final Path file;
+    private final Map<String, Set<String>> keys = new HashMap<>();
+    private boolean unreadable;
+
+    /** Reads the file, if there is one. */
+    StockKvFile(Path file) {
+        this.file = file;
+        if (Files.isRegularFile(file)) {
+            try (JsonParser json = new JsonFactory().createParser(file.toFile())) {
+                readKeys(json);
+            } catch (IOException explainedByTheImport) {
+                unreadable = true;
+            }
+        }
+    }
+
+    /** The file has the form {@code {"configTable": {NAMESPACE: {KEY: VALUE}}}}. */
+    private void readKeys(JsonParser json) throws IOException {
+        while (json.nextToken() != null) {
+            JsonStreamContext place = json.getParsingContext();
+            if (json.currentToken() == JsonToken.FIELD_NAME && place.getNestingDepth() == 3) {
+                keys.computeIfAbsent(place.getParent().getCurrentName(), namespace -> new HashSet<>())
+                        .add(json.currentName());
+            }
+        }
+    }
+
+    Optional<String> warning(Configuration cluster, HostPort node) {
+        Map<String, Set<String>> stored = new HashMap<>();
+        cluster.namespaces()
+                .forEach(namespace ->
+                        stored.put(namespace.value(), cluster.items(namespace).keySet()));
+        boolean missing = unreadable
+                ? stored.isEmpty()
+                : keys.entrySet().stream()
+                        .anyMatch(entry ->
+                                !stored.getOrDefault(entry.getKey(), Set.of()).containsAll(entry.getValue()));
+        return missing
+                ? Optional.of("items of the stock server's " + file
+                        + " are not in this cluster; rename the file if they are not needed, or run: "
+                        + ShellText.command(
+                                "ns import-kv -n " + ShellText.quoted(node.toString()),
+                                file.toAbsolutePath().toString()))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,69 @@
+package io.github.raftns.namesrv.node.config;
+
+import io.github.raftns.rpc.model.Printable;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Describes a key or variable that sets nothing. Its value is not shown, since that may be a secret.
+ *
+ * @param meant the key that it most likely stands for
+ */
+record UnknownName(String message, Optional<String> meant) {
+    /** Without one of these, a node may be open to all, or found a cluster that it should not. */
+    private static final Set<String> CRITICAL_KEYS = Stream.concat(
+                    Stream.of(
+                            Settings.ACCESS_POLICY,
+                            Settings.TRUST_LOOPBACK,
+                            Settings.RAFT_TLS_MODE,
+                            Settings.RAFT_TLS_CERTIFICATE,
+                            Settings.RAFT_TLS_KEY,
+                            Settings.RAFT_TLS_AUTHORITIES,
+                            Settings.RAFT_TLS_SHARED_NAME,
+                            Settings.HTTP_TLS,
+                            Settings.BROKER_TLS,
+                            Settings.HOST_SHARE_PERCENT,
+                            Settings.CONFIG_BLACK_LIST,
+                            Settings.PEERS,
+                            Settings.BOOTSTRAP,
+                            Settings.RESTORE_FROM,
+                            Settings.RESTORE_BROKERS),
+                    TlsProperties.all().values().stream().filter(setting -> setting.scope() != Scope.NONE))
+            .map(Setting::key)
+            .collect(Collectors.toUnmodifiableSet());
+
+    /** @param keys those that its source may set */
+    static UnknownName ofKey(Assignment assignment, Collection<String> keys) {
+        String typed = assignment.key();
+        Optional<String> meant =
+                NearestWord.of(typed, keys).or(() -> NearestWord.of(typed, new TreeSet<>(CRITICAL_KEYS)));
+        boolean misplaced = meant.isPresent() && !keys.contains(meant.get());
+        return new UnknownName(
+                assignment.origin() + ": unknown key " + Printable.excerpt(typed) + " is ignored"
+                        + NearestWord.hint(meant) + (misplaced ? ", which this file cannot set" : ""),
+                meant);
+    }
+
+    /** Finds {@code tsl.server.mode} among the JVM's properties. An edit distance would also find {@code https.protocols}. */
+    static boolean hasLettersOfCriticalKey(String name) {
+        return CRITICAL_KEYS.stream().anyMatch(key -> Arrays.equals(letters(key), letters(name)));
+    }
+
+    private static int[] letters(String name) {
+        return name.toLowerCase(Locale.ROOT)
+                .chars()
+                .filter(Character::isLetter)
+                .sorted()
+                .toArray();
+    }
+
+    boolean isCritical() {
+        return meant.filter(CRITICAL_KEYS::contains).isPresent();
+    }
+}

@@ -1,0 +1,113 @@
+package io.github.raftns.namesrv.state.inspect;
+
+import io.github.raftns.namesrv.state.command.Event;
+import io.github.raftns.namesrv.state.command.EventHistory;
+import io.github.raftns.namesrv.state.command.EventKind;
+import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.LogIndex;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Finds the brokers that left without unregistering and have not come back. The state forgets such a broker, so this reads
+ * the history of events, which is the same on every node. A drained name does not count, as its end was planned.
+ * Thread-safe.
+ */
+public final class LostBrokers {
+    /** Nothing tells a broker that was killed for good from one that should return, so both are reported for this long. */
+    static final Duration REPORTED_FOR = Duration.ofHours(24);
+
+    private final Supplier<EventHistory> events;
+    private final LongSupplier wallMillis;
+
+    // Reading the history takes up to 10,000 lookups, so it is repeated only after a change.
+    private LogIndex readAt = LogIndex.NONE;
+    private List<Departure> open = List.of();
+
+    /** Describes a broker that has left. */
+    public record Departure(BrokerName name, Event.Member member, long timeMillis, boolean unregistered) {}
+
+    public LostBrokers(Supplier<EventHistory> events, LongSupplier wallMillis) {
+        this.events = events;
+        this.wallMillis = wallMillis;
+    }
+
+    public synchronized List<Departure> of(RouteView view) {
+        long sinceMillis = wallMillis.getAsLong() - REPORTED_FOR.toMillis();
+        if (!view.at().index().equals(readAt)) {
+            open = openDepartures(view, sinceMillis);
+            readAt = view.at().index();
+        }
+        return open.stream()
+                .filter(left ->
+                        !left.unregistered() && left.timeMillis() >= sinceMillis && !isDrained(view.group(left.name())))
+                .toList();
+    }
+
+    private static boolean isDrained(GroupView group) {
+        return group != null && group.isMasked() && !group.isWiped();
+    }
+
+    private List<Departure> openDepartures(RouteView view, long sinceMillis) {
+        Deque<Event> oldestFirst = new ArrayDeque<>();
+        try (EventHistory history = events.get()) {
+            history.newestFirst(view.at().index())
+                    .filter(event -> event.change().member() != null || event.kind() == EventKind.WRITE_RESTORED)
+                    .takeWhile(event -> event.origin().timeMillis() >= sinceMillis)
+                    .forEach(oldestFirst::push);
+        }
+        Map<BrokerName, List<Departure>> byName = new TreeMap<>();
+        for (Event event : oldestFirst) {
+            BrokerName name = event.change().brokers().get(0);
+            List<Departure> departures = byName.computeIfAbsent(name, none -> new ArrayList<>());
+            boolean unregistered = event.kind() == EventKind.BROKER_UNREGISTERED;
+            if (unregistered || event.kind() == EventKind.BROKER_EXPIRED) {
+                departures.add(new Departure(
+                        name, event.change().member(), event.origin().timeMillis(), unregistered));
+            } else if (event.kind() == EventKind.BROKER_REGISTERED) {
+                endedBy(event.change(), departures, view).ifPresent(departures::remove);
+            } else if (event.kind() == EventKind.WRITE_RESTORED && view.group(name) == null) {
+                departures.clear(); // the operator has cleared up a name that is gone for good
+            }
+        }
+        return byName.values().stream().flatMap(List::stream).toList();
+    }
+
+    /**
+     * A broker returns at its address, or as an additional member at a new one, as a pod does. Then it has its former id,
+     * or another if a slave has taken that over. The promotion of that slave is no return.
+     */
+    private static Optional<Departure> endedBy(Event.Change registration, List<Departure> departures, RouteView view) {
+        Event.Member member = registration.member();
+        Optional<Departure> atAddress =
+                first(departures, left -> left.member().address().equals(member.address()));
+        if (atAddress.isPresent() || registration.former() != null) {
+            return atAddress;
+        }
+        return first(departures, left -> left.member().id().equals(member.id()))
+                .or(() -> first(
+                        departures,
+                        left -> view.member(new BrokerKey(
+                                                left.name(), left.member().id()))
+                                        != null
+                                && view.memberByAddress(
+                                                left.name(), left.member().address())
+                                        == null));
+    }
+
+    private static Optional<Departure> first(List<Departure> departures, Predicate<Departure> wanted) {
+        return departures.stream().filter(wanted).findFirst();
+    }
+}
