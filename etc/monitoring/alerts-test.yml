@@ -423,6 +423,39 @@ tests:
         exp_samples:
           - {labels: '{alertname="RaftnsBrokersFenced",cluster="a"}', value: 1}
 
+  - name: brokers are killed
+    interval: 1m
+    input_series:
+      - {series: 'raftns_brokers_lost{cluster="a",instance="n1"}', values: '1+0x30'}
+      - {series: 'raftns_brokers_lost{cluster="b",instance="n1"}', values: '1 0+0x29'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="RaftnsBrokersLost",cluster="a"}', value: 1}
+
+  - name: a master stays away
+    interval: 1m
+    input_series:
+      - {series: 'raftns_broker_names_without_master{cluster="a",instance="n1"}', values: '1+0x30'}
+      - {series: 'raftns_broker_names_without_master{cluster="b",instance="n1"}', values: '1 0+0x29'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="RaftnsBrokerNameWithoutMaster",cluster="a"}', value: 1}
+
+  - name: a wipe is forgotten
+    interval: 1m
+    input_series:
+      - {series: 'raftns_old_wipes{cluster="a",instance="n1"}', values: '1+0x30'}
+      - {series: 'raftns_old_wipes{cluster="b",instance="n1"}', values: '1 0+0x29'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="RaftnsOldWipe",cluster="a"}', value: 1}
+
   - name: most brokers are silent
     interval: 1m
     input_series:

@@ -319,6 +319,38 @@ groups:
           summary: "{{ $labels.job }} hides {{ $value }} silent brokers from the routes."
           description: "`ns brokers` names them. Check whether they hang or have lost their host or network."
 
+      - alert: RaftnsBrokersLost
+        expr: max by (cluster, namespace, job) (raftns_brokers_lost) > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} brokers have left {{ $labels.job }} without unregistering."
+          description: >-
+            They crashed, hang or are cut off. The console's overview and `ns events` name them. The alert ends when
+            they are back, or after 24 hours. Drain a broker before you kill it for good.
+
+      - alert: RaftnsBrokerNameWithoutMaster
+        expr: max by (cluster, namespace, job) (raftns_broker_names_without_master) > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} broker names of {{ $labels.job }} have no master."
+          description: >-
+            They take no messages. The console's overview names them. Bring the master back, or make a slave the master.
+
+      - alert: RaftnsOldWipe
+        expr: max by (cluster, namespace, job) (raftns_old_wipes) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} broker names of {{ $labels.job }} were wiped over an hour ago."
+          description: >-
+            They take no messages. `ns brokers` names them. Run `ns undrain NAME` to end the wipe, or `ns drain NAME` if
+            it is meant to last.
+
       - alert: RaftnsSelfPreservation
         expr: max by (cluster, namespace, job) (raftns_self_preservation) == 1
         for: 30s

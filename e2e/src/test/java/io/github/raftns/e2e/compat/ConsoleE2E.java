@@ -158,7 +158,7 @@ final class ConsoleE2E {
 
     private void checkRefresh() throws Exception {
         browser.evaluate("getSelection().selectAllChildren(document.querySelector('#topic-list bdi'))");
-        browser.evaluate("document.querySelector('#topic-list a').focus()");
+        browser.evaluate("document.querySelector('#topic-list .list a').focus()");
         String state = "[getSelection(), document.activeElement.dataset.key,"
                 + " ...[...document.querySelectorAll('#topics input')].map(input => input.value)]";
         assertThat(browser.evaluate(state)).isEqualTo("orders,orders,ord,west");
@@ -181,7 +181,9 @@ final class ConsoleE2E {
     private void checkLostNodes(RaftnsNode shown, RaftnsNode leader, RaftnsNode other) throws Exception {
         browser.click("#to-overview");
         other.process().kill();
-        browser.awaitText("#members", other.id() + " follower silent");
+        browser.awaitText("#members", other.id() + " voter silent");
+        browser.awaitText("#cluster-banner", "Node " + other.id() + " is down");
+        browser.screenshot("node-down");
         browser.awaitText("#cluster-tiles", "Failures tolerated 0");
         leader.process().kill();
         browser.awaitText("#cluster-tiles", "Leader None", "No quorum");
@@ -219,7 +221,7 @@ final class ConsoleE2E {
             checkHarmless(view);
         }
         for (int i = 0; i < shown.length; i++) {
-            browser.click("#topic-list a:nth-child(" + (i + 1) + ")");
+            browser.click("#topic-list .list a:nth-child(" + (i + 1) + ")");
             browser.awaitText("#explanation h2", shown[i]);
             browser.awaitText("#explanation table", shown[i]);
             checkHarmless("explanation-" + i);
@@ -256,6 +258,62 @@ final class ConsoleE2E {
         }
     }
 
+    @Test
+    void aLostMasterShowsInTheOverviewTheMetricsAndOnItsOwnPage() throws Exception {
+        startCluster(1);
+        RaftnsNode node = cluster.nodes().get(0);
+        RestartableProcess master = startBrokerProcess();
+        String clusterName =
+                RawClient.brokers(node.address(), PATIENCE).getBrokers(0).getCluster();
+        BrokerIdentity slave = new BrokerIdentity(
+                new ClusterName(clusterName),
+                new BrokerName("billing-0"),
+                new BrokerId(1),
+                new BrokerAddress("127.255.255.255:1"));
+        client.register(BrokerProfile.of(slave), List.of(), state -> {});
+        await("the slave").atMost(PATIENCE).until(() -> node.meters().of("raftns_brokers") == 2);
+        master.kill();
+
+        open(node, "");
+        browser.awaitText("#problems", "billing-0 no-master", "billing-0 lost", "without unregistering");
+        assertThat(node.meters().of("raftns_brokers_lost")).isOne();
+        assertThat(node.meters().of("raftns_broker_names_without_master")).isOne();
+        browser.screenshot("problems");
+        browser.click("#problems td a");
+        browser.awaitText("#broker", "slave 1 no-master", "of-billing-0", "broker-expired");
+        browser.screenshot("broker");
+    }
+
+    @Test
+    void listsAreSortedNaturallyAndFitTheScreenAndSystemTopicsCanBeHidden() throws Exception {
+        startCluster(1);
+        RaftnsNode node = cluster.nodes().get(0);
+        for (String name : List.of("broker-10", "broker-2", "rocketmq-production-eu-west-1-broker-07")) {
+            register("DefaultCluster", name, "west", "t10", "t2", "TBW102", "%RETRY%group", name);
+        }
+        client.putKv("ORDER_TOPIC_CONFIG", "t2", "broker-2:8;<img src=x>");
+
+        open(node, "#topics?topic=t2");
+        browser.awaitText("#topic-list", "7 of 7 topics");
+        browser.click("#topic-list .tabs a + a");
+        browser.awaitText("#topic-list", "t2 3 brokers t10 3 brokers", "2 of 2 topics");
+        browser.resize(1366, 860);
+        browser.awaitText("#explanation table", "read, write");
+        browser.screenshot("long-name");
+        browser.awaitTrue(
+                "[...document.querySelectorAll('#explanation .scroll')].every(box => box.scrollWidth <= box.clientWidth)");
+        browser.click("#to-items");
+        browser.awaitText("#item-list", "ORDER_TOPIC_CONFIG t2 broker-2:8;<img src=x>");
+        checkHarmless("items");
+        browser.click("#to-brokers");
+        browser.resize(390, 860);
+        browser.awaitText("#broker-list", "3 of 3 brokers");
+        assertThat(browser.text("#broker-list")).containsSubsequence("broker-2", "broker-10");
+        browser.screenshot("brokers-narrow");
+        browser.awaitTrue(
+                "document.querySelector('#broker-list .badge').getBoundingClientRect().right < innerWidth - 14");
+    }
+
     private void checkHarmless(String picture) throws Exception {
         browser.screenshot("names-" + picture);
         assertThat(browser.evaluate("document.querySelector('main img')")).isEqualTo("null");
@@ -284,7 +342,7 @@ final class ConsoleE2E {
         browser.awaitText("#topic-list footer", "50 of 100,000 topics");
         browser.type("/m77-00099");
         browser.awaitText("#topic-list footer", "10 of 10 topics");
-        browser.click("#topic-list a");
+        browser.click("#topic-list .list a");
         browser.awaitText("#explanation table", "broker-231", "broker-233");
         browser.screenshot("large");
 

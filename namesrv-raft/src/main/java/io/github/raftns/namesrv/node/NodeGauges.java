@@ -10,6 +10,7 @@ import io.github.raftns.namesrv.request.access.AccessMode;
 import io.github.raftns.namesrv.request.access.RefusalLog;
 import io.github.raftns.namesrv.server.http.Readiness;
 import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import java.time.Instant;
 import java.util.function.Supplier;
@@ -32,6 +33,7 @@ final class NodeGauges {
         registerRaft(parts.metrics, parts);
         registerMembership(parts.metrics, parts);
         registerState(parts.metrics, parts.views, parts.config);
+        registerBrokerTrouble(parts.metrics, parts);
         registerHealth(parts.metrics, parts, readiness);
         registerSecurity(parts.metrics, parts.registry, parts.security);
         registerLoad(parts.metrics, parts);
@@ -138,6 +140,25 @@ final class NodeGauges {
                 "raftns.sessions",
                 "Open write sessions of native clients",
                 () -> views.view().sessionCount());
+    }
+
+    private static void registerBrokerTrouble(NodeMetrics metrics, NodeAssembly parts) {
+        metrics.gauge(
+                "raftns.brokers.lost",
+                "Brokers that left without unregistering in the last 24 hours, and have not come back",
+                () -> parts.lostBrokers.of(parts.views.view()).size());
+        metrics.gauge(
+                "raftns.broker.names.without.master",
+                "Broker names of which routes show only slaves",
+                () -> parts.views.view().groups().stream()
+                        .filter(GroupView::lacksMaster)
+                        .count());
+        metrics.gauge(
+                "raftns.old.wipes",
+                "Broker names whose write permission was wiped over an hour ago, without drains",
+                () -> parts.views.view().groups().stream()
+                        .filter(group -> group.hasOldWipe(parts.time.millis()))
+                        .count());
     }
 
     private static void registerHealth(NodeMetrics metrics, NodeAssembly parts, Supplier<Readiness> readiness) {

@@ -66,6 +66,7 @@ final class NodeReplica implements Replica {
         this.startup = new StartupGate(parts, port);
         this.console = new Console.Replica(
                 parts.views::view,
+                parts.lostBrokers,
                 new MemberRequests(
                         parts.memberClient,
                         config.self(),

@@ -16,7 +16,9 @@ public enum BrokerState {
     DRAINED,
     WIPED,
     /** A broker name that has a write mask but no registered broker. */
-    ABSENT;
+    ABSENT,
+    /** A slave in the routes whose master is not. {@link #of} cannot tell that from one broker. */
+    NO_MASTER;
 
     /** @param broker empty for a name that has only its mask */
     public static Set<BrokerState> of(Optional<BrokerRow> broker, Optional<WriteMask> mask) {
@@ -34,6 +36,6 @@ public enum BrokerState {
 
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -26,16 +26,24 @@ import java.util.stream.Stream;
 /** Selects the rows of {@code /api/brokers} from a broker table, and counts the states of all rows. */
 final class BrokerList {
     private final String search;
+    private final String onlyName;
     private final Set<BrokerState> wanted;
     private final int limit;
 
-    private record Row(String name, Optional<BrokerRow> broker, Optional<WriteMask> mask) {
+    private record Row(String name, Optional<BrokerRow> broker, Optional<WriteMask> mask, boolean lacksMaster) {
         Set<BrokerState> states() {
-            return BrokerState.of(broker, mask);
+            Set<BrokerState> states = EnumSet.copyOf(BrokerState.of(broker, mask));
+            if (lacksMaster) {
+                states.remove(BrokerState.LIVE);
+                states.add(BrokerState.NO_MASTER);
+            }
+            return states;
         }
     }
 
-    BrokerList(String search, Set<BrokerState> wanted, int limit) {
+    /** @param onlyName a whole broker name, or empty for all */
+    BrokerList(String search, String onlyName, Set<BrokerState> wanted, int limit) {
+        this.onlyName = onlyName;
         this.search = search.toLowerCase(Locale.ROOT);
         this.wanted = wanted;
         this.limit = limit;
@@ -64,13 +72,22 @@ final class BrokerList {
     private static List<Row> rows(BrokerTable table) {
         Map<String, WriteMask> masks =
                 table.getMasksList().stream().collect(Collectors.toMap(WriteMask::getBrokerName, Function.identity()));
+        Set<String> withMaster = table.getBrokersList().stream()
+                .filter(broker -> broker.getId() == 0 && !broker.getFenced())
+                .map(BrokerRow::getName)
+                .collect(Collectors.toSet());
         List<Row> rows = new ArrayList<>();
         for (BrokerRow broker : table.getBrokersList()) {
-            rows.add(new Row(broker.getName(), Optional.of(broker), Optional.ofNullable(masks.get(broker.getName()))));
+            rows.add(new Row(
+                    broker.getName(),
+                    Optional.of(broker),
+                    Optional.ofNullable(masks.get(broker.getName())),
+                    !broker.getFenced() && !withMaster.contains(broker.getName())));
         }
         rows.forEach(row -> masks.remove(row.name()));
-        masks.forEach((name, mask) -> rows.add(new Row(name, Optional.empty(), Optional.of(mask))));
-        rows.sort(Comparator.comparing(Row::name)); // stable, so the brokers of a name stay in the order of their ids
+        masks.forEach((name, mask) -> rows.add(new Row(name, Optional.empty(), Optional.of(mask), false)));
+        // The sort is stable, so the brokers of a name stay in the order of their ids.
+        rows.sort(Comparator.comparing(Row::name, NaturalOrder::compare));
         return rows;
     }
 
@@ -78,7 +95,8 @@ final class BrokerList {
         Stream<String> texts = row.broker()
                 .map(broker -> Stream.of(broker.getName(), broker.getCluster(), broker.getAddress(), broker.getZone()))
                 .orElseGet(() -> Stream.of(row.name()));
-        return !Collections.disjoint(row.states(), wanted)
+        return (onlyName.isEmpty() || onlyName.equals(row.name()))
+                && !Collections.disjoint(row.states(), wanted)
                 && texts.anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(search));
     }
 

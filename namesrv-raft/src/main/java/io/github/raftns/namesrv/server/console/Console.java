@@ -9,6 +9,7 @@ import io.github.raftns.namesrv.server.http.RequestFailed;
 import io.github.raftns.namesrv.server.http.Response;
 import io.github.raftns.namesrv.server.http.Route;
 import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.EventPages;
@@ -64,7 +65,11 @@ public final class Console {
      * @param registrations counts the registration requests since then
      */
     public record Replica(
-            Supplier<RouteView> view, MemberRequests members, LongSupplier lookups, LongSupplier registrations) {}
+            Supplier<RouteView> view,
+            LostBrokers lostBrokers,
+            MemberRequests members,
+            LongSupplier lookups,
+            LongSupplier registrations) {}
 
     private Console(Node node) {
         this.node = node;
@@ -82,6 +87,8 @@ public final class Console {
                 Route.get("/api/brokers", WORKER, console::brokers).needing(Privilege.of(RequestCode.BROKER_TABLE)),
                 Route.get("/api/clients", WORKER, console::clients).needing(Privilege.of(RequestCode.LIST_CLIENTS)),
                 local("/api/topics", console::topics),
+                local("/api/kv", console::items),
+                local("/api/problems", console::problems).needing(Privilege.of(RequestCode.LIST_EVENTS)),
                 Route.get("/api/explain", WORKER, console::explain).needing(Privilege.of(RequestCode.EXPLAIN_TOPIC)),
                 Route.get("/api/events", WORKER, console::events).needing(Privilege.of(RequestCode.LIST_EVENTS)));
     }
@@ -110,8 +117,11 @@ public final class Console {
     }
 
     private CompletionStage<Response> brokers(Request request) {
-        BrokerList list =
-                new BrokerList(name(request, "search"), BrokerList.parseStates(request.text("state")), limit(request));
+        BrokerList list = new BrokerList(
+                name(request, "search"),
+                name(request, "name"),
+                BrokerList.parseStates(request.text("state")),
+                limit(request));
         return replica()
                 .members()
                 .askLeader(RequestCode.BROKER_TABLE, new byte[0])
@@ -132,9 +142,25 @@ public final class Console {
     }
 
     private Response topics(Request request) {
-        TopicSearch search = new TopicSearch(name(request, "search"), limit(request));
+        TopicSearch search = new TopicSearch(
+                name(request, "search"), name(request, "broker"), request.flag("hideSystem"), limit(request));
         RouteView view = replica().view().get();
         return Response.json(json -> search.write(json, view));
+    }
+
+    private Response items(Request request) {
+        KvSearch search = new KvSearch(name(request, "search"), limit(request));
+        RouteView view = replica().view().get();
+        return Response.json(json -> search.write(json, view));
+    }
+
+    private Response problems(Request request) {
+        Replica replica = replica();
+        RouteView view = replica.view().get();
+        ProblemList problems = new ProblemList(
+                view, replica.lostBrokers().of(view), node.wallClock().millis());
+        int limit = limit(request);
+        return Response.json(json -> problems.write(json, limit));
     }
 
     private CompletionStage<Response> explain(Request request) {

@@ -2,12 +2,14 @@ package io.github.raftns.namesrv.server.console;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.TopicName;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * Runs one search of {@code /api/topics}. It walks over all topics once and keeps only the best matches: those that
@@ -15,20 +17,35 @@ import java.util.TreeSet;
  */
 final class TopicSearch {
     private final String search;
+    private final String broker;
+    private final boolean hideSystem;
     private final int limit;
-    private final NavigableSet<Match> best = new TreeSet<>(
-            Comparator.comparing((Match match) -> !match.isPrefix()).thenComparing(Match::topic));
+    private final NavigableSet<Match> best = new TreeSet<>(Comparator.comparing((Match match) -> !match.isPrefix())
+            .thenComparing(match -> match.topic().value(), NaturalOrder::compare));
     private int matches;
 
     private record Match(TopicName topic, boolean isPrefix) {}
 
-    TopicSearch(String search, int limit) {
+    /** @param broker empty for the topics of all broker names */
+    TopicSearch(String search, String broker, boolean hideSystem, int limit) {
+        this.broker = broker;
+        this.hideSystem = hideSystem;
         this.search = search.toLowerCase(Locale.ROOT);
         this.limit = limit;
     }
 
     void write(JsonGenerator json, RouteView view) throws IOException {
-        view.forEachTopic(this::consider);
+        SystemTopics system = new SystemTopics(view);
+        Consumer<TopicName> unlessHidden = topic -> {
+            if (!hideSystem || !system.contains(topic)) {
+                consider(topic);
+            }
+        };
+        if (broker.isBlank()) {
+            view.forEachTopic(unlessHidden);
+        } else {
+            view.topicsOf(new BrokerName(broker)).names().forEach(unlessHidden);
+        }
         json.writeNumberField("index", view.at().index().value());
         json.writeNumberField("total", view.topicCount());
         json.writeNumberField("matches", matches);

@@ -6,6 +6,7 @@ import { current, linkWith, withQuery } from "./location.js";
 import {
   ago,
   badge,
+  brokerLink,
   counted,
   detail,
   duration,
@@ -26,13 +27,16 @@ const STATES = {
   live: { tone: "good", meaning: "In the routes, and not suspected" },
   suspect: { tone: "warn", meaning: "Still in the routes, but the leader doubts that it is alive" },
   fenced: { tone: "bad", meaning: "Registered, but left out of the routes until it answers again" },
+  "no-master": { tone: "bad", meaning: "A slave whose master is not in the routes" },
   drained: { tone: "warn", meaning: "Not writable until it is undrained" },
   wiped: { tone: "warn", meaning: "Not writable until the permission is restored or the master restarts" },
   absent: { tone: "plain", meaning: "The name is drained or wiped, and has no registered broker" },
 };
 const STATE_NAMES = /** @type {BrokerState[]} */ (Object.keys(STATES));
 
-export const ATTENTION_STATES = STATE_NAMES.filter((state) => state !== "live");
+/** @type {BrokerState[]} The most urgent comes first. */
+export const ATTENTION_STATES = ["fenced", "no-master", "suspect", "wiped", "drained", "absent"];
+const ATTENTION_ROWS = 4;
 
 /** The lease of a broker that asks for none. */
 const DEFAULT_LEASE_MILLIS = 120_000;
@@ -46,16 +50,13 @@ export function brokerTile({ total, counts }) {
 
 /** @param {BrokersReply} reply */
 export function brokerList(reply) {
-  const rows = reply.rows.map((row) => ({
-    key: key(row),
-    cells: [identity(row), state(row), ...(row.broker ? registration(row.broker) : Array(5).fill("–"))],
-  }));
+  const { rows } = reply;
   return [
     stateFilters(reply),
     unlessFromLeader(reply, "which knows no leases"),
     rows.length > 0
       ? [
-          table(["Broker", "State", "Address", "Cluster", "Topics", "Lease left", "Last heard"], rows),
+          brokerTable(rows),
           listFooter(
             `${number(rows.length)} of ${counted(reply.matches, "broker")}`,
             rows.length,
@@ -66,13 +67,36 @@ export function brokerList(reply) {
   ];
 }
 
+/** @param {BrokersReply} reply with the brokers of one name */
+export function brokerMembers(reply) {
+  return [
+    unlessFromLeader(reply, "which knows no leases"),
+    reply.rows.length > 0 ? brokerTable(reply.rows) : empty("No broker of this name is registered."),
+  ];
+}
+
+/** @param {BrokerRow[]} rows */
+function brokerTable(rows) {
+  return table(
+    ["Broker", "State", "Address", "Cluster", "Topics", "Lease left", "Last heard"],
+    rows.map((row) => ({
+      key: key(row),
+      cells: [identity(row), state(row), ...(row.broker ? registration(row.broker) : Array(5).fill("–"))],
+    })),
+  );
+}
+
 /** @param {BrokersReply} reply with the brokers that are not simply live */
 export function attentionList(reply) {
-  const rows = reply.rows.map((row) => ({ key: key(row), cells: [identity(row), state(row)] }));
+  const rank = (/** @type {BrokerRow} */ row) => ATTENTION_STATES.findIndex((each) => row.states.includes(each));
+  const rows = reply.rows
+    .toSorted((one, other) => rank(one) - rank(other))
+    .slice(0, ATTENTION_ROWS)
+    .map((row) => ({ key: key(row), cells: [identity(row), state(row)] }));
   const all = withQuery("#brokers", { state: ATTENTION_STATES.join(",") });
   return [
     unlessFromLeader(reply, "which probes no brokers"),
-    rows.length > 0 ? table(["Broker", "State"], rows) : noBrokers(reply, "All brokers are live."),
+    rows.length > 0 ? table(["Broker", "State"], rows) : noBrokers(reply, "All registered brokers are live."),
     reply.matches > rows.length && html("footer", {}, html("a", { href: all }, `Show all ${number(reply.matches)}`)),
   ];
 }
@@ -112,7 +136,7 @@ function key(row) {
 /** @param {BrokerRow} row */
 function identity(row) {
   return [
-    html("b", { title: "Show its events" }, name(row.name, withQuery("#events", { broker: row.name }))),
+    html("b", {}, brokerLink(row.name)),
     row.broker && detail(row.broker.id === 0 ? "master" : `slave ${row.broker.id}`),
   ];
 }

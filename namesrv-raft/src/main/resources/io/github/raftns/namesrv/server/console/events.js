@@ -6,6 +6,7 @@ import { current, withQuery } from "./location.js";
 import {
   ago,
   badge,
+  brokerLink,
   counted,
   dateTime,
   detail,
@@ -45,8 +46,8 @@ export function eventList(reply) {
     cells: [
       [html("time", {}, dateTime(event.timeMillis)), detail(ago(event.timeMillis))],
       kind(event),
-      event.broker ? name(event.broker, withQuery("#brokers", { search: event.broker })) : "–",
-      [html("div.sentence", {}, event.detail), topics(event)],
+      event.broker ? brokerLink(event.broker) : "–",
+      [html("div.sentence", {}, withoutTopicList(event)), topics(event)],
       event.requester ? name(event.requester) : "–",
     ],
   }));
@@ -74,9 +75,28 @@ export function latestEvents({ page }) {
   return rows.length > 0 ? table(["When", "Event", "About"], rows) : empty("Nothing has happened yet.");
 }
 
+/** @param {EventsReply} reply with the events of one broker name */
+export function eventSentences({ page }) {
+  const rows = page.events.toReversed().map((event) => ({
+    key: String(event.sequence),
+    cells: [[kind(event), detail(ago(event.timeMillis))], html("div.sentence", {}, event.detail)],
+  }));
+  return rows.length > 0 ? table(["Event", "What happened"], rows) : empty("No event names this broker.");
+}
+
 /** @param {ClusterEvent} event */
 function kind(event) {
   return badge(TONES[event.kind] ?? "plain", event.kind);
+}
+
+/**
+ * The sentence names the first three topics, which the links below it would repeat.
+ *
+ * @param {ClusterEvent} event
+ */
+function withoutTopicList({ detail, topics, topicCount }) {
+  const others = topicCount > 3 ? ` and ${topicCount - 3} more` : "";
+  return detail.replace(` (${topics.slice(0, 3).join(", ")}${others})`, "");
 }
 
 /** @param {ClusterEvent} event */

@@ -1,16 +1,18 @@
 // @ts-check
 // Starts the console: shows the view that the URL names, and refreshes it for as long as the page is visible.
 
-import { ATTENTION_STATES, attentionList, brokerList, brokerTile } from "./brokers.js";
+import { ATTENTION_STATES, attentionList, brokerList, brokerMembers, brokerTile } from "./brokers.js";
 import { clientList, clientTiles } from "./clients.js";
 import { byId, html, update } from "./dom.js";
-import { eventList, latestEvents } from "./events.js";
+import { eventList, eventSentences, latestEvents } from "./events.js";
 import { Feed, getJson, Refusal } from "./feed.js";
+import { itemList } from "./items.js";
 import { current, linkWith, withQuery } from "./location.js";
-import { clusterTiles, memberTable } from "./members.js";
+import { clusterTiles, downBanner, memberTable } from "./members.js";
+import { problemList } from "./problems.js";
 import { explanation, topicList } from "./topics.js";
 import { recordTraffic, trafficCharts } from "./traffic.js";
-import { badge, dateTime, detail, empty, notice, number, ROWS_AT_FIRST, setNodeTime, tile } from "./widgets.js";
+import { badge, dateTime, detail, empty, name, notice, number, ROWS_AT_FIRST, setNodeTime, tile } from "./widgets.js";
 
 /** @import { Choices } from "./location.js" */
 /** @import { BrokersReply, ClientsReply, ClusterReply, NodeReply } from "./replies.js" */
@@ -28,6 +30,8 @@ let answeredMillis = 0;
 const feeds = {
   members: new Feed("members", (/** @type {ClusterReply} */ reply) => {
     update(byId("cluster-tiles"), clusterTiles(reply));
+    update(byId("cluster-banner"), downBanner(reply));
+    update(byId("cluster-id"), reply.cluster.clusterId !== "" && `Cluster ${reply.cluster.clusterId}`);
     return memberTable(reply, node?.nodeId ?? "");
   }),
   attention: new Feed("attention", (/** @type {BrokersReply} */ reply) => {
@@ -40,6 +44,11 @@ const feeds = {
   }),
   latestEvents: new Feed("latest-events", latestEvents),
   brokers: new Feed("broker-list", brokerList),
+  problems: new Feed("problems", problemList),
+  brokerMembers: new Feed("broker-members", brokerMembers),
+  brokerTopics: new Feed("broker-topics", topicList),
+  brokerEvents: new Feed("broker-events", eventSentences),
+  items: new Feed("item-list", itemList),
   topics: new Feed("topic-list", topicList),
   explanation: new Feed("explanation", explanation),
   clients: new Feed("client-list", (/** @type {ClientsReply} */ reply) => {
@@ -56,16 +65,26 @@ const feeds = {
  */
 const VIEWS = {
   overview() {
-    feeds.members.load("api/cluster");
-    feeds.attention.load(withQuery("api/brokers", { state: ATTENTION_STATES.join(","), limit: "4" }));
+    feeds.problems.load(withQuery("api/problems", { limit: current().choices.limit ?? "5" }));
+    feeds.attention.load(withQuery("api/brokers", { state: ATTENTION_STATES.join(","), limit: "1000" }));
     feeds.latestEvents.load("api/events?limit=6");
   },
   brokers({ search, state, limit }) {
     feeds.brokers.load(withQuery("api/brokers", { search, state, limit }));
   },
-  topics({ search, limit, topic, zone }) {
+  broker({ name: broker = "", hideSystem, limit }) {
+    update(byId("broker-name"), name(broker));
+    byId("all-broker-events").setAttribute("href", withQuery("#events", { broker }));
+    feeds.brokerMembers.load(withQuery("api/brokers", { name: broker }));
+    feeds.brokerTopics.load(withQuery("api/topics", { broker, hideSystem, limit }), isOfPresentState);
+    feeds.brokerEvents.load(withQuery("api/events", { broker, limit: "10" }));
+  },
+  items({ search, limit }) {
+    feeds.items.load(withQuery("api/kv", { search, limit }), isOfPresentState);
+  },
+  topics({ search, hideSystem, limit, topic, zone }) {
     // A search walks over all topics, so it is repeated only after a change.
-    feeds.topics.load(withQuery("api/topics", { search, limit }), (reply) => reply.index === node?.appliedIndex);
+    feeds.topics.load(withQuery("api/topics", { search, hideSystem, limit }), isOfPresentState);
     if (topic) {
       // An explanation reads the whole history. Refused registrations and skipped topics change it without a log entry.
       feeds.explanation.load(
@@ -88,12 +107,18 @@ const VIEWS = {
   },
 };
 
+/** @param {{index: number}} reply */
+function isOfPresentState(reply) {
+  return reply.index === node?.appliedIndex;
+}
+
 function currentView() {
   const { view } = current();
   return Object.hasOwn(VIEWS, view) ? view : "overview";
 }
 
 function loadView() {
+  feeds.members.load("api/cluster"); // for the banner, which every view has
   VIEWS[currentView()]({ limit: String(ROWS_AT_FIRST), ...current().choices });
 }
 
@@ -102,9 +127,14 @@ function showView() {
   const shown = currentView();
   for (const view of Object.keys(VIEWS)) {
     byId(view).hidden = view !== shown;
-    byId(`to-${view}`).ariaCurrent = view === shown ? "page" : null;
   }
-  byId(`to-${shown}`).setAttribute("href", withQuery(`#${shown}`, current().choices));
+  const entry = byId(shown === "broker" ? "to-brokers" : `to-${shown}`);
+  for (const link of document.querySelectorAll(".sidebar a")) {
+    link.ariaCurrent = link === entry ? "page" : null;
+  }
+  if (shown !== "broker") {
+    entry.setAttribute("href", withQuery(`#${shown}`, current().choices));
+  }
   loadView();
 }
 

@@ -2,7 +2,7 @@
 // Shows the members of the cluster, its leader, and how many failures it can still take.
 
 import { html } from "./dom.js";
-import { badge, counted, detail, name, number, table, tile } from "./widgets.js";
+import { badge, counted, detail, name, notice, number, table, tile } from "./widgets.js";
 
 /** @import { ClusterReply, Member, NodeStatus } from "./replies.js" */
 /** @import { Tone } from "./widgets.js" */
@@ -25,6 +25,19 @@ export function clusterTiles({ cluster, statuses }) {
       ? tile("Failures tolerated", "No quorum", "bad", quorum)
       : tile("Failures tolerated", number(tolerated), tolerated > 0 ? "good" : "warn", quorum);
   return [leader, failures];
+}
+
+/** @param {ClusterReply} reply */
+export function downBanner({ cluster }) {
+  const down = cluster.members.filter((member) => member.state === "silent").map((member) => member.nodeId);
+  const tolerated = cluster.failuresTolerated;
+  const what =
+    down.length === 1 ? `Node ${down[0]} is down or cut off. ` : `Nodes ${down.join(", ")} are down or cut off. `;
+  const effect =
+    tolerated < 0
+      ? "There is no quorum, so routes cannot change."
+      : `The cluster tolerates ${counted(tolerated, "further failure")}.`;
+  return down.length > 0 && notice(tolerated < 0 ? "bad" : "warn", html("b", {}, what), effect);
 }
 
 /**
@@ -61,7 +74,10 @@ function role(member, leaderId) {
   if (!member.heldRole) {
     return badge("plain", `future ${member.wantedRole}`);
   }
-  return badge("plain", member.heldRole === "voter" && leaderId ? "follower" : member.heldRole);
+  return badge(
+    "plain",
+    member.heldRole === "voter" && leaderId && member.state !== "silent" ? "follower" : member.heldRole,
+  );
 }
 
 /**

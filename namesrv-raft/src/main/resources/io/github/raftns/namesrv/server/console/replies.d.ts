@@ -38,7 +38,7 @@ export interface NodeStatus {
 }
 
 export interface ClusterReply {
-  cluster: { leaderId: string; failuresTolerated: number; members: Member[] };
+  cluster: { clusterId: string; leaderId: string; failuresTolerated: number; members: Member[] };
   statuses: NodeStatus[];
 }
 
@@ -47,7 +47,7 @@ export interface Source {
   fromLeader: boolean;
 }
 
-export type BrokerState = "live" | "suspect" | "fenced" | "drained" | "wiped" | "absent";
+export type BrokerState = "live" | "suspect" | "fenced" | "drained" | "wiped" | "absent" | "no-master";
 
 export interface Broker {
   cluster: string;
@@ -86,6 +86,25 @@ export interface TopicsReply {
   total: number;
   matches: number;
   rows: { name: string; brokerNames: number; hasRoute: boolean }[];
+}
+
+export interface ItemsReply {
+  index: number;
+  total: number;
+  matches: number;
+  rows: { namespace: string; key: string; value: string }[];
+}
+
+export interface Problem {
+  kind: "lost" | "no-master" | "old-wipe";
+  name: string;
+  address: string;
+  sinceMillis: number;
+}
+
+export interface ProblemsReply {
+  total: number;
+  rows: Problem[];
 }
 
 export interface RouteEntry {

@@ -3,7 +3,19 @@
 
 import { html } from "./dom.js";
 import { current, linkWith, withQuery } from "./location.js";
-import { ago, badge, counted, detail, empty, listFooter, name, number, table, unlessFromLeader } from "./widgets.js";
+import {
+  ago,
+  badge,
+  brokerLink,
+  counted,
+  detail,
+  empty,
+  listFooter,
+  name,
+  number,
+  table,
+  unlessFromLeader,
+} from "./widgets.js";
 
 /** @import { ExplainReply, Finding, RouteEntry, TopicsReply } from "./replies.js" */
 
@@ -11,7 +23,26 @@ const PERMISSION_READ = 4;
 const PERMISSION_WRITE = 2;
 
 /** @param {TopicsReply} reply */
-export function topicList({ total, matches, rows }) {
+export function topicList(reply) {
+  const hidden = Boolean(current().choices.hideSystem);
+  return [
+    html(
+      "nav.tabs",
+      { "data-key": "tabs", "aria-label": "System topics" },
+      html("a", { href: linkWith({ hideSystem: "" }), "aria-current": !hidden && "true" }, "All"),
+      html("a", { href: linkWith({ hideSystem: "true" }), "aria-current": hidden && "true" }, "Hide system topics"),
+    ),
+    topicLinks(reply),
+  ];
+}
+
+/** @param {string} topic */
+function topicLink(topic) {
+  return current().view === "topics" ? linkWith({ topic }) : withQuery("#topics", { topic });
+}
+
+/** @param {TopicsReply} reply */
+function topicLinks({ total, matches, rows }) {
   const { search, topic } = current().choices;
   if (rows.length === 0) {
     return empty(
@@ -22,7 +53,7 @@ export function topicList({ total, matches, rows }) {
   const links = rows.map((row) =>
     html(
       "a",
-      { "data-key": row.name, href: linkWith({ topic: row.name }), "aria-current": row.name === topic && "true" },
+      { "data-key": row.name, href: topicLink(row.name), "aria-current": row.name === topic && "true" },
       name(row.name),
       row.hasRoute ? html("span.detail", {}, counted(row.brokerNames, "broker")) : badge("bad", "no route"),
     ),
@@ -54,7 +85,10 @@ export function explanation(reply) {
     ),
     findings.map(finding),
     route.length > 0 &&
-      table(["Broker", "Cluster", "Master", "Read queues", "Write queues", "Permission"], route.map(routeRow)),
+      table(
+        ["Broker", "Cluster", "Master", "Read queues", "Write queues", "Permission"],
+        route.toSorted((one, other) => one.broker.localeCompare(other.broker, "en", { numeric: true })).map(routeRow),
+      ),
   ];
 }
 
@@ -75,7 +109,7 @@ function finding(found) {
       "div.heading",
       {},
       badge("warn", found.cause),
-      found.broker !== "" && html("b", {}, name(found.broker, withQuery("#brokers", { search: found.broker }))),
+      found.broker !== "" && html("b", {}, brokerLink(found.broker)),
       detail(found.timeMillis > 0 && ago(found.timeMillis), found.requester !== "" && [" by ", name(found.requester)]),
     ),
     html("p", {}, found.detail),
@@ -89,7 +123,7 @@ function routeRow(entry) {
   return {
     key: entry.broker,
     cells: [
-      name(entry.broker, withQuery("#brokers", { search: entry.broker })),
+      brokerLink(entry.broker),
       name(entry.cluster),
       entry.masterAddress ? name(entry.masterAddress) : badge("bad", "none"),
       number(entry.readQueues),

@@ -2,7 +2,7 @@
 // Formats values and builds the small parts that several views share.
 
 import { html, printable } from "./dom.js";
-import { linkWith } from "./location.js";
+import { linkWith, withQuery } from "./location.js";
 
 /** @import { Content } from "./dom.js" */
 /** @import { Source } from "./replies.js" */
@@ -70,6 +70,11 @@ export function ago(millis) {
 export function name(text, href) {
   const isolated = html("bdi.name", { dir: "ltr", title: text.length > SHORT_NAME_LENGTH && printable(text) }, text);
   return href ? html("a", { href }, isolated) : isolated;
+}
+
+/** @param {string} broker */
+export function brokerLink(broker) {
+  return name(broker, withQuery("#broker", { name: broker }));
 }
 
 /**

@@ -1,0 +1,38 @@
+// @ts-check
+// Shows lost brokers, names without a master and old wipes.
+
+import { html } from "./dom.js";
+import { ago, badge, brokerLink, counted, listFooter, name, number, table } from "./widgets.js";
+
+/** @import { Problem, ProblemsReply } from "./replies.js" */
+
+/** @param {ProblemsReply} reply */
+export function problemList({ total, rows }) {
+  const problems = rows.map((problem) => ({
+    key: JSON.stringify(problem),
+    cells: [
+      html("b", {}, brokerLink(problem.name)),
+      badge(problem.kind === "old-wipe" ? "warn" : "bad", problem.kind),
+      html("div.sentence", {}, sentence(problem)),
+    ],
+  }));
+  return (
+    total > 0 && [
+      html("h2", {}, counted(total, "broker problem")),
+      table(["Broker", "Problem", "Details"], problems),
+      total > rows.length && listFooter(`${number(rows.length)} of ${number(total)}`, rows.length, true),
+    ]
+  );
+}
+
+/** @param {Problem} problem */
+function sentence({ kind, address, sinceMillis }) {
+  switch (kind) {
+    case "lost":
+      return [name(address), " left ", ago(sinceMillis), " without unregistering, and has not come back."];
+    case "no-master":
+      return "Only slaves are in the routes, and they take no messages.";
+    case "old-wipe":
+      return ["Its write permission was wiped ", ago(sinceMillis), '. "ns undrain" gives it back.'];
+  }
+}
