@@ -1,4 +1,4 @@
-# Records and finds the class data sharing archive, which shortens a node's start. Nodes also start without one.
+# Records and finds the class data sharing archive, which shortens a node's start. A start never records one.
 # Sourced by launch.sh. Every function needs find_java first, and takes a node's class path: "JAR:DIRECTORY/*".
 #
 # An archive fits one set of jars and one JVM, and the file classes.jsa.of beside it says which. It lies beside the
@@ -6,6 +6,8 @@
 # because the JVM runs what it holds.
 #
 # shellcheck shell=bash
+
+RECORDING_SECONDS_MAX=180
 
 # archive_inputs CLASSPATH: prints a checksum of the JVM and the jars.
 archive_inputs() {
@@ -23,7 +25,7 @@ archive_places() {
   fi
 }
 
-# was_recorded DIRECTORY INPUTS: whether a recording from these inputs has been tried there, with or without success.
+# was_recorded DIRECTORY INPUTS: whether the archive there was recorded from these inputs.
 was_recorded() {
   [[ -r $1/classes.jsa.of && $(< "$1/classes.jsa.of") == "$2" ]]
 }
@@ -42,28 +44,14 @@ find_class_archive() {
   return 1
 }
 
-# ensure_class_archive CLASSPATH: records an archive unless one fits, or that has been tried, or no place is writable.
-ensure_class_archive() {
-  local inputs place places
-  find_class_archive "$1" > /dev/null && return 0
-  inputs=$(archive_inputs "$1")
-  archive_places "$1"
-  for place in "${places[@]}"; do
-    if may_write "$place"; then
-      was_recorded "$place" "$inputs" || record_class_archive "$1" "$place" || true # it has said why
-      return 0
-    fi
-  done
-}
-
 # record_class_archive CLASSPATH DIRECTORY: records the classes of a short training run of two nodes on loopback. The
 # archive is moved into place only when complete, because a JVM crashes on a partial one.
 record_class_archive() (
-  local archive=$2/classes.jsa inputs home lock training='' port node peers code=0
+  local archive=$2/classes.jsa inputs home lock training='' port node peers code=0 why
   mkdir -p "$2" && exec {lock}< "$2" && flock "$lock" || exit
   inputs=$(archive_inputs "$1")
   if was_recorded "$2" "$inputs" && [[ -f $archive ]]; then
-    exit 0 # another start may have recorded it while this one waited
+    exit 0
   fi
   home=$(mktemp -d "$archive.XXXXXX") || exit
   trap '[[ -z $training ]] || { kill "$training"; wait "$training"; } 2> /dev/null; rm -rf "$home"' EXIT
@@ -84,18 +72,20 @@ END
   done
   (
     unset "${!RAFTNS_@}" # they configure the caller's node, and name its data, its peers and its log
-    exec timeout 60 "$JAVA" "${NODE_FLAGS[@]}" -XX:+UseG1GC -Xmx256m "-XX:ArchiveClassesAtExit=$home/classes" \
+    exec timeout -k 10 "$RECORDING_SECONDS_MAX" "$JAVA" "${NODE_FLAGS[@]}" -XX:+UseG1GC -Xmx256m \
+      "-XX:ArchiveClassesAtExit=$home/classes" '-Xlog:cds*=off' \
       -cp "$1" io.github.raftns.namesrv.node.CdsTrainingRun "$home"/{1,2}.properties
   ) > "$home/log" 2>&1 &
   training=$!
-  if wait "$training" && [[ -s $home/classes ]]; then
-    mv -f "$home/classes" "$archive"
-  else
-    printf 'no class archive was recorded, so nodes start more slowly: %s\n' "$(tail -n 1 "$home/log")" >&2
-    rm -f "$archive"
-    code=1
-  fi
+  wait "$training" || code=$?
   training=''
-  printf '%s\n' "$inputs" > "$archive.of"
-  exit "$code"
+  if ((code != 0)) || [[ ! -s $home/classes ]]; then
+    case $code in
+      124) why="the training run took more than $RECORDING_SECONDS_MAX s" ;;
+      137) why='the training run was killed, for lack of memory or time' ;;
+      *) why=$(tail -n 1 "$home/log") ;;
+    esac
+    die "no class archive was recorded, so nodes start more slowly: $why"
+  fi
+  mv -f "$home/classes" "$archive" && printf '%s\n' "$inputs" > "$archive.of"
 )

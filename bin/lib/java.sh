@@ -1,4 +1,4 @@
-# Finds Java, checks its version and chooses the flags that the libraries need on it. Sourced by launch.sh.
+# Finds Java, checks its version and chooses the flags that suit it. Sourced by launch.sh.
 #
 # shellcheck shell=bash
 
@@ -43,6 +43,40 @@ find_java() {
     -Dcom.google.protobuf.use_unsafe_pre22_gencode=true
     --add-opens=java.base/java.lang=ALL-UNNAMED
   )
+}
+
+# is_obsolete_flag FLAG: whether this JVM does not know it. The made-up flag behind it ends the JVM while that still
+# reads its options, which takes milliseconds and has no side effect.
+is_obsolete_flag() {
+  local said
+  case $1 in
+    -Djava.ext.dirs=* | -Djava.endorsed.dirs=*) return 0 ;;
+    -Xlog* | -Xm[nsx]*) return 1 ;;
+    -X* | -d32 | -d64) said=$("$JAVA" "$1" -XX:+RaftnsLastFlag -version 2>&1) || true ;;
+    *) return 1 ;;
+  esac
+  [[ $said == *Unrecognized* && $said != *RaftnsLastFlag* ]]
+}
+
+# user_flags: sets users to the JVM flags in the environment, with one collector. Stock's variables often hold flags of
+# Java 8. As in stock's script, the heap in JAVA_OPT yields to the script's own setting.
+user_flags() {
+  local name flag collector=-XX:+UseG1GC # on a single core the JVM would take one with long pauses
+  local -a flags
+  users=()
+  for name in JAVA_OPT JAVA_OPT_EXT RAFTNS_JAVA_OPTS; do
+    read -r -d '' -a flags <<< "${!name:-}" || true # it wants a NUL at the end, and goes over lines so
+    for flag in "${flags[@]}"; do
+      if [[ $name == JAVA_OPT* ]] && is_obsolete_flag "$flag"; then
+        printf '%s: warning: %s in %s is skipped, because this JVM does not know it\n' "${0##*/}" "$flag" "$name" >&2
+      elif [[ $flag =~ ^-XX:\+Use(G1|Z|Serial|Parallel|Shenandoah)GC$ ]]; then
+        collector=$flag # the JVM refuses two
+      elif [[ $name != JAVA_OPT || $flag != -Xm[nsx]* || -z ${RAFTNS_HEAP:-} ]]; then
+        users+=("$flag")
+      fi
+    done
+  done
+  users=("$collector" "${users[@]}")
 }
 
 raftns_java() {

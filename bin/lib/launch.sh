@@ -3,10 +3,10 @@
 #
 # Environment
 #   JAVA_HOME, MAVEN_HOME   used when set, otherwise java and mvn from PATH
-#   JAVA_OPT_EXT            more flags for a node's JVM (the stock scripts' name for it)
-#   RAFTNS_JAVA_OPTS        the same, after JAVA_OPT_EXT
-#   RAFTNS_HEAP             heap of a node, default 1g (512m under bin/cluster)
-#   RAFTNS_BUILD=never      runs the jars and the class archive that are there, and makes neither
+#   JAVA_OPT, JAVA_OPT_EXT  more flags for a node's JVM, as in the stock scripts
+#   RAFTNS_JAVA_OPTS        the same, after those
+#   RAFTNS_HEAP             heap of a node, default 1g (512m under bin/cluster), or less under a memory limit
+#   RAFTNS_BUILD=never      runs the jars that are there, and builds none
 # For tests: run from these class paths instead of the built jars; nothing is built then.
 #   RAFTNS_NS_CLASSPATH, RAFTNS_NODE_CLASSPATH, RAFTNS_NODE_MAIN
 #
@@ -31,6 +31,8 @@ fi
 
 # shellcheck source=bin/lib/java.sh
 source "$RAFTNS_HOME/bin/lib/java.sh"
+# shellcheck source=bin/lib/heap.sh
+source "$RAFTNS_HOME/bin/lib/heap.sh"
 # shellcheck source=bin/lib/directories.sh
 source "$RAFTNS_HOME/bin/lib/directories.sh"
 # shellcheck source=bin/lib/class-archive.sh
@@ -63,31 +65,20 @@ has_huge_pages() {
   [[ -r $modes && $(< "$modes") != *'[never]'* ]]
 }
 
-# node_command DEFAULT_HEAP [BUILD]: sets NODE to the command line that runs one node, without its arguments. A missing
-# class archive is recorded first, unless BUILD, by default RAFTNS_BUILD, is "never".
+# node_command DEFAULT_HEAP: sets NODE to the command line that runs one node, without its arguments.
 node_command() {
-  local classpath=${RAFTNS_NODE_CLASSPATH:-} heap=${RAFTNS_HEAP:-$1} archive word
-  local -a users tuning=()
+  local classpath=${RAFTNS_NODE_CLASSPATH:-} archive
+  local -a users heap_size_flags tuning=()
   find_java
-  read -r -d '' -a users <<< "${JAVA_OPT_EXT:-} ${RAFTNS_JAVA_OPTS:-}" || true # it wants a NUL at the end, and goes over lines so
+  user_flags
+  heap_flags "$1" "${users[@]}"
   if [[ -z $classpath ]]; then
     node_jars
-    if [[ ${2:-${RAFTNS_BUILD:-}} != never ]]; then
-      ensure_class_archive "$classpath"
-    fi
     if archive=$(find_class_archive "$classpath"); then
       # The JVM ignores an archive that does not fit, and need not say so.
       tuning+=("-XX:SharedArchiveFile=$archive" '-Xlog:cds*=off')
     fi
   fi
-  local collector=-XX:+UseG1GC # on a single core the JVM would take one with long pauses
-  for word in "${users[@]}"; do
-    if [[ $word == -XX:+Use*GC ]]; then
-      collector=''
-    elif [[ $word == -Xmx* ]]; then
-      heap=${word#-Xmx} # or the JVM would not start with a maximum below the initial size
-    fi
-  done
   if ! has_huge_pages; then
     tuning+=(-XX:-UseTransparentHugePages) # collector.jvm asks for them, and newer JVMs warn if the kernel has none
   fi
@@ -100,10 +91,9 @@ node_command() {
     "${NODE_FLAGS[@]}"
     -XX:+ExitOnOutOfMemoryError
     "@$RAFTNS_HOME/bin/lib/collector.jvm"
-    "-Xms$heap" "-Xmx$heap"
-    ${collector:+"$collector"}
     "${tuning[@]}"
     "${users[@]}"
+    "${heap_size_flags[@]}"
     -cp "$classpath"
     "${RAFTNS_NODE_MAIN:-io.github.raftns.namesrv.node.NodeMain}"
   )

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks which Java and which jars a copy of the scripts chooses, with a {@code java} that prints its arguments. */
 class LaunchScriptsIT {
@@ -103,6 +104,16 @@ class LaunchScriptsIT {
 
         assertThat(result.err()).isEmpty();
         assertThat(result.code()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mqnamesrv", "ns", "cluster", "record-classes", "bench", "prove", "sim", "fuzz"})
+    void everyScriptRunsUnderShInItsOwnDirectory(String script) throws IOException, InterruptedException {
+        create("lib/raftns-namesrv-1.2.jar");
+
+        assertThat(Command.run("env", "-C", home + "/bin", "JAVA_HOME=" + javaHome, "sh", script, "--help"))
+                .isNotEmpty()
+                .isEqualTo(run(script, "--help").out());
     }
 
     private void installJava(String version) throws IOException {

@@ -90,6 +90,24 @@ final class SecureClusterScriptE2E {
                 .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(events(nameServers))
                         .contains("key broker at 127.0.0.1:", "certificate broker at 127.0.0.1:"));
+        assertThat(new Scripts(scratch)
+                        .run("ns", "member", "list", "-n", nameServers)
+                        .err())
+                .contains("not authorized");
+        assertThat(new Scripts(scratch)
+                        .run(
+                                "ns",
+                                "member",
+                                "list",
+                                "-n",
+                                nameServers,
+                                "--credentials",
+                                file("admin.yml"),
+                                "--tls-ca",
+                                file("ca.pem"))
+                        .code())
+                .isZero();
+
         MqAdmin admin = new MqAdmin(lab, RocketmqVersion.V5_5_0).signWith(StockCredentials.SAMPLE);
         assertThat(putKv(admin, nameServers)).contains("CODE: 16", "the role operator is needed");
         Files.copy(Path.of(file("operator.yml")), admin.toolsFile(), StandardCopyOption.REPLACE_EXISTING);
