@@ -45,8 +45,65 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <!-- The manual, with the files that its commands and links name. -->
+    <fileSet>
+      <directory>${project.basedir}/../docs</directory>
+      <outputDirectory>docs</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../deploy</directory>
+      <outputDirectory>deploy</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../etc</directory>
+      <outputDirectory>etc</outputDirectory>
+      <includes>
+        <include>node.properties</include>
+        <include>raftns.service</include>
+        <include>rocketmq/*.*</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/src/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../client-shaded/src/main/resources/META-INF</directory>
+      <outputDirectory>licenses</outputDirectory>
+      <includes>
+        <include>Netty-NOTICE</include>
+        <include>Protobuf-LICENSE</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.build.directory}/linux-only</directory>
+      <outputDirectory>lib</outputDirectory>
+      <includes>
+        <include>rocksdbjni-${rocksdb.version}.jar</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
   </fileSets>
   <files>
+    <file>
+      <source>${project.basedir}/../README.md</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${project.basedir}/../CONTRIBUTING.md</source>
+      <fileMode>0644</fileMode>
+    </file>
     <file>
       <source>${project.basedir}/../LICENSE</source>
       <fileMode>0644</fileMode>
@@ -63,6 +120,9 @@
       <scope>runtime</scope>
       <excludes>
         <exclude>io.github.raftns:raftns-agent</exclude>
+        <exclude>org.rocksdb:rocksdbjni</exclude>
+        <exclude>io.netty:netty-transport-native-kqueue</exclude>
+        <exclude>io.netty:netty-resolver-dns-native-macos</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
@@ -73,6 +133,21 @@
       <includes>
         <include>io.github.raftns:raftns-agent</include>
       </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </dependencySet>
+    <dependencySet>
+      <outputDirectory>licenses/${artifact.artifactId}</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <scope>runtime</scope>
+      <unpack>true</unpack>
+      <unpackOptions>
+        <includes>
+          <include>LICENSE</include>
+          <include>META-INF/*LICENSE*</include>
+          <include>META-INF/NOTICE*</include>
+        </includes>
+      </unpackOptions>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </dependencySet>

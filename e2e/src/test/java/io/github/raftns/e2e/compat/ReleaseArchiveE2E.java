@@ -15,6 +15,7 @@ import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.store.Disk;
 import io.github.raftns.testkit.FreePorts;
 import io.github.raftns.testkit.Group;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
@@ -29,6 +30,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +50,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ReleaseArchiveE2E {
     private static final Path THIS_JDK = Path.of(System.getProperty("java.home"));
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(10);
-    private static final String RECORDING = "recording the class archive that speeds up node starts ...\n";
 
     /** All that a healthy node prints. Anything else is an error or a warning of the JVM. */
     private static final Pattern HEALTHY_LINE = Pattern.compile(
@@ -124,7 +126,37 @@ final class ReleaseArchiveE2E {
         Path top = release.directory();
 
         assertThat(names(top.getParent())).containsExactly("raftns-" + release.version());
-        assertThat(names(top)).containsExactlyInAnyOrder("LICENSE", "THIRD-PARTY.txt", "agent", "bin", "conf", "lib");
+        assertThat(names(top))
+                .containsExactlyInAnyOrder(
+                        "LICENSE",
+                        "THIRD-PARTY.txt",
+                        "README.md",
+                        "CONTRIBUTING.md",
+                        "agent",
+                        "bin",
+                        "conf",
+                        "deploy",
+                        "docs",
+                        "etc",
+                        "lib",
+                        "licenses");
+        assertThat(List.of(
+                        "docs/quickstart.md",
+                        "etc/rocketmq/pom.xml",
+                        "etc/rocketmq/broker.conf",
+                        "etc/rocketmq/jvm.options",
+                        "licenses/Netty-NOTICE",
+                        "licenses/Protobuf-LICENSE",
+                        "licenses/EPL-2.0",
+                        "licenses/LevelDB-LICENSE",
+                        "licenses/slf4j-api/META-INF/LICENSE.txt"))
+                .allSatisfy(file -> assertThat(top.resolve(file)).isNotEmptyFile());
+        for (Path jar : Disk.list(top.resolve("lib"))) {
+            try (ZipFile content = new ZipFile(jar.toFile())) {
+                assertThat(content.stream().map(ZipEntry::getName))
+                        .noneMatch(name -> name.endsWith(".dll") || name.endsWith(".jnilib"));
+            }
+        }
         assertThat(top.resolve("agent").resolve(ApplicationBuild.agentJar().getFileName()))
                 .hasSameBinaryContentAs(ApplicationBuild.agentJar());
         assertThat(names(top.resolve("conf"))).contains("node.properties", "raftns.service");
@@ -164,6 +196,21 @@ final class ReleaseArchiveE2E {
         assertThat(cluster()).doesNotExist();
     }
 
+    @Test
+    void aStartRecordsNoClassArchiveButUsesOneThatTheUserHasRecorded() throws Exception {
+        release = UnpackedRelease.unpack(scratch, THIS_JDK);
+        start(1, FreePorts.clusterBase(1));
+        assertThat(release.home().resolve(".cache")).doesNotExist();
+
+        Scripts.Result recorded = release.run(Map.of("RAFTNS_RAFT_NODE_ID", "other"), "record-classes");
+        assertThat(recorded.code()).as(recorded.err()).isZero();
+        succeeds("cluster", "restart", "1");
+
+        String pid = Files.readString(cluster().resolve("node-1/pid")).split(" ", 2)[0];
+        assertThat(Files.readString(Path.of("/proc", pid, "maps")))
+                .contains(recorded.out().strip());
+    }
+
     /** The variables are those of a user who also runs a real node. They must reach no node that the scripts start. */
     private void start(int nodes, int port) throws IOException, InterruptedException {
         Path elsewhere = release.home().resolve("elsewhere");
@@ -175,11 +222,10 @@ final class ReleaseArchiveE2E {
 
         Scripts.Result started = release.run(variables, "cluster", "start", "--nodes", "" + nodes, "--port", "" + port);
 
-        assertThat(started.err()).isEqualTo(RECORDING);
+        assertThat(started.err()).isEmpty();
         assertThat(started.code()).isZero();
         assertThat(started.out()).contains("console: http://127.0.0.1:" + (port + 20_000) + "/");
         assertThat(elsewhere).doesNotExist();
-        assertThat(release.home().resolve(".cache/raftns")).isDirectoryRecursivelyContaining("glob:**/classes.jsa");
     }
 
     private String succeeds(String script, String... arguments) throws IOException, InterruptedException {
