@@ -1,7 +1,7 @@
 # An image of one node. docs/operations/kubernetes.md says how to run it.
 #   mvn -DskipTests package && docker build -t raftns:0.3.0 .
 
-# Any image with glibc, bash, coreutils, util-linux and a JRE 17 or newer will do.
+# Any image with glibc, libstdc++, bash, coreutils, util-linux and a JRE 17 or newer will do.
 ARG BASE=eclipse-temurin:17-jre-noble
 FROM ${BASE}
 
@@ -9,16 +9,16 @@ ARG VERSION=0.3.0
 LABEL org.opencontainers.image.title=raftns \
       org.opencontainers.image.version=${VERSION}
 
-# ADD unpacks the archive. The recorded classes shorten every start.
+# ADD unpacks the archive. The recorded classes shorten every start, but the image works without them.
+# A container with another user id has group 0.
 ADD dist/target/raftns-${VERSION}.tar.gz /opt/
 RUN ln -s raftns-${VERSION} /opt/raftns \
- && /opt/raftns/bin/record-classes \
- && install -d -o 10001 -g 10001 -m 750 /var/lib/raftns
+ && (/opt/raftns/bin/record-classes || true) \
+ && install -d -o 10001 -g 0 -m 770 /var/lib/raftns
 
 # The data lies below the root of the volume, so that it can be moved away. NAMESRV_ADDR points ns at this node.
-# RAFTNS_BUILD keeps a start from recording the classes again. No variable here sets a key: it would win over a file.
+# No variable here sets a key: it would win over a file.
 ENV PATH=/opt/raftns/bin:${PATH} \
-    RAFTNS_BUILD=never \
     HOME=/var/lib/raftns \
     RAFTNS_DEFAULT_DATA_DIR=/var/lib/raftns/data \
     NAMESRV_ADDR=127.0.0.1:9876

@@ -40,7 +40,7 @@ javaOptions: []
 # Names of Secrets that you create. Nodes use their changed content without a restart. The modes raft.tls.mode,
 # raft.httpTls and tls.server.mode go into config.
 security:
-  # Holds the access policy as access.properties.
+  # Holds the access policy as access.properties. It also ends the trust in loopback.
   policySecret: ""
   # Holds tools.yml, with the key that "ns" uses inside the pods.
   nsCredentialsSecret: ""
@@ -48,6 +48,17 @@ security:
   raftTlsSecret: ""
   # The same for the remoting and HTTP ports. Its ca.crt also verifies the certificates of clients.
   tlsSecret: ""
+  # The authorities to trust in place of the ca.crt of raftTlsSecret and of tlsSecret, as trust-manager provides them.
+  # Each has "configMap" or "secret", and "key" if that is not ca.crt.
+  raftTrustBundle: {}
+  trustBundle: {}
+
+# RollingUpdate lets Kubernetes replace the pods. With OnDelete you delete them yourself, one at a time. Choose that
+# under tools such as Argo CD, which skip the chart's check that all pods are ready.
+updateStrategy: RollingUpdate
+
+# Lets "helm upgrade" go on while only some pods are ready, which can cost the majority. Give it with --set, once.
+upgradeWithUnreadyPods: false
 
 # Kubernetes does not let these change after the installation.
 persistence:
@@ -55,7 +66,7 @@ persistence:
   # The default is the default class of the Kubernetes cluster.
   storageClass: ""
 
-# The Service that leads to the ready pods. Brokers use the names of the pods instead.
+# The Service that leads to all pods, ready or not. The names of the pods are better where they resolve.
 service:
   type: ClusterIP
   annotations: {}
@@ -132,6 +143,7 @@ nodeAffinity: {}
 tolerations: []
 topologySpreadConstraints: []
 priorityClassName: ""
+serviceAccountName: ""
 extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []

@@ -62,10 +62,8 @@
 {{- end -}}
 {{- with dig "limits" "memory" "" .Values.resources -}}
   {{- $limit := toString . -}}
-  {{- $units := dict "" 1 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 -}}
-  {{- $unit := regexFind "[a-zA-Z]*$" $limit -}}
   {{- $least := add $heap 256 -}}
-  {{- if lt (mulf (trimSuffix $unit $limit) (get $units $unit)) (mulf $least 1048576) -}}
+  {{- if lt (include "raftns.bytes" $limit | int64) (mul $least 1048576) -}}
     {{- include "raftns.refuse" (list
       "resources.limits.memory" $limit "is too small for a heap of" (printf "%s," $.Values.heap) "which a node takes"
       "at its start. Set at least" (printf "%dMi," $least) "lower the heap, or leave the limit to the chart.") -}}
@@ -133,16 +131,52 @@
       "clusterId is" $.Values.clusterId "but the running cluster has" $clusterId
       "and its nodes would refuse their volumes. Set it back.") -}}
   {{- end -}}
-  {{- /* A node that was removed from the cluster exits, so a ready pod is still a member. */ -}}
-  {{- range $ordinal := untilStep (int $.Values.replicas) (int .spec.replicas) 1 -}}
-    {{- $pod := printf "%s-%d" $name $ordinal -}}
-    {{- range dig "status" "conditions" list (lookup "v1" "Pod" $.Release.Namespace $pod) -}}
-      {{- if and (eq .type "Ready") (eq .status "True") -}}
-        {{- include "raftns.refuse" (list
-          "replicas is" $.Values.replicas "but" $pod "is still a voter, and stopping it could cost the majority."
-          "First run: kubectl -n" $.Release.Namespace "exec" (printf "%s-0" $name) "-- ns member remove" $pod) -}}
-      {{- end -}}
+  {{- range .spec.volumeClaimTemplates -}}
+    {{- $size := .spec.resources.requests.storage -}}
+    {{- $class := .spec.storageClassName | default "" -}}
+    {{- $resized := ne (include "raftns.bytes" $size) (include "raftns.bytes" $.Values.persistence.size) -}}
+    {{- if or $resized (ne $class $.Values.persistence.storageClass) -}}
+      {{- include "raftns.refuse" (list
+        "Kubernetes does not let persistence change. Set size back to" $size "and storageClass to"
+        (printf "%q." $class) "To enlarge a volume, edit its claim, such as" (printf "data-%s-0." $name)) -}}
     {{- end -}}
   {{- end -}}
+  {{- $ready := list -}}
+  {{- $unready := list -}}
+  {{- range $ordinal := until (int .spec.replicas) -}}
+    {{- $pod := printf "%s-%d" $name $ordinal -}}
+    {{- $isReady := include "raftns.isReady" (lookup "v1" "Pod" $.Release.Namespace $pod) -}}
+    {{- if lt $ordinal (int $.Values.replicas) -}}
+      {{- if $isReady }}{{ $ready = append $ready $pod }}{{ else }}{{ $unready = append $unready $pod }}{{ end -}}
+    {{- else if $isReady -}}
+      {{- /* A node that was removed from the cluster exits, so a ready pod is still a member. */ -}}
+      {{- include "raftns.refuse" (list
+        "replicas is" $.Values.replicas "but" $pod "is still a voter, and stopping it could cost the majority."
+        "First run: kubectl -n" $.Release.Namespace "exec" (printf "%s-0" $name) "-- ns member remove" $pod) -}}
+    {{- end -}}
+  {{- end -}}
+  {{- /* Kubernetes stops the highest pod whatever the state of the others. If none is ready, no majority is at stake. */ -}}
+  {{- if and $ready $unready (ne (toString $.Values.updateStrategy) "OnDelete") (not $.Values.upgradeWithUnreadyPods) -}}
+    {{- include "raftns.refuse" (list
+      "Not ready:" (printf "%s." (join ", " $unready)) "An upgrade may stop a further pod, which could cost the majority."
+      "Wait until all are ready, or add --set upgradeWithUnreadyPods=true.") -}}
+  {{- end -}}
 {{- end -}}
+{{- end -}}
+
+{{/* Gives some text if a pod is ready and is not being deleted. */}}
+{{- define "raftns.isReady" -}}
+{{- if not (dig "metadata" "deletionTimestamp" "" .) -}}
+  {{- range dig "status" "conditions" list . -}}
+    {{- if and (eq .type "Ready") (eq .status "True") }}ready{{ end -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* A quantity such as 4Gi in bytes. Kubernetes may store it with another unit, "m" among them. */}}
+{{- define "raftns.bytes" -}}
+{{- $units := dict "m" 1e-3 "" 1 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12
+  "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 -}}
+{{- $unit := regexFind "[a-zA-Z]*$" . -}}
+{{- mulf (trimSuffix $unit .) (get $units $unit) | int64 -}}
 {{- end -}}

@@ -1,17 +1,22 @@
-{{/* The keys of .Values.config as environment variables, in JSON. "--set config.raft.profile=fast" nests its key. */}}
+{{/* The keys of .Values.config as environment variables, in JSON. */}}
 {{- define "raftns.configVariables" -}}
-{{- $config := .Values.config | default dict -}}
-{{- $keys := omit $config "raft" -}}
-{{- range $key, $value := $config.raft -}}
-  {{- $_ := set $keys (printf "raft.%s" $key) $value -}}
-{{- end -}}
 {{- $variables := dict -}}
-{{- range $key, $value := $keys -}}
-  {{- $name := regexReplaceAll "([a-z0-9])([A-Z])" $key "${1}_${2}" | replace "." "_" | upper | printf "RAFTNS_%s" -}}
-  {{- /* toString would write a large number with an exponent. */ -}}
-  {{- $_ := set $variables $name (ternary $value (toJson $value) (kindIs "string" $value)) -}}
-{{- end -}}
+{{- include "raftns.addVariables" (dict "to" $variables "prefix" "RAFTNS" "keys" .Values.config) -}}
 {{- toJson $variables -}}
+{{- end -}}
+
+{{/* "--set config.raft.tls.mode=enforcing" nests its key. A nested key wins over the same one written with dots. */}}
+{{- define "raftns.addVariables" -}}
+{{- range $key, $value := .keys -}}
+  {{- $name := regexReplaceAll "([a-z0-9])([A-Z])" $key "${1}_${2}" | replace "." "_" | upper | printf "%s_%s" $.prefix -}}
+  {{- if kindIs "map" $value -}}
+    {{- include "raftns.addVariables" (dict "to" $.to "prefix" $name "keys" $value) -}}
+  {{- else if not (or (hasKey $.to $name) (kindIs "invalid" $value)) -}}
+    {{- /* toString would write a large number with an exponent. */ -}}
+    {{- $isText := or (kindIs "string" $value) (kindIs "slice" $value) -}}
+    {{- $_ := set $.to $name (ternary (join "," $value) (toJson $value) $isText) -}}
+  {{- end -}}
+{{- end -}}
 {{- end -}}
 
 {{/* Text as the value of a variable. Kubernetes would replace $(NAME) in it, and turns $$ into $. */}}

@@ -1,4 +1,5 @@
-# Leads clients to the pods that are ready.
+# Leads clients to all pods. One that has restarted without a quorum is not ready, but serves lookups. One that must not
+# serve keeps its remoting port closed.
 apiVersion: v1
 kind: Service
 metadata:
@@ -12,6 +13,7 @@ metadata:
   {{- end }}
 spec:
   type: {{ .Values.service.type }}
+  publishNotReadyAddresses: true
   selector:
     {{- include "raftns.selectorLabels" . | nindent 4 }}
   ports:

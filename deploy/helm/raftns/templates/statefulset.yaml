@@ -14,7 +14,14 @@ spec:
   # No pod is ready before the others run, so they must start together. Updates still take one pod at a time.
   podManagementPolicy: Parallel
   updateStrategy:
+    {{- if eq (toString .Values.updateStrategy) "OnDelete" }}
+    type: OnDelete
+    {{- else }}
     type: RollingUpdate
+    # Without this, a pod that is deleted during an update returns with the former values.
+    rollingUpdate:
+      partition: 0
+    {{- end }}
   # A node that has only just started takes over the leadership more slowly.
   minReadySeconds: 15
   selector:
@@ -36,6 +43,9 @@ spec:
         {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
+      {{- with .Values.serviceAccountName }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
       automountServiceAccountToken: false
       # A Service named raftns would add variables such as RAFTNS_PORT, which look like settings.
       enableServiceLinks: false
@@ -123,6 +133,7 @@ spec:
               value: {{ join " " . | include "raftns.literal" }}
             {{- end }}
             {{- $variables := include "raftns.configVariables" . | fromJson }}
+            {{- $_ := include "raftns.securityDefaults" . | fromJson | merge $variables }}
             {{- range $name, $value := include "raftns.securityVariables" . | fromJson | merge $variables }}
             - name: {{ quote $name }}
               value: {{ include "raftns.literal" $value }}
@@ -137,7 +148,7 @@ spec:
               containerPort: 19876
             - name: http
               containerPort: 29876
-          {{- range $probe, $path := dict "startup" "/livez" "liveness" "/livez" "readiness" "/readyz" }}
+          {{- range $probe, $path := dict "startup" "/livez" "liveness" "/livez" "readiness" "/readyz?strict" }}
           {{ $probe }}Probe:
             {{- merge (dict "httpGet" (dict "path" $path "port" "http")) (get $.Values.probes $probe) | toYaml | nindent 12 }}
           {{- end }}
@@ -156,7 +167,7 @@ spec:
             - name: tmp
               mountPath: /tmp
             # Whole directories, because Kubernetes does not update a file that is mounted with subPath.
-            {{- range $volume, $_ := include "raftns.secrets" . | fromJson }}
+            {{- range $volume, $_ := merge (include "raftns.secrets" . | fromJson) (include "raftns.bundles" . | fromJson) }}
             - name: {{ $volume }}
               mountPath: /etc/raftns/{{ $volume }}
               readOnly: true
@@ -172,6 +183,19 @@ spec:
           secret:
             secretName: {{ quote $secret }}
             defaultMode: 0440
+        {{- end }}
+        {{- range $volume, $bundle := include "raftns.bundles" . | fromJson }}
+        - name: {{ $volume }}
+          {{- if $bundle.secret }}
+          secret:
+            secretName: {{ quote $bundle.secret }}
+          {{- else }}
+          configMap:
+            name: {{ quote $bundle.configMap }}
+          {{- end }}
+            items:
+              - key: {{ $bundle.key | default "ca.crt" | quote }}
+                path: ca.crt
         {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}

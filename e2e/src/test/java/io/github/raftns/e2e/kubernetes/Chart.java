@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs {@code helm} on the chart with a list of options. It never contacts a Kubernetes cluster. When {@code helm} fails
+ * Runs {@code helm} on the chart with a list of options. It contacts no cluster but a test's own. When {@code helm} fails
  * or is missing, a method throws {@link IllegalStateException} with what was printed.
  */
 record Chart(List<String> options) {
@@ -19,9 +19,6 @@ record Chart(List<String> options) {
     static final String CLUSTER_ID = "0b7e1c9e-5f0a-4c53-9d55-1d2f6a3b4c5d";
 
     private static final String RELEASE = "raftns";
-
-    /** Keeps what Helm remembers of an {@link ApiServer} out of the developer's home directory. */
-    private static final Path CACHE = TestJvm.projectDirectory().resolve("e2e/target/kube-cache");
 
     /** Has only the values that a first installation requires. */
     static Chart forNewCluster() {
@@ -40,11 +37,10 @@ record Chart(List<String> options) {
         return set("bootstrapUntil=" + Instant.now().plus(left).truncatedTo(ChronoUnit.SECONDS));
     }
 
-    /** Lets the templates look objects up in this server, as in an upgrade. Leaves out the kinds that it lacks. */
-    Chart against(ApiServer server) {
-        return with("--kube-apiserver", server.url())
-                .with("--dry-run=server", "--disable-openapi-validation", "--take-ownership")
-                .set("podDisruptionBudget.enabled=false,networkPolicy.enabled=false");
+    /** Installs the chart, or upgrades to these values. */
+    void applyTo(ControlPlane kubernetes) throws InterruptedException {
+        with("--kubeconfig", kubernetes.kubeconfig())
+                .helm(List.of("env", kubernetes.cacheVariable()), "upgrade", "--install", RELEASE);
     }
 
     Chart with(String... more) {
@@ -69,8 +65,7 @@ record Chart(List<String> options) {
 
     private String helm(List<String> wrapper, String... command) throws InterruptedException {
         List<String> words = new ArrayList<>(wrapper);
-        words.addAll(
-                List.of("env", "KUBECONFIG=" + DIRECTORY.resolve("no-such-file"), "KUBECACHEDIR=" + CACHE, "helm"));
+        words.addAll(List.of("env", "KUBECONFIG=" + DIRECTORY.resolve("no-such-file"), "helm"));
         words.addAll(List.of(command));
         words.add(DIRECTORY.toString());
         words.addAll(options);

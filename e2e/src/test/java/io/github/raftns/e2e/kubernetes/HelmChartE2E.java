@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.raftns.e2e.kubernetes.Dockerfile.Keyword;
+import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ final class HelmChartE2E {
     private final Chart chart = Chart.forNewCluster();
 
     @Test
-    void podsStartTogetherAndFindEachOtherBeforeTheyAreReadyWhileClientsReachOnlyReadyOnes() throws Exception {
+    void podsStartTogetherAndFindEachOtherBeforeTheyAreReadyAndOnlyRolloutsDependOnTheStrictProbe() throws Exception {
         assertThat(chart.lint()).contains("0 chart(s) failed");
         Manifests manifests = chart.render();
 
@@ -71,7 +71,9 @@ final class HelmChartE2E {
         assertThat(headless.text("clusterIP")).isEqualTo("None");
         assertThat(headless.text("publishNotReadyAddresses")).isEqualTo("true");
         YamlNode forClients = manifests.service("raftns").at("spec");
-        assertThat(forClients.find("publishNotReadyAddresses")).isEmpty();
+        assertThat(forClients.text("publishNotReadyAddresses")).isEqualTo("true");
+        assertThat(manifests.container().text("readinessProbe", "httpGet", "path"))
+                .isEqualTo("/readyz?strict");
         assertThat(forClients.items("ports"))
                 .extracting(port -> port.text("name"))
                 .containsExactly("remoting", "http");
@@ -213,7 +215,7 @@ final class HelmChartE2E {
         assertThat(dockerfile.environment().keySet())
                 .as("the variable of a key would win over the user's file")
                 .filteredOn(name -> name.startsWith("RAFTNS_"))
-                .containsExactlyInAnyOrder("RAFTNS_BUILD", "RAFTNS_DEFAULT_DATA_DIR");
+                .containsExactlyInAnyOrder("RAFTNS_DEFAULT_DATA_DIR");
     }
 
     @ParameterizedTest
@@ -258,32 +260,44 @@ final class HelmChartE2E {
     }
 
     @Test
-    void anUpgradeCannotChangeTheClusterId() throws Exception {
-        try (ApiServer server = new ApiServer(Chart.CLUSTER_ID, 3)) {
-            Chart upgrade = chart.against(server);
+    void anyKeyMayBeNestedAndTheSecuredChartTrustsTheTokenInPlaceOfLoopback() throws Exception {
+        Chart secured = chart.set(
+                        "security.policySecret=policy,security.tlsSecret=tls,security.trustBundle.configMap=bundle")
+                .set("config.tls.server.need.client.auth=require,config.tls.protocols={TLSv1.3,TLSv1.2}");
 
-            assertThatThrownBy(() -> upgrade.set("clusterId=11111111-2222-3333-4444-555555555555")
-                            .render())
-                    .hasMessageContaining("but the running cluster has " + Chart.CLUSTER_ID);
-            Manifests inUpperCase = upgrade.set("clusterId=" + Chart.CLUSTER_ID.toUpperCase(Locale.ROOT))
-                    .render();
-            assertThat(inUpperCase.environment()).containsEntry("RAFTNS_RAFT_CLUSTER_ID", Chart.CLUSTER_ID);
-        }
+        assertThat(secured.render().environment())
+                .containsAllEntriesOf(Map.of(
+                        "RAFTNS_RAFT_TRUST_LOOPBACK",
+                        "false",
+                        "NS_TOKEN_FILE",
+                        "/var/lib/raftns/data/admin-token",
+                        "RAFTNS_TLS_SERVER_NEED_CLIENT_AUTH",
+                        "require",
+                        "RAFTNS_TLS_PROTOCOLS",
+                        "TLSv1.3,TLSv1.2",
+                        "RAFTNS_TLS_SERVER_TRUST_CERT_PATH",
+                        "/etc/raftns/remoting-trust/ca.crt"));
+        assertThat(secured.set("config.raft.trustLoopback=true").render().environment())
+                .containsEntry("RAFTNS_RAFT_TRUST_LOOPBACK", "true");
     }
 
     @Test
-    void anUpgradeDropsOnlyPodsThatAreNotReady() throws Exception {
-        try (ApiServer server = new ApiServer(Chart.CLUSTER_ID, 5)) {
-            Chart shrunk = chart.against(server).set("replicas=3");
-            server.putPod("raftns-2", true);
-            server.putPod("raftns-4", true);
+    void itWorksAsASubchart(@TempDir Path parent) throws Exception {
+        Command.run(
+                "cp",
+                "-R",
+                Chart.DIRECTORY.toString(),
+                Files.createDirectory(parent.resolve("charts")).toString());
+        Files.writeString(
+                parent.resolve("Chart.yaml"),
+                "{apiVersion: v2, name: mq, version: 1.0.0, dependencies: [{name: raftns, version: '*', condition: raftns.enabled}]}");
+        Files.writeString(
+                parent.resolve("values.yaml"),
+                "raftns: {enabled: true, image: {repository: r}, bootstrapUntil: '2020-01-01T00:00:00Z', clusterId: "
+                        + Chart.CLUSTER_ID + "}");
 
-            assertThatThrownBy(shrunk::render)
-                    .hasMessageContaining("kubectl -n mq exec raftns-0 -- ns member remove raftns-4");
-
-            server.putPod("raftns-4", false);
-            assertThat(shrunk.render().statefulSet().text("spec", "replicas")).isEqualTo("3");
-        }
+        assertThat(Command.run("helm", "template", "mq", parent.toString()))
+                .contains("serviceName: mq-raftns-headless");
     }
 
     private static String projectVersion() throws IOException {
