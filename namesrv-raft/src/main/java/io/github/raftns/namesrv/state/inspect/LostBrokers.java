@@ -32,9 +32,11 @@ public final class LostBrokers {
     private final Supplier<EventHistory> events;
     private final LongSupplier wallMillis;
 
-    // Reading the history takes up to 10,000 lookups, so it is repeated only after a change.
+    private final Map<BrokerName, List<Departure>> byName = new TreeMap<>();
+
+    // The whole history takes up to 10,000 lookups, which is too much for every scrape, so only new events are read.
     private LogIndex readAt = LogIndex.NONE;
-    private List<Departure> open = List.of();
+    private long lastSequence;
 
     /** Describes a broker that has left. */
     public record Departure(BrokerName name, Event.Member member, long timeMillis, boolean unregistered) {}
@@ -46,13 +48,15 @@ public final class LostBrokers {
 
     public synchronized List<Departure> of(RouteView view) {
         long sinceMillis = wallMillis.getAsLong() - REPORTED_FOR.toMillis();
-        if (!view.at().index().equals(readAt)) {
-            open = openDepartures(view, sinceMillis);
+        if (view.at().index().compareTo(readAt) > 0) {
+            newEvents(view).forEach(event -> apply(event, view));
             readAt = view.at().index();
         }
-        return open.stream()
-                .filter(left ->
-                        !left.unregistered() && left.timeMillis() >= sinceMillis && !isDrained(view.group(left.name())))
+        byName.values().forEach(departures -> departures.removeIf(left -> left.timeMillis() < sinceMillis));
+        byName.values().removeIf(List::isEmpty);
+        return byName.values().stream()
+                .flatMap(List::stream)
+                .filter(left -> !left.unregistered() && !isDrained(view.group(left.name())))
                 .toList();
     }
 
@@ -60,29 +64,35 @@ public final class LostBrokers {
         return group != null && group.isMasked() && !group.isWiped();
     }
 
-    private List<Departure> openDepartures(RouteView view, long sinceMillis) {
+    private Deque<Event> newEvents(RouteView view) {
         Deque<Event> oldestFirst = new ArrayDeque<>();
         try (EventHistory history = events.get()) {
+            if (history.oldest() > lastSequence + 1) {
+                byName.clear(); // a return may be among the events that were dropped unread
+            }
             history.newestFirst(view.at().index())
-                    .filter(event -> event.change().member() != null || event.kind() == EventKind.WRITE_RESTORED)
-                    .takeWhile(event -> event.origin().timeMillis() >= sinceMillis)
+                    .takeWhile(event -> event.sequence() > lastSequence)
                     .forEach(oldestFirst::push);
         }
-        Map<BrokerName, List<Departure>> byName = new TreeMap<>();
-        for (Event event : oldestFirst) {
-            BrokerName name = event.change().brokers().get(0);
-            List<Departure> departures = byName.computeIfAbsent(name, none -> new ArrayList<>());
-            boolean unregistered = event.kind() == EventKind.BROKER_UNREGISTERED;
-            if (unregistered || event.kind() == EventKind.BROKER_EXPIRED) {
-                departures.add(new Departure(
-                        name, event.change().member(), event.origin().timeMillis(), unregistered));
-            } else if (event.kind() == EventKind.BROKER_REGISTERED) {
-                endedBy(event.change(), departures, view).ifPresent(departures::remove);
-            } else if (event.kind() == EventKind.WRITE_RESTORED && view.group(name) == null) {
-                departures.clear(); // the operator has cleared up a name that is gone for good
-            }
+        return oldestFirst;
+    }
+
+    private void apply(Event event, RouteView view) {
+        lastSequence = event.sequence();
+        if (event.change().brokers().size() != 1) {
+            return;
         }
-        return byName.values().stream().flatMap(List::stream).toList();
+        BrokerName name = event.change().brokers().get(0);
+        List<Departure> departures = byName.computeIfAbsent(name, none -> new ArrayList<>());
+        boolean unregistered = event.kind() == EventKind.BROKER_UNREGISTERED;
+        if (unregistered || event.kind() == EventKind.BROKER_EXPIRED) {
+            departures.add(
+                    new Departure(name, event.change().member(), event.origin().timeMillis(), unregistered));
+        } else if (event.kind() == EventKind.BROKER_REGISTERED) {
+            endedBy(event.change(), departures, view).ifPresent(departures::remove);
+        } else if (event.kind() == EventKind.WRITE_RESTORED && view.group(name) == null) {
+            departures.clear(); // the operator has cleared up a name that is gone for good
+        }
     }
 
     /**
