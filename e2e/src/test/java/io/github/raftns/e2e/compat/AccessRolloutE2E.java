@@ -187,7 +187,8 @@ final class AccessRolloutE2E {
     }
 
     private void auditNamesThoseWithoutAKeyAndThenStandsStill() throws Exception {
-        awaitStatus("the broker", status -> status.matches("(?s).*would refuse request (103|322) from anonymous.*"));
+        awaitStatus(
+                "the broker", status -> status.matches("(?s).*would refuse [^:]* \\((103|322)\\) from anonymous.*"));
         restartSigningBroker(FORMER);
         mqadminPrints(StockCredentials.SAMPLE, SERVED, putKv());
         awaitStatus(

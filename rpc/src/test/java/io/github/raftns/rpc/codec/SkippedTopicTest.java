@@ -41,7 +41,7 @@ class SkippedTopicTest {
 
     @Test
     void whatCouldForgeALogLineIsEscaped() throws BodyException {
-        RegistrationBody body = decode(json(entries("A", "a\\n\\\"\\ud800", "B"), ""));
+        RegistrationBody body = decode(json("\"K\":{\"topicName\":\"a\\n\\\"\\ud800\"}," + entries("A", "B"), ""));
 
         assertThat(names(body)).containsExactly("A", "B");
         assertThat(body.skipped())
