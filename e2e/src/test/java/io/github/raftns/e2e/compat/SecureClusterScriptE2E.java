@@ -133,6 +133,21 @@ final class SecureClusterScriptE2E {
         assertThat(Path.of(file("."))).doesNotExist();
     }
 
+    @Test
+    void aClusterWithAMistypedPolicyKeyIsNotCalledSecured() throws Exception {
+        String port = Integer.toString(FreePorts.clusterBase(1));
+        assertThat(cluster("start", "--secure", "--nodes", "1", "--port", port).code())
+                .isZero();
+        assertThat(cluster("stop").code()).isZero();
+        Path file = scratch.resolve("cluster/node-1/node.properties");
+        Files.writeString(file, Files.readString(file).replace("accessPolicy", "acessPolicy"));
+
+        Scripts.Result started = cluster("start");
+
+        assertThat(started.code()).isOne();
+        assertThat(started.out()).contains("raft.accessPolicy").doesNotContain("is secured");
+    }
+
     private String events(String nameServers) throws IOException, InterruptedException {
         return new Scripts(scratch)
                 .run("ns", "events", "-n", nameServers, "--credentials", file("admin.yml"), "--tls-ca", file("ca.pem"))
