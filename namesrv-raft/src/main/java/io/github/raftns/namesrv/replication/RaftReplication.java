@@ -3,7 +3,6 @@ package io.github.raftns.namesrv.replication;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.core.NodeImpl;
-import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.namesrv.metrics.LatencyHistogram;
 import io.github.raftns.namesrv.replication.apply.AppliedIndexes;
@@ -32,6 +31,7 @@ import io.github.raftns.namesrv.replication.peer.LeaderContact;
 import io.github.raftns.namesrv.replication.peer.PeerForwarder;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
 import io.github.raftns.namesrv.replication.peer.PeerNodeOptions;
+import io.github.raftns.namesrv.replication.peer.PeerSender;
 import io.github.raftns.namesrv.replication.peer.StandbyConnections;
 import io.github.raftns.namesrv.replication.peer.ThreadPools;
 import io.github.raftns.namesrv.state.cluster.FeatureGate;
@@ -102,7 +102,7 @@ public final class RaftReplication implements AutoCloseable {
     private final RaftReadBarrier barrier;
     private final LeaderContact contact;
     private final PeerForwarder forwarder;
-    private final RpcClient client;
+    private final PeerSender sender;
     private final RaftGroup group;
     private final PeerAddresses addresses = new PeerAddresses();
     private final LeadershipEvents leadership;
@@ -141,8 +141,9 @@ public final class RaftReplication implements AutoCloseable {
                 this::isActiveLeader,
                 indexes::applied,
                 config.timing().electionTimeout().multipliedBy(2));
-        this.client = network.newAddressClient();
-        this.forwarder = new PeerForwarder(client, config, gate, completion, timers, contact);
+        this.sender = network.newSender(config.timing().connectTimeout());
+        toClose.push(sender::close);
+        this.forwarder = new PeerForwarder(sender, config, gate, completion, contact);
         this.group = new RaftGroup(node, live, raftMetrics, timers, completion);
         this.leadership = new LeadershipEvents(watch, addresses, config.self());
     }
@@ -214,8 +215,7 @@ public final class RaftReplication implements AutoCloseable {
         PeerNodeOptions options = NodeOptionsWriter.write(
                 config, new WatchedApply(loop, work.applying()), network.newPeerClient(addresses, commits));
         options.setServiceFactory(new WatchedStorages(work.logWrites(), fsyncDurations, clock));
-        client.init(options);
-        toClose.push(forwarder::close);
+
         NodeManager.getInstance().addAddress(PeerIds.endpointOf(config.peer()));
         toClose.push(() -> NodeManager.getInstance().removeAddress(PeerIds.endpointOf(config.peer())));
         toClose.push(this::stopNode);
@@ -256,10 +256,7 @@ public final class RaftReplication implements AutoCloseable {
 
     /** Begins to connect both JRaft's client and the forwarder's, and returns whether both are connected already. */
     private boolean dial(Endpoint peer) {
-        boolean forwards = addresses
-                .locate(peer)
-                .filter(address -> client.checkConnection(PeerNetwork.endpointOf(address), true))
-                .isPresent();
+        boolean forwards = addresses.locate(peer).filter(sender::isConnected).isPresent();
         return node.getRpcService().checkConnection(peer, true) && forwards;
     }
 

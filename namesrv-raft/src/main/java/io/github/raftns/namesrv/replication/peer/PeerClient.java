@@ -15,6 +15,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.rpc.model.HostPort;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -79,6 +80,23 @@ final class PeerClient implements RpcClient {
         });
     }
 
+    /** Dials on the calling thread, unlike all other methods, so that a refused connection is known at once. */
+    boolean dial(Endpoint peer, Duration timeout) {
+        Optional<Endpoint> socket =
+                address(peer).flatMap(found -> resolver.soon(found).join());
+        try {
+            if (socket.isPresent()) {
+                forgetDeadPool(socket.get());
+                bolt.getRpcClient().getConnection(socket.get().toString(), (int) timeout.toMillis());
+            }
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        } catch (com.alipay.remoting.exception.RemotingException unreachable) {
+            LOG.debug("no connection to {}", peer, unreachable);
+        }
+        return checkConnection(peer);
+    }
+
     private Optional<HostPort> address(Endpoint peer) {
         return addresses.apply(peer).filter(address -> links.open(address.toString()));
     }
@@ -114,21 +132,7 @@ final class PeerClient implements RpcClient {
     @Override
     public Object invokeSync(Endpoint peer, Object request, InvokeContext context, long timeoutMs)
             throws InterruptedException, RemotingException {
-        return invoke(peer, connection(peer, true).orElseThrow(() -> notConnected(peer)), request, context, timeoutMs);
-    }
-
-    /** Dials on the calling thread if there is no connection, so that a refused one ends the call at once. */
-    Object dialAndInvoke(Endpoint peer, Endpoint socket, Object request, long timeoutMs)
-            throws InterruptedException, RemotingException {
-        if (address(peer).isEmpty()) {
-            throw notConnected(peer);
-        }
-        forgetDeadPool(socket);
-        return invoke(peer, socket, request, null, timeoutMs);
-    }
-
-    private Object invoke(Endpoint peer, Endpoint socket, Object request, InvokeContext context, long timeoutMs)
-            throws InterruptedException, RemotingException {
+        Endpoint socket = connection(peer, true).orElseThrow(() -> notConnected(peer));
         Object answer = bolt.invokeSync(socket, request, context, timeoutMs);
         if (address(peer).isEmpty()) {
             throw notConnected(peer);

@@ -2,7 +2,6 @@ package io.github.raftns.namesrv.replication.peer;
 
 import com.alipay.remoting.config.BoltClientOption;
 import com.alipay.sofa.jraft.rpc.RpcClient;
-import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.namesrv.replication.config.JvmSettings;
 import io.github.raftns.namesrv.replication.config.PeerAddresses;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
@@ -16,6 +15,7 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -28,6 +28,7 @@ public final class PeerNetwork implements AutoCloseable {
     private final LinkFilter links;
     private final PeerTls tls;
     private final AddressResolver resolver;
+    private final MonotonicClock clock;
     private final LifecycleClient calls;
     private volatile Optional<ReplicaHandlers> replica = Optional.empty();
     private PeerServer server; // guarded by this; null until it listens
@@ -46,7 +47,8 @@ public final class PeerNetwork implements AutoCloseable {
         this.links = links;
         this.tls = tls;
         this.resolver = new AddressResolver(clock);
-        this.calls = new LifecycleClient(addressClient(), resolver, timing);
+        this.clock = clock;
+        this.calls = new LifecycleClient(newSender(LifecycleClient.helloTimeout(timing)), timing);
     }
 
     /** @throws IllegalStateException when the address cannot be bound */
@@ -68,18 +70,15 @@ public final class PeerNetwork implements AutoCloseable {
         replica = Optional.empty();
     }
 
-    /** Returns a new client whose endpoints are Raft addresses. The caller initializes it and shuts it down. */
-    public RpcClient newAddressClient() {
-        return addressClient();
-    }
-
-    private PeerClient addressClient() {
-        return new PeerClient(
+    /** Returns a sender with connections of its own, for which a message waits this long. The caller closes it. */
+    public PeerSender newSender(Duration connectTimeout) {
+        PeerClient client = new PeerClient(
                 newBoltClient(),
                 endpoint -> Optional.of(new HostPort(endpoint.getIp(), endpoint.getPort())),
                 resolver,
                 links,
                 AppendListener.NONE);
+        return new PeerSender(client, connectTimeout, clock);
     }
 
     /** Returns a new client for JRaft, whose endpoints are the names of peers. */
@@ -91,11 +90,6 @@ public final class PeerNetwork implements AutoCloseable {
         com.alipay.remoting.rpc.RpcClient client = new BoltClient();
         client.option(BoltClientOption.EXTENDED_NETTY_CHANNEL_HANDLER, new DialledConnections(frameBytesMax, tls));
         return client;
-    }
-
-    /** Returns the endpoint of a Raft address for a client from {@link #newAddressClient}. */
-    public static Endpoint endpointOf(HostPort address) {
-        return new Endpoint(address.host(), address.port());
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.github.raftns.namesrv.replication.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -133,19 +132,13 @@ class PeerClientIT {
                 LinkFilter.OPEN,
                 PeerTls.disabled(),
                 System::nanoTime)) {
-            var forwarder = network.newAddressClient();
-            forwarder.init(new RpcOptions());
-            try {
-                await().atMost(TIMEOUT).until(() -> forwarder.checkConnection(peer, true));
+            try (PeerSender sender = network.newSender(TIMEOUT)) {
+                HostPort address = new HostPort(peer.getIp(), peer.getPort());
+                await().atMost(TIMEOUT).until(() -> sender.isConnected(address));
                 ForwardRequest registration = new ForwardRequest("history", new byte[300_000]);
-
                 for (int i = 0; i < 100; i++) {
-                    assertThatCode(() -> forwarder.invokeAsync(
-                                    peer, registration, (reply, failure) -> {}, TIMEOUT.toMillis()))
-                            .doesNotThrowAnyException();
+                    assertThat(sender.send(address, registration, TIMEOUT)).isNotDone();
                 }
-            } finally {
-                forwarder.shutdown();
             }
         }
     }

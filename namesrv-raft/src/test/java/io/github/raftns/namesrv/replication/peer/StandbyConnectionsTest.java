@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.ManualWorkers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class StandbyConnectionsTest {
@@ -30,7 +31,7 @@ class StandbyConnectionsTest {
 
     @Test
     void aRoundThatFailsIsNotTheLast() {
-        ConnectionQueue.Connector broken = peer -> {
+        Predicate<Endpoint> broken = peer -> {
             dialled.add(peer);
             throw new IllegalStateException("broken");
         };

@@ -1,0 +1,147 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import com.alipay.sofa.jraft.error.RemotingException;
+import com.alipay.sofa.jraft.util.Endpoint;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends this node's own messages to other nodes: forwarded writes, liveness messages and the lifecycle's calls. Where
+ * there is a connection, the caller's thread sends, so no message waits in a queue for another. Otherwise one dial in
+ * the background serves all messages for that peer. Nothing is sent before a connection exists, so that "not sent" is
+ * certain. Thread-safe.
+ */
+public final class PeerSender implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerSender.class);
+
+    private static final int DIALS_MAX = 64;
+    private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(1);
+
+    private final PeerClient client;
+    private final Duration connectTimeout;
+    private final MonotonicClock clock;
+    private final ExecutorService diallers = ThreadPools.direct("peer-dial", DIALS_MAX);
+    private final Map<Endpoint, CompletableFuture<Boolean>> dials = new ConcurrentHashMap<>();
+
+    PeerSender(PeerClient client, Duration connectTimeout, MonotonicClock clock) {
+        this.client = client;
+        this.connectTimeout = connectTimeout;
+        this.clock = clock;
+        client.init(null);
+    }
+
+    /** Returns whether there is a connection, and begins a dial if there is none. */
+    public boolean isConnected(HostPort address) {
+        return connect(endpointOf(address)).getNow(false);
+    }
+
+    /** Connects and sends within the timeout. Returns the reply, or empty after any failure, on any thread. */
+    CompletionStage<Optional<Object>> call(HostPort address, Object request, Duration timeout) {
+        return whenConnected(
+                address,
+                timeout,
+                Optional.empty(),
+                left -> send(address, request, left).handle((reply, failure) -> {
+                    if (failure != null) {
+                        LOG.debug("no answer from {}", address, failure);
+                    }
+                    return Optional.ofNullable(reply);
+                }));
+    }
+
+    /**
+     * Runs an action once there is a connection, with what is left of the timeout.
+     *
+     * @param notSent the result if there is none in time, also after a pause of this process
+     */
+    <T> CompletionStage<T> whenConnected(
+            HostPort address, Duration timeout, T notSent, Function<Duration, CompletionStage<T>> action) {
+        long begun = clock.nanoTime();
+        return connect(endpointOf(address))
+                .copy()
+                .completeOnTimeout(false, Math.min(timeout.toNanos(), connectTimeout.toNanos()), TimeUnit.NANOSECONDS)
+                .thenCompose(connected -> {
+                    Duration left = timeout.minusNanos(clock.nanoTime() - begun);
+                    return connected && left.toMillis() > 0
+                            ? action.apply(left)
+                            : CompletableFuture.completedStage(notSent);
+                });
+    }
+
+    private CompletableFuture<Boolean> connect(Endpoint peer) {
+        CompletableFuture<Boolean> running = dials.get(peer);
+        if (running != null) {
+            return running; // bolt would make a check wait for this dial
+        }
+        if (client.checkConnection(peer)) {
+            return CompletableFuture.completedFuture(true);
+        }
+        CompletableFuture<Boolean> dial = new CompletableFuture<>();
+        running = dials.putIfAbsent(peer, dial);
+        if (running != null) {
+            return running;
+        }
+        try {
+            diallers.execute(() -> dial(peer));
+        } catch (RejectedExecutionException busyOrClosed) {
+            dials.remove(peer).complete(false);
+        }
+        return dial;
+    }
+
+    private void dial(Endpoint peer) {
+        boolean connected = false;
+        try {
+            connected = client.dial(peer, DIAL_TIMEOUT);
+        } finally {
+            dials.remove(peer).complete(connected);
+        }
+    }
+
+    /** Sends on the present connection. If the stage fails, the request may have reached the peer. */
+    CompletionStage<Object> send(HostPort address, Object request, Duration timeout) {
+        CompletableFuture<Object> reply = new CompletableFuture<>();
+        try {
+            client.invokeAsync(
+                    endpointOf(address),
+                    request,
+                    (answer, failure) -> {
+                        if (failure == null) {
+                            reply.complete(answer);
+                        } else {
+                            reply.completeExceptionally(failure);
+                        }
+                    },
+                    timeout.toMillis());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            reply.completeExceptionally(interrupted);
+        } catch (RemotingException failure) {
+            reply.completeExceptionally(failure);
+        }
+        // Bolt forgets a call whose reply it cannot read.
+        return reply.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private static Endpoint endpointOf(HostPort address) {
+        return new Endpoint(address.host(), address.port());
+    }
+
+    @Override
+    public void close() {
+        diallers.shutdownNow();
+        client.shutdown();
+    }
+}

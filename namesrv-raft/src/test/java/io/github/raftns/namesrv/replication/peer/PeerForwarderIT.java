@@ -1,0 +1,185 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.namesrv.replication.config.ReplicationConfig;
+import io.github.raftns.namesrv.replication.config.ReplicationLimits;
+import io.github.raftns.namesrv.replication.config.ReplicationTiming;
+import io.github.raftns.namesrv.replication.leadership.ControllerApi;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
+import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.state.cluster.FeatureGate;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Term;
+import io.github.raftns.testkit.FreePorts;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sends to a real Raft port that answers liveness queries as node "other", and never answers a write. */
+@Timeout(60)
+class PeerForwarderIT implements ControllerApi {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final ControllerRequest WRITE = new ControllerRequest.Direct(new MarkState());
+
+    private final Member other = member("other", FreePorts.one());
+    private final Member dead = member("dead", FreePorts.one());
+    private final LivenessReply reply = new LivenessReply(other.id(), List.of());
+    private final AtomicInteger received = new AtomicInteger();
+    private final AtomicLong now = new AtomicLong();
+    private volatile Duration timeForEachReading = Duration.ZERO;
+    private int level = Membership.NEWEST_FEATURE_LEVEL;
+    private PeerNetwork network;
+    private PeerSender sender;
+    private PeerForwarder forwarder;
+
+    @BeforeEach
+    void listen(@TempDir Path directory) {
+        ReplicationConfig config = new ReplicationConfig(
+                UUID.randomUUID(),
+                other,
+                UUID.randomUUID(),
+                Set.of(),
+                level,
+                directory,
+                ReplicationTiming.electing(TIMEOUT),
+                ReplicationLimits.DEFAULT);
+        network = new PeerNetwork(
+                directory,
+                config.timing(),
+                config.limits(),
+                LinkFilter.OPEN,
+                PeerTls.disabled(),
+                () -> now.addAndGet(timeForEachReading.toNanos()));
+        network.listen(
+                new InetSocketAddress(
+                        InetAddress.getLoopbackAddress(), other.raft().port()),
+                null);
+        network.attach(
+                config.historyId(), FeatureGate.FIRST_LEVEL, this, query -> CompletableFuture.completedStage(reply));
+        sender = network.newSender(TIMEOUT);
+        forwarder = new PeerForwarder(
+                sender,
+                config,
+                new FeatureGate(() -> level),
+                Runnable::run,
+                new LeaderContact(now::get, () -> false, () -> LogIndex.NONE, TIMEOUT));
+        await().atMost(TIMEOUT).until(() -> sender.isConnected(other.raft()));
+    }
+
+    @AfterEach
+    void close() {
+        sender.close();
+        network.close();
+    }
+
+    @Test
+    void aMemberIsAskedWhileManyWritesWait() {
+        List<CompletableFuture<Outcome>> writes =
+                IntStream.range(0, 100).mapToObj(i -> forward(other)).toList();
+
+        assertThat(ask(other)).contains(reply);
+        assertThat(writes).noneMatch(CompletableFuture::isDone);
+    }
+
+    @Test
+    void writesToADeadLeaderAreCertainlyNotSent() {
+        List<CompletableFuture<Outcome>> writes =
+                IntStream.range(0, 100).mapToObj(i -> forward(dead)).toList();
+
+        assertThat(writes).map(CompletableFuture::join).containsOnly(new Outcome.NotLeader(""));
+        assertThat(ask(dead)).isEmpty();
+    }
+
+    @Test
+    void aWriteWithoutAReplyHasAnUnknownOutcome() {
+        assertThat(forwarder
+                        .forward(other, WRITE, Duration.ofMillis(10))
+                        .toCompletableFuture()
+                        .join())
+                .isInstanceOf(Outcome.Unknown.class);
+    }
+
+    /** This process paused while it connected, and the broker may have unregistered since. */
+    @Test
+    void whatIsTooOldWhenThereIsAConnectionIsNotSent() {
+        timeForEachReading = Duration.ofMinutes(1);
+
+        assertThat(forward(other).join()).isEqualTo(new Outcome.NotLeader(""));
+        assertThat(received).hasValue(0);
+    }
+
+    @Test
+    void aReplyFromAnotherNodeThanTheOneAskedIsIgnored() {
+        assertThat(ask(member("third", other.raft().port()))).isEmpty();
+        assertThat(ask(other)).contains(reply);
+    }
+
+    @Test
+    void noMessageAboveTheFeatureLevelIsSent() {
+        level = Membership.FIRST_FEATURE_LEVEL - 1;
+
+        assertThat(forward(other))
+                .isCompletedWithValueMatching(outcome -> outcome instanceof Outcome.Refused refused
+                        && refused.reason() == Refusal.FEATURE_LEVEL_TOO_LOW);
+        assertThat(forwarder.report(other, new HeartbeatReport(dead.id(), List.of(), List.of()), TIMEOUT))
+                .isCompletedWithValue(HeartbeatReportResult.NOT_ACCEPTED);
+        assertThat(ask(other)).isEmpty();
+        level++;
+        assertThat(ask(other)).contains(reply);
+        assertThat(received).hasValue(0);
+    }
+
+    @Override
+    public CompletionStage<Outcome> handle(ControllerRequest request) {
+        received.incrementAndGet();
+        return new CompletableFuture<>();
+    }
+
+    @Override
+    public HeartbeatReportResult handleReport(HeartbeatReport report) {
+        received.incrementAndGet();
+        return HeartbeatReportResult.NOT_ACCEPTED;
+    }
+
+    private CompletableFuture<Outcome> forward(Member leader) {
+        return forwarder.forward(leader, WRITE, TIMEOUT).toCompletableFuture();
+    }
+
+    private Optional<LivenessReply> ask(Member member) {
+        return forwarder
+                .ask(member, new LivenessQuery(dead.id(), new Term(1), List.of()), TIMEOUT)
+                .toCompletableFuture()
+                .join();
+    }
+
+    private static Member member(String name, int raftPort) {
+        return new Member(new NodeId(name), new HostPort("127.0.0.1", 1), new HostPort("127.0.0.1", raftPort));
+    }
+}
