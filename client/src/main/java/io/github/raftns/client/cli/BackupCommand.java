@@ -107,8 +107,9 @@ final class BackupCommand implements Callable<Integer> {
 
     private void print(NsMain ns, HostPort node, BackupHandle backup) {
         if (!ns.json()) {
-            ns.print("wrote " + file + ": " + backup.getRows() + " rows, " + backup.getBytes() + " bytes, at index "
-                    + backup.getIndex() + " of history " + backup.getHistoryId() + ", from " + node);
+            ns.print("wrote " + file + ": " + backup.getRows() + (backup.getRows() == 1 ? " row, " : " rows, ")
+                    + backup.getBytes() + " bytes, at index " + backup.getIndex() + " of history "
+                    + backup.getHistoryId() + ", from " + node);
             return;
         }
         Json.print(ns.out(), json -> {

@@ -1,5 +1,6 @@
 package io.github.raftns.client.cli;
 
+import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.ExplainRequest;
 import io.github.raftns.rpc.wire.Finding;
@@ -65,7 +66,7 @@ final class ExplainCommand implements Callable<Integer> {
                         entry.getBroker(),
                         entry.getCluster(),
                         entry.getMasterAddress(),
-                        Route.permissionText(entry.getPermission()),
+                        Permissions.text(Permission.of(entry.getPermission())),
                         entry.getReadQueues(),
                         entry.getWriteQueues());
             }

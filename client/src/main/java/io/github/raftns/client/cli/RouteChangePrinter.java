@@ -2,9 +2,10 @@ package io.github.raftns.client.cli;
 
 import io.github.raftns.client.api.RouteListener;
 import io.github.raftns.client.api.RouteUpdate;
+import io.github.raftns.rpc.codec.BodyException;
+import io.github.raftns.rpc.codec.RouteBody;
+import io.github.raftns.rpc.message.TopicRoute;
 import io.github.raftns.rpc.model.EncodedBody;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -99,22 +100,24 @@ final class RouteChangePrinter implements RouteListener {
         if (body == null) {
             return Map.of();
         }
-        Route route;
+        TopicRoute route;
         try {
-            route = Route.read(body);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("a route that the client has read cannot be read again", impossible);
+            route = RouteBody.decode(body);
+        } catch (BodyException impossible) {
+            throw new IllegalStateException("a route that the client has read cannot be read again", impossible);
         }
         Map<String, String> brokers = new HashMap<>();
         route.queues()
-                .forEach((name, queues) -> brokers.put(
-                        name,
-                        Route.permissionText(queues.permission()) + " read=" + queues.read() + " write="
-                                + queues.write()));
-        route.brokers()
-                .forEach((name, broker) -> broker.addresses()
-                        .forEach((id, address) ->
-                                brokers.merge(name, id + "=" + address, (text, more) -> text + " " + more)));
+                .forEach(queues -> brokers.put(
+                        queues.broker().value(),
+                        Permissions.text(queues.permission()) + " read=" + queues.readQueues() + " write="
+                                + queues.writeQueues()));
+        route.groups()
+                .forEach(broker -> broker.addresses()
+                        .forEach((id, address) -> brokers.merge(
+                                broker.name().value(),
+                                id.value() + "=" + address.value(),
+                                (text, more) -> text + " " + more)));
         return brokers;
     }
 }

@@ -1,11 +1,19 @@
 package io.github.raftns.client.cli;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.rpc.codec.BodyException;
+import io.github.raftns.rpc.codec.RouteBody;
+import io.github.raftns.rpc.message.RouteGroup;
+import io.github.raftns.rpc.message.RouteQueues;
+import io.github.raftns.rpc.message.TopicRoute;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.ShellText;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,24 +129,26 @@ final class RouteCommand implements Callable<Integer> {
     }
 
     private void print(HostPort from, EncodedBody body) throws CliFailure {
-        Route route;
+        TopicRoute route;
         try {
-            route = Route.read(body);
-        } catch (IOException unreadable) {
-            throw new CliFailure(from + ": its answer is not a route: " + Json.problem(unreadable));
+            route = RouteBody.decode(body);
+        } catch (BodyException unreadable) {
+            throw new CliFailure(from + ": its answer is not a route: " + unreadable.getMessage());
         }
         Table table = new Table("BROKER", "CLUSTER", "ID", "ADDRESS", "PERM", "READ", "WRITE");
-        route.brokers().forEach((name, broker) -> {
-            Route.Queues queues = route.queues().get(name);
+        Map<BrokerName, RouteQueues> byName = new HashMap<>();
+        route.queues().forEach(queues -> byName.put(queues.broker(), queues));
+        route.groups().stream().sorted(Comparator.comparing(RouteGroup::name)).forEach(broker -> {
+            RouteQueues queues = byName.get(broker.name());
             broker.addresses()
                     .forEach((id, address) -> table.row(
-                            name,
-                            broker.cluster(),
-                            id,
-                            address,
-                            queues == null ? "" : Route.permissionText(queues.permission()),
-                            queues == null ? "" : queues.read(),
-                            queues == null ? "" : queues.write()));
+                            broker.name().value(),
+                            broker.cluster().value(),
+                            id.value(),
+                            address.value(),
+                            queues == null ? "" : Permissions.text(queues.permission()),
+                            queues == null ? "" : queues.readQueues(),
+                            queues == null ? "" : queues.writeQueues()));
         });
         table.printTo(ns.out());
     }

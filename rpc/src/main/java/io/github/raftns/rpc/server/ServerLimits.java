@@ -4,6 +4,7 @@ import io.github.raftns.rpc.codec.FrameLimits;
 import io.github.raftns.rpc.transport.HostShares;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * Holds the limits of an {@link RpcServer} on connections, requests in flight, buffers and time.
@@ -71,146 +72,78 @@ public record ServerLimits(
     }
 
     public ServerLimits withFrame(FrameLimits limits) {
-        return new ServerLimits(
-                limits,
-                connectionsMax,
-                inFlightMax,
-                inFlightResume,
-                writeBufferLowBytes,
-                writeBufferHighBytes,
-                unreadBytesMax,
-                backlog,
-                idleMax,
-                drainMax,
-                lingerMax,
-                hostSharePercent);
+        return with(copy -> copy.frame = limits);
     }
 
     public ServerLimits withConnectionsMax(int max) {
-        return new ServerLimits(
-                frame,
-                max,
-                inFlightMax,
-                inFlightResume,
-                writeBufferLowBytes,
-                writeBufferHighBytes,
-                unreadBytesMax,
-                backlog,
-                idleMax,
-                drainMax,
-                lingerMax,
-                hostSharePercent);
+        return with(copy -> copy.connectionsMax = max);
     }
 
     public ServerLimits withInFlight(int max, int resume) {
-        return new ServerLimits(
-                frame,
-                connectionsMax,
-                max,
-                resume,
-                writeBufferLowBytes,
-                writeBufferHighBytes,
-                unreadBytesMax,
-                backlog,
-                idleMax,
-                drainMax,
-                lingerMax,
-                hostSharePercent);
+        return with(copy -> {
+            copy.inFlightMax = max;
+            copy.inFlightResume = resume;
+        });
     }
 
     public ServerLimits withIdleMax(Duration max) {
-        return new ServerLimits(
-                frame,
-                connectionsMax,
-                inFlightMax,
-                inFlightResume,
-                writeBufferLowBytes,
-                writeBufferHighBytes,
-                unreadBytesMax,
-                backlog,
-                max,
-                drainMax,
-                lingerMax,
-                hostSharePercent);
+        return with(copy -> copy.idleMax = max);
     }
 
     public ServerLimits withDrainMax(Duration max) {
-        return new ServerLimits(
-                frame,
-                connectionsMax,
-                inFlightMax,
-                inFlightResume,
-                writeBufferLowBytes,
-                writeBufferHighBytes,
-                unreadBytesMax,
-                backlog,
-                idleMax,
-                max,
-                lingerMax,
-                hostSharePercent);
+        return with(copy -> copy.drainMax = max);
     }
 
     public ServerLimits withBacklog(int connections) {
-        return new ServerLimits(
-                frame,
-                connectionsMax,
-                inFlightMax,
-                inFlightResume,
-                writeBufferLowBytes,
-                writeBufferHighBytes,
-                unreadBytesMax,
-                connections,
-                idleMax,
-                drainMax,
-                lingerMax,
-                hostSharePercent);
+        return with(copy -> copy.backlog = connections);
     }
 
     public ServerLimits withWriteBuffer(int lowBytes, int highBytes) {
-        return new ServerLimits(
-                frame,
-                connectionsMax,
-                inFlightMax,
-                inFlightResume,
-                lowBytes,
-                highBytes,
-                unreadBytesMax,
-                backlog,
-                idleMax,
-                drainMax,
-                lingerMax,
-                hostSharePercent);
+        return with(copy -> {
+            copy.writeBufferLowBytes = lowBytes;
+            copy.writeBufferHighBytes = highBytes;
+        });
     }
 
     public ServerLimits withUnreadBytesMax(long bytes) {
-        return new ServerLimits(
-                frame,
-                connectionsMax,
-                inFlightMax,
-                inFlightResume,
-                writeBufferLowBytes,
-                writeBufferHighBytes,
-                bytes,
-                backlog,
-                idleMax,
-                drainMax,
-                lingerMax,
-                hostSharePercent);
+        return with(copy -> copy.unreadBytesMax = bytes);
     }
 
     public ServerLimits withHostSharePercent(int percent) {
+        return with(copy -> copy.hostSharePercent = percent);
+    }
+
+    private ServerLimits with(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
         return new ServerLimits(
-                frame,
-                connectionsMax,
-                inFlightMax,
-                inFlightResume,
-                writeBufferLowBytes,
-                writeBufferHighBytes,
-                unreadBytesMax,
-                backlog,
-                idleMax,
-                drainMax,
-                lingerMax,
-                percent);
+                copy.frame,
+                copy.connectionsMax,
+                copy.inFlightMax,
+                copy.inFlightResume,
+                copy.writeBufferLowBytes,
+                copy.writeBufferHighBytes,
+                copy.unreadBytesMax,
+                copy.backlog,
+                copy.idleMax,
+                copy.drainMax,
+                copy.lingerMax,
+                copy.hostSharePercent);
+    }
+
+    /** Holds the values of these limits while some are changed. */
+    private final class Copy {
+        private FrameLimits frame = frame();
+        private int connectionsMax = connectionsMax();
+        private int inFlightMax = inFlightMax();
+        private int inFlightResume = inFlightResume();
+        private int writeBufferLowBytes = writeBufferLowBytes();
+        private int writeBufferHighBytes = writeBufferHighBytes();
+        private long unreadBytesMax = unreadBytesMax();
+        private int backlog = backlog();
+        private Duration idleMax = idleMax();
+        private Duration drainMax = drainMax();
+        private final Duration lingerMax = lingerMax();
+        private int hostSharePercent = hostSharePercent();
     }
 }
