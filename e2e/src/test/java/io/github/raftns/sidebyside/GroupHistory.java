@@ -20,7 +20,7 @@ final class GroupHistory {
     private static final Pattern TOPIC = Pattern.compile("\"topicName\":" + STRING);
     private static final Pattern MAPPING = Pattern.compile("\"topic\":" + STRING);
     private static final Pattern COUNTER = Pattern.compile("\"dataVersion\":\\{\"counter\":(\\d+)");
-    private static final int TABLES_TO_DROP = 2;
+    private static final int TABLES_TO_DROP = 3;
 
     private final String name;
     private final Map<String, String> addressesById = new HashMap<>();
@@ -28,7 +28,6 @@ final class GroupHistory {
     private final Set<String> topics = new HashSet<>();
     private final Set<String> deleted = new HashSet<>();
     private final Set<String> reportedAfterDeletion = new HashSet<>();
-    private final Set<String> former = new HashSet<>();
     private final Set<String> editedInStock = new HashSet<>();
     private final Set<String> mapped = new HashSet<>();
     /** For each topic that the master's last registration lacked, the number of whole tables that have lacked it. */
@@ -37,6 +36,7 @@ final class GroupHistory {
     private long newestCounter = -1;
     private boolean wiped;
     private boolean hadDeletion;
+    private Ask equalTable; // null unless the last change was a table of the master with all topics
 
     GroupHistory(String name) {
         this.name = name;
@@ -47,6 +47,7 @@ final class GroupHistory {
             noteDeletion(ask.field("topic"), ask.field("clusterName"));
         } else if (ask.code() == Codes.REGISTER_TOPIC && text(ask).contains(Json.quoted(name))) {
             topics.add(ask.field("topic"));
+            equalTable = null;
         } else if (name.equals(ask.field("brokerName"))) {
             switch (ask.code()) {
                 case Codes.REGISTER_BROKER -> noteRegistration(ask);
@@ -80,7 +81,6 @@ final class GroupHistory {
             wiped = false;
             deleted.clear();
             reportedAfterDeletion.clear();
-            former.addAll(topics);
             omissions.clear();
         }
         addressesById.values().remove(address);
@@ -89,6 +89,7 @@ final class GroupHistory {
         String body = text(ask);
         Set<String> reported = matches(TOPIC, body);
         topics.addAll(reported);
+        equalTable = master && reported.contains(name) && reported.size() > 1 && reported.equals(topics) ? ask : null;
         reported.stream().filter(deleted::contains).forEach(reportedAfterDeletion::add);
         if (master) {
             noteMastersTable(body, reported);
@@ -106,8 +107,7 @@ final class GroupHistory {
         matches(MAPPING, body).stream()
                 .filter(topic -> !deleted.contains(topic))
                 .forEach(mapped::add);
-        former.removeAll(reported);
-        int whole = reported.contains(name) && reported.containsAll(clusters) ? 1 : 0;
+        int whole = reported.contains(name) && reported.size() > 1 ? 1 : 0;
         topics.forEach(topic -> omissions.merge(topic, whole, Integer::sum));
         omissions.keySet().removeAll(reported);
     }
@@ -117,7 +117,7 @@ final class GroupHistory {
         if (addressesById.isEmpty()) {
             wiped = false;
             hadDeletion = false;
-            Stream.of(clusters, topics, deleted, reportedAfterDeletion, former, editedInStock, mapped)
+            Stream.of(clusters, topics, deleted, reportedAfterDeletion, editedInStock, mapped)
                     .forEach(Set::clear);
             omissions.clear();
         }
@@ -128,19 +128,22 @@ final class GroupHistory {
         return reportedAfterDeletion.contains(topic);
     }
 
-    /** Returns whether only an earlier master process had the topic, and the present one has shown a whole table. */
-    boolean isDroppedAsFormer(String topic) {
-        return former.contains(topic) && omissions.getOrDefault(topic, 0) >= TABLES_TO_DROP;
+    /** Returns whether three tables of the master in a row have omitted the topic. */
+    boolean isDropped(String topic) {
+        return omissions.getOrDefault(topic, 0) >= TABLES_TO_DROP;
     }
 
-    /** Returns whether the master's last registration lacked the topic, but has not shown a whole table without it. */
+    /** Returns whether the master's last registration lacked the topic, but fewer than three tables have. */
     boolean isOmittedByAPart(String topic) {
         return omissions.getOrDefault(topic, TABLES_TO_DROP) < TABLES_TO_DROP;
     }
 
-    /** Returns whether only a table can show that a deleted or former topic is there or gone. */
-    boolean mayNeedTable() {
-        return hadDeletion || former.stream().anyMatch(topic -> !isDroppedAsFormer(topic));
+    /** Returns false if the query follows a table of its sender that the stored topics certainly equal. */
+    boolean mayNeedTable(Ask query) {
+        return hadDeletion
+                || equalTable == null
+                || !equalTable.speaker().equals(query.speaker())
+                || !MASTER.equals(query.field("brokerId"));
     }
 
     /** Returns the topics that the name's members have reported, and that were not deleted since. */
@@ -159,7 +162,7 @@ final class GroupHistory {
 
     /** Returns whether the master has reported a mapping since the topic last left this name. */
     boolean hasMapping(String topic) {
-        return mapped.contains(topic) && !isDroppedAsFormer(topic);
+        return mapped.contains(topic) && !isDropped(topic);
     }
 
     private static Set<String> matches(Pattern pattern, String body) {

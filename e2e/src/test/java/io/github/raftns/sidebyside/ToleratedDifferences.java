@@ -272,18 +272,18 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "former-topics-go",
                 BOTH,
-                "Topics that a new master process lacks go once it has shown a whole table. Stock keeps them as "
-                        + "long as the name has a member, such as a slave.",
-                (exchange, replies) -> withoutTopics(exchange, replies, GroupHistory::isDroppedAsFormer, Side.STOCK)));
+                "A topic goes once three tables of its master in a row have omitted it. Stock keeps it as long as "
+                        + "the name has a member.",
+                (exchange, replies) -> withoutTopics(exchange, replies, GroupHistory::isDropped, Side.STOCK)));
         all.add(new ToleratedDifference(
                 "queries-ask-for-a-table",
                 BOTH,
-                "QUERY_DATA_VERSION is answered 'changed' while only a table can show whether a deleted, former or "
-                        + "missed topic exists. Stock compares the versions alone.",
+                "QUERY_DATA_VERSION is answered 'changed' unless the stored id and topics equal a table on that "
+                        + "connection. Stock compares the versions alone.",
                 settling((exchange, replies) -> exchange.ask().code() == Codes.QUERY_VERSION
                         && exchange.history()
                                 .group(exchange.ask().field("brokerName"))
-                                .mayNeedTable()
+                                .mayNeedTable(exchange.ask())
                         && Map.of("changed", "true").equals(replies.ours().extFields())
                         && Map.of("changed", "false").equals(replies.stock().extFields())
                         && replies.stock().body().equals(replies.ours().body()))));
@@ -374,8 +374,8 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "deletion-by-whole-tables",
                 NEW,
-                "With deleteTopicWithBrokerRegistration, a topic goes once the master has twice sent its whole table "
-                        + "without it, or three times in chunks. Stock deletes whatever one registration omits.",
+                "With deleteTopicWithBrokerRegistration too, a topic goes only with the third table that omits it. "
+                        + "Stock deletes whatever one registration omits.",
                 (exchange, replies) -> exchange.history().setting("deleteTopicWithBrokerRegistration=true")
                         ? withoutTopics(exchange, replies, GroupHistory::isOmittedByAPart, Side.OURS)
                         : replies));

@@ -15,6 +15,7 @@ import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.Producer;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
@@ -39,8 +40,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Rolls a cluster of release 0.2.0 to the present code, back, and forward again, under a stock broker and producer and the
- * native client of 0.2.0. In every mix of the two releases, each of them leads once. The first run builds 0.2.0 from the
+ * Rolls a cluster of release 0.2.0 to the present code, back, and forward again, and finalizes, under a stock broker
+ * and producer and the native client of 0.2.0.
+ *
+ * <p>In every mix of the two releases, each of them leads once. The first run builds 0.2.0 from the
  * repository's history.
  */
 @Tag(Group.COMPAT)
@@ -50,6 +53,7 @@ final class RollingUpgradeE2E {
     private static final RocketmqVersion STOCK = RocketmqVersion.V5_5_0;
     private static final int SENDS_PER_SECOND = 20;
     private static final int LARGE_TABLE = 5_000;
+    private static final int DELETE_TOPIC_IN_BROKER = 215;
 
     private final Lab lab = Lab.open("rolling-upgrade", Duration.ofMinutes(20));
     private final long begunNanos = System.nanoTime();
@@ -92,6 +96,7 @@ final class RollingUpgradeE2E {
         rollTo(TestJvm.classPath());
         assertThat(releases()).doesNotContain(FORMER.version());
 
+        finalizeAndDropATopic();
         writer.kill();
         assertThat(producer.failures()).isEmpty();
         assertThat(writer.failures()).isEmpty();
@@ -108,8 +113,29 @@ final class RollingUpgradeE2E {
                     .doesNotContain("fence", "expiry", "left");
         }
         assertThat(Lifecycle.ns(lab, cluster, "upgrade", "status"))
-                .as("once there is a level 2, this test must finalize")
-                .contains("finalizing is not due");
+                .contains("feature level: 2", "finalizing is not due");
+    }
+
+    /** A master that registers after the finalize loses a topic that its tables omit. */
+    private void finalizeAndDropATopic() throws IOException, InterruptedException {
+        assertThat(Lifecycle.ns(lab, cluster, "upgrade", "status")).contains("finalizing is due");
+        Lifecycle.ns(lab, cluster, "upgrade", "finalize");
+        StockBroker fresh = StockBroker.startWithTopics(
+                lab,
+                BrokerSpec.master(STOCK, "fresh", cluster.nameServers())
+                        .with("registerNameServerPeriod", "10000")
+                        .with("forceRegister", "false")
+                        .with("brokerTopicEnable", "false"),
+                List.of("Dropped", "Kept"));
+        fresh.awaitReady();
+        Routes.awaitWritable(cluster, "Dropped", fresh);
+        assertThat(RawClient.ask(fresh.address(), DELETE_TOPIC_IN_BROKER, Map.of("topic", "Dropped"), PATIENCE)
+                        .code())
+                .isZero();
+        Routes.awaitOnAllNodes(cluster, "Dropped", "gone", String::isEmpty);
+        Routes.awaitWritable(cluster, "Kept", fresh);
+        awaitTraffic();
+        Lifecycle.verifyDeep(lab, cluster);
     }
 
     private void rollTo(String classPath) throws IOException, InterruptedException {

@@ -8,6 +8,7 @@ import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.List;
 import java.util.Optional;
+import org.rocksdb.Snapshot;
 
 /**
  * Adapts {@link RouteView} to the broker list that liveness needs, so that liveness does not depend on views.
@@ -48,6 +49,6 @@ public final class ViewBrokerDirectory implements BrokerDirectory {
                 member.cluster(),
                 member.dataVersion(),
                 member.heartbeatTimeoutMillis(),
-                member.isFenced());
+                member.isFenced() ? member.fence().cause() : null);
     }
 }

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.request;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.server.Peer;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Holds the state of a connection on which a broker has sent requests. It remembers:
@@ -19,7 +21,7 @@ import java.util.concurrent.CompletionStage;
  * <ul>
  *   <li>which registrations were acknowledged on it, so that an unregister removes the right epoch, and the first
  *       renewal on a connection can be confirmed with the leader;
- *   <li>which brokers may have topics that the cluster has missed;
+ *   <li>what the handlers attach for each broker;
  *   <li>how recent requests were answered, to decide whether a disconnect suggests that the broker died.
  * </ul>
  *
@@ -32,17 +34,11 @@ public final class BrokerConnection {
     /** Identifies one registration of a broker. */
     public record Registered(BrokerKey broker, Epoch epoch) {}
 
-    private final Map<BrokerSender, Registered> acknowledged = new LinkedHashMap<>(4, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<BrokerSender, Registered> eldest) {
-            return size() > BROKERS_MAX;
-        }
-    };
+    private final Map<BrokerSender, Registered> acknowledged = boundedMap();
+    private final Map<BrokerSender, Object> attachments = boundedMap();
 
     private final Map<BrokerSender, CompletableFuture<Outcome>> confirmations = new HashMap<>();
-    private final MissedTopics missedTopics = new MissedTopics();
+
     private final ReplyHistory replies = new ReplyHistory();
     private Registered sole; // the only acknowledged broker; null if there are none or several
     private long lastHeartbeatNanos;
@@ -158,8 +154,16 @@ public final class BrokerConnection {
         senderProbeNanos = nowNanos;
     }
 
-    public MissedTopics missedTopics() {
-        return missedTopics;
+    /** Returns the one object that is kept for a broker as long as this connection lasts. */
+    public <T> T attachment(BrokerSender broker, Class<T> type, Supplier<T> first) {
+        return type.cast(attachments.computeIfAbsent(broker, none -> first.get()));
+    }
+
+    /** Returns a broker of that name whose registration was acknowledged here. */
+    public Optional<BrokerSender> registeredAs(BrokerName name) {
+        return acknowledged.keySet().stream()
+                .filter(broker -> broker.name().equals(name))
+                .findFirst();
     }
 
     /**
@@ -178,5 +182,16 @@ public final class BrokerConnection {
     /** Returns the history of this connection's replies. May be called from any thread. */
     public ReplyHistory replies() {
         return replies;
+    }
+
+    private static <V> Map<BrokerSender, V> boundedMap() {
+        return new LinkedHashMap<>(4, 0.75f, true) {
+            private static final long serialVersionUID = 1L;
+
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<BrokerSender, V> eldest) {
+                return size() > BROKERS_MAX;
+            }
+        };
     }
 }

@@ -12,7 +12,6 @@ import java.time.Duration;
  *     than the client's timeout of 3 s
  * @param renewalFreshness a node that is at most this far behind the leader may acknowledge an unchanged registration
  *     itself; any other node asks the leader
- * @param cachedFingerprints how many fingerprints of unchanged registrations are cached, for all brokers together
  * @param offeredBytesMin a follower offers a new broker's body of this size to the leader before it parses it
  * @param sessionIdle how long a session may stay unused before it can be evicted; reported to the client that opens one
  * @param hostSharePercent how many of the sessions one host may hold
@@ -21,18 +20,14 @@ public record HandlerLimits(
         Duration maxStaleness,
         Duration unknownTopicHold,
         Duration renewalFreshness,
-        int cachedFingerprints,
         int offeredBytesMin,
         Duration sessionIdle,
         int hostSharePercent) {
-    /** How many chunks of one broker's split registration a node remembers, and so recognises when they repeat. */
-    public static final int CHUNKS_MAX = 128;
 
     public static final HandlerLimits DEFAULT = new HandlerLimits(
             Duration.ofSeconds(10),
             Duration.ofSeconds(2),
             Duration.ofSeconds(1),
-            262_144,
             64 << 10,
             SessionLimits.DEFAULT.idle(),
             100);
@@ -43,7 +38,6 @@ public record HandlerLimits(
                 maxStaleness,
                 DEFAULT.unknownTopicHold,
                 DEFAULT.renewalFreshness,
-                DEFAULT.cachedFingerprints,
                 DEFAULT.offeredBytesMin,
                 DEFAULT.sessionIdle,
                 hostSharePercent);

@@ -31,7 +31,7 @@ class ViewBrokerDirectoryTest {
                                 broker("a").identity().cluster(),
                                 broker("a").registration().table().version(),
                                 10_000,
-                                true),
+                                FenceCause.ADDRESS_SILENT),
                         new BrokerDirectory.Registered(
                                 broker("b").identity().key(),
                                 new Epoch(2),
@@ -39,7 +39,7 @@ class ViewBrokerDirectoryTest {
                                 broker("b").identity().cluster(),
                                 broker("b").registration().table().version(),
                                 0,
-                                false));
+                                null));
         assertThat(new ViewBrokerDirectory(log.window()).at()).isEqualTo(new LogIndex(3));
     }
 }

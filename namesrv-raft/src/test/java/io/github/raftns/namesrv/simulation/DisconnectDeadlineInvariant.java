@@ -50,7 +50,7 @@ final class DisconnectDeadlineInvariant implements Invariant {
     }
 
     private void look(SimulatedNode leader, MemberRecord member, long now) {
-        SimulatedBroker broker = scene.truth().owner(member.key());
+        SimulatedBroker broker = scene.truth().owner(member.identity());
         long before = broker.since() - WELL_SERVED;
         boolean wasSeen = broker.state() == SimulatedBroker.State.DEAD
                 && broker.wasConnectedAtItsEnd(member.identity())

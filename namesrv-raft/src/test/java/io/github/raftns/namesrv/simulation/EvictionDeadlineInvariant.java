@@ -63,7 +63,7 @@ final class EvictionDeadlineInvariant implements Invariant {
     }
 
     private void look(SimulatedNode leader, MemberRecord member, long base, long now) {
-        SimulatedBroker broker = scene.truth().owner(member.key());
+        SimulatedBroker broker = scene.truth().owner(member.identity());
         boolean present = broker.identities().contains(member.identity());
         Registered registered = new Registered(member.key(), member.epoch());
         if (isAsked(leader, member, broker)) {

@@ -265,7 +265,7 @@ final class FaultInjector {
         if (broker.manner().isNative() && world.chance(0.5)) {
             broker.stallNextChannel(delay);
         } else {
-            broker.keys().forEach(key -> links.delayNextRegistration(key.name(), delay));
+            broker.identities().forEach(each -> links.delayNextRegistration(each.name(), delay));
         }
         broker.kill();
         broker.start(false);

@@ -144,7 +144,7 @@ final class FaultyPorts {
                                 each.cluster(),
                                 each.version(),
                                 each.timeoutMillis() / divisor * factor,
-                                each.fenced());
+                                each.fence());
                     }
                 };
             }

@@ -1,17 +1,16 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.state.command.ClusterSetting;
-import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.model.BrokerIdentity;
-import io.github.raftns.rpc.model.TopicName;
-import java.util.ArrayList;
+import io.github.raftns.rpc.model.TopicSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * Checks that once all faults are healed, the routes have what the running brokers hold and nothing of their former
- * processes. As in stock, a topic that a process gave up stays, unless {@code deleteTopicWithBrokerRegistration} is on.
- * So may those of a predecessor that the nodes cannot tell from it.
+ * Checks that once all faults are healed, the routes are exactly what the running brokers hold. Only a native broker
+ * keeps the topics that its process has given up.
  */
 final class FinalRoutesInvariant implements Invariant {
     private final GroundTruth truth;
@@ -22,33 +21,59 @@ final class FinalRoutesInvariant implements Invariant {
 
     @Override
     public void quiet() {
-        List<String> differences = differences();
+        requireNone(differences());
+    }
+
+    /** Checks what must hold after two registration periods: all but the removal of surplus topics. */
+    void requireNothingMissing() {
+        requireNone(find(this::missing));
+    }
+
+    /** Describes each broker whose routes are not yet as they must become. */
+    List<String> differences() {
+        return find(identity -> missing(identity).or(() -> surplus(identity)));
+    }
+
+    private static void requireNone(List<String> differences) {
         if (!differences.isEmpty()) {
             throw new Violation("routes follow what brokers hold", differences.get(0));
         }
     }
 
-    /** Describes each broker whose routes are not yet as they must become. */
-    List<String> differences() {
-        RouteView view = truth.view();
-        boolean dropsOmitted =
-                view.configuration().settings().isOn(ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION);
-        List<String> differences = new ArrayList<>();
-        for (SimulatedBroker broker : truth.brokers()) {
-            for (BrokerIdentity identity : broker.identities()) {
-                Set<TopicName> held = broker.holds(identity);
-                Set<TopicName> allowed = dropsOmitted && !broker.manner().isNative() ? held : broker.mayBeRouted();
-                List<TopicName> routed = view.topicsOf(identity.name()).names();
-                if (view.member(identity.key()) == null || !routed.containsAll(held) || !allowed.containsAll(routed)) {
-                    differences.add(identity + " holds " + held + ", and its routes have " + routed);
-                } else if (view.group(identity.name()).row().hasFormerTopics()) {
-                    differences.add(identity + " is still asked for its whole table");
-                } else if (view.member(identity.key()).dataVersion().counter()
-                        > broker.dataVersion().counter()) {
-                    differences.add(identity + " still has the data version of a former process");
-                }
-            }
+    private List<String> find(Function<BrokerIdentity, Optional<String>> check) {
+        return truth.brokers().stream()
+                .flatMap(broker -> broker.identities().stream())
+                .flatMap(identity -> check.apply(identity).map(text -> identity + " " + text).stream())
+                .toList();
+    }
+
+    private Optional<String> missing(BrokerIdentity identity) {
+        SimulatedBroker broker = truth.owner(identity);
+        MemberRecord member = truth.view().member(identity.key());
+        if (member == null || member.isFenced() || !member.identity().equals(identity)) {
+            return Optional.of("runs, and its id has " + member);
         }
-        return differences;
+        if (member.dataVersion().counter() > broker.dataVersion().counter()) {
+            return Optional.of("still has the data version of a former process");
+        }
+        TopicSet wrong = broker.holds(identity).differenceFrom(truth.view().topicsOf(identity.name()));
+        return wrong.isEmpty() || !identity.id().isMaster()
+                ? Optional.empty()
+                : Optional.of("has topics that are missing or differ in the routes: " + wrong.names());
+    }
+
+    private Optional<String> surplus(BrokerIdentity identity) {
+        if (!identity.id().isMaster()) {
+            return Optional.empty();
+        }
+        SimulatedBroker broker = truth.owner(identity);
+        GroupView group = truth.view().group(identity.name());
+        TopicSet surplus = broker.manner().isNative()
+                ? group.topics().without(broker.everHeld())
+                : group.topics().missingFrom(broker.holds(identity));
+        if (!surplus.isEmpty()) {
+            return Optional.of("lacks topics that lead to it: " + surplus.names());
+        }
+        return group.row().hasFormerTopics() ? Optional.of("is still asked for its whole table") : Optional.empty();
     }
 }

@@ -11,6 +11,7 @@ import io.github.raftns.namesrv.state.machine.Batch;
 import io.github.raftns.namesrv.state.machine.StateMachine;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
+import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -57,14 +58,14 @@ final class GroundTruth implements PeerTrafficListener {
     private record Turn(BrokerIdentity broker, int node) {}
 
     /** One process of a broker. */
-    record Incarnation(BrokerKey broker, int process) {}
+    record Incarnation(BrokerIdentity broker, int process) {}
 
     private record Question(int leader, Member member, BrokerKey broker, Epoch epoch) {}
 
     private final EventScheduler world;
     private final NodeOverrides overrides;
     private final List<SimulatedBroker> brokers = new ArrayList<>();
-    private final Map<BrokerKey, SimulatedBroker> owners = new HashMap<>();
+    private final Map<BrokerAddress, SimulatedBroker> owners = new HashMap<>();
     private final Map<BrokerKey, Deque<Sign>> signs = new HashMap<>();
     private final Map<BrokerKey, List<Stay>> stays = new TreeMap<>();
     private final Map<BrokerIdentity, Long> unregistrations = new HashMap<>();
@@ -74,6 +75,7 @@ final class GroundTruth implements PeerTrafficListener {
     private final Map<Incarnation, Long> unregisteredAt = new HashMap<>();
     private final Map<Incarnation, Long> lastHandedOver = new HashMap<>();
     private final Map<BrokerKey, Long> echoes = new HashMap<>();
+    private final Map<BrokerIdentity, Long> firstOnConnection = new HashMap<>();
     private final Map<Question, Long> asked = new HashMap<>();
     private final List<StateDigest> digests = new ArrayList<>();
     private final StateMachine machine = new StateMachine(new MemoryStore());
@@ -90,15 +92,14 @@ final class GroundTruth implements PeerTrafficListener {
 
     void add(SimulatedBroker broker) {
         brokers.add(broker);
-        broker.keys().forEach(key -> owners.put(key, broker));
     }
 
     List<SimulatedBroker> brokers() {
         return brokers;
     }
 
-    SimulatedBroker owner(BrokerKey key) {
-        return owners.get(key);
+    SimulatedBroker owner(BrokerIdentity broker) {
+        return owners.get(broker.address());
     }
 
     long nextConnection() {
@@ -171,7 +172,7 @@ final class GroundTruth implements PeerTrafficListener {
     }
 
     private boolean runs(BrokerIdentity identity) {
-        SimulatedBroker broker = owner(identity.key());
+        SimulatedBroker broker = owner(identity);
         return broker.state() == SimulatedBroker.State.RUNNING
                 && broker.identities().contains(identity);
     }
@@ -185,6 +186,9 @@ final class GroundTruth implements PeerTrafficListener {
             echoes.put(offer.broker(), world.now());
         } else if (request instanceof ControllerRequest.Register register) {
             echoes.put(register.registration().broker().key(), world.now());
+            if (register.arrival().newConnection()) {
+                firstOnConnection.put(register.registration().broker(), world.now());
+            }
         } else if (request instanceof ControllerRequest.Update update) {
             echoes.put(update.changes().broker().key(), world.now());
         }
@@ -199,9 +203,15 @@ final class GroundTruth implements PeerTrafficListener {
         }
     }
 
+    /** Returns whether all that a leader has lately got of this broker repeated the id that its connection had used. */
+    boolean hasOnlyRepeated(BrokerIdentity broker) {
+        return world.now() - firstOnConnection.getOrDefault(broker, 0L) > 10 * EventScheduler.SECOND;
+    }
+
     Incarnation senderOf(Registration registration) {
-        BrokerKey key = registration.broker().key();
-        return new Incarnation(key, owner(key).processOf(registration.table().version()));
+        BrokerIdentity broker = registration.broker();
+        return new Incarnation(
+                broker, owner(broker).processOf(registration.table().version()));
     }
 
     /** Returns when a node last gave a registration of that process to the leader, or a negative number. */
@@ -210,8 +220,8 @@ final class GroundTruth implements PeerTrafficListener {
     }
 
     /** Records that the unregistration of the broker's latest process was committed or acknowledged. */
-    void unregistered(BrokerKey key) {
-        unregisteredAt.putIfAbsent(new Incarnation(key, owner(key).processNumber()), world.now());
+    void unregistered(BrokerIdentity broker) {
+        unregisteredAt.putIfAbsent(new Incarnation(broker, owner(broker).processNumber()), world.now());
     }
 
     /** Returns when that first happened to the process. */
@@ -258,6 +268,7 @@ final class GroundTruth implements PeerTrafficListener {
 
     void started(SimulatedBroker broker) {
         broker.identities().forEach(each -> {
+            owners.put(each.address(), broker);
             unregistrations.remove(each);
             left.remove(each);
             unregistrationsRead.keySet().removeIf(turn -> turn.broker().equals(each));
@@ -267,9 +278,9 @@ final class GroundTruth implements PeerTrafficListener {
 
     void unregistrationAnswered(BrokerIdentity identity) {
         unregistrations.putIfAbsent(identity, world.now());
-        unregistered(identity.key());
+        unregistered(identity);
         MemberRecord member = view().member(identity.key());
-        SimulatedBroker broker = owner(identity.key());
+        SimulatedBroker broker = owner(identity);
         if (broker.manner().isNative()
                 && member != null
                 && member.dataVersion().timestamp() == broker.dataVersion().timestamp()) {

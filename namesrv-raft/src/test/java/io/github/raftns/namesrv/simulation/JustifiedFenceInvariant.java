@@ -8,10 +8,14 @@ import io.github.raftns.namesrv.state.command.Outcome;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Checks that no broker is fenced that sent a heartbeat or answers probes, nor over a path that has never answered. */
+/**
+ * Checks that no broker is fenced that sent a heartbeat or answers probes, nor over a path that has never answered. Only
+ * a stock broker that has no connection and has missed a registration is fenced whatever its address does.
+ */
 final class JustifiedFenceInvariant implements Invariant {
     private static final long HEARD = 9_700 * EventScheduler.MILLI;
     private static final long ANSWERED = 4_500 * EventScheduler.MILLI;
+    private static final long RECONNECTED = 39 * EventScheduler.SECOND;
 
     private final SimulatedCluster scene;
     private final Map<Command, String> wrong = new HashMap<>();
@@ -34,13 +38,19 @@ final class JustifiedFenceInvariant implements Invariant {
     }
 
     private String problem(SimulatedNode leader, MemberRecord member, FenceCause cause) {
-        SimulatedBroker broker = scene.truth().owner(member.key());
+        SimulatedBroker broker = scene.truth().owner(member.identity());
         long silence = leader.ranAsLeader(scene.lastKnownSign(member.identity(), member.epoch(), leader));
         if (silence < HEARD) {
             return "for " + silence / EventScheduler.MILLI + " ms only its leader ran as leader and did not hear it";
         }
         if (cause == FenceCause.ADDRESS_SILENT && !broker.wasEverDialable()) {
             return "its address has never answered anybody";
+        }
+        if (cause == FenceCause.CHANNEL_SILENT && !broker.manner().isNative()) {
+            long unheard = scene.world().now() - scene.lastKnownSign(member.identity(), member.epoch(), leader);
+            return unheard < RECONNECTED || scene.answeredOnChannel(broker, member.identity(), leader, ANSWERED)
+                    ? "it is connected, or has not missed a registration"
+                    : null;
         }
         if (cause == FenceCause.CHANNEL_SILENT && !broker.hasAnsweredOnChannel()) {
             return "it has never answered on a channel";

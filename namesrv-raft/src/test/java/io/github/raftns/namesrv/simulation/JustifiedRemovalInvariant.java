@@ -56,7 +56,7 @@ final class JustifiedRemovalInvariant implements Invariant {
         if (silence >= timeout - TOLERANCE) {
             return null;
         }
-        SimulatedBroker broker = scene.truth().owner(identity.key());
+        SimulatedBroker broker = scene.truth().owner(identity);
         for (SimulatedNode node : scene.nodes()) {
             if (node.isUp() && broker.hasChannelAt(node, identity)) {
                 return "n" + node.number() + " has a channel of it, and its last contact is "

@@ -2,7 +2,6 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
-import io.github.raftns.rpc.model.BrokerKey;
 
 /**
  * Checks that no registration of a process takes effect after that process's unregistration, however long it was
@@ -22,21 +21,21 @@ final class LateRegistrationInvariant implements Invariant {
             return;
         }
         if (entry.command() instanceof UnregisterBroker unregister) {
-            BrokerKey key = unregister.broker().key();
-            SimulatedBroker broker = truth.owner(key);
+            SimulatedBroker broker = truth.owner(unregister.broker());
             if (broker.hasUnregistered() && !broker.manner().isNative()) {
-                truth.unregistered(key);
+                truth.unregistered(unregister.broker());
             }
         } else if (entry.command() instanceof RegisterBroker register) {
             GroundTruth.Incarnation sender = truth.senderOf(register.registration());
-            boolean isNative = truth.owner(sender.broker()).manner().isNative();
+            boolean isNative =
+                    truth.owner(register.registration().broker()).manner().isNative();
             if (truth.unregisteredAt(sender)
                     .filter(at -> isNative || truth.lastHandedOver(sender) < at)
                     .isPresent()) {
                 throw new Violation(
                         "no registration outlives the unregistration behind it",
                         sender + " has unregistered, and is registered again with epoch "
-                                + entry.after().member(sender.broker()).epoch());
+                                + entry.after().member(sender.broker().key()).epoch());
             }
         }
     }

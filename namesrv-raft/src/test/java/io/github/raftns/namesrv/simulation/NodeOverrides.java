@@ -73,6 +73,11 @@ interface NodeOverrides {
         return false;
     }
 
+    /** Whether brokers have slaves and stock's timing, and {@link RouteChanges} happen to them. */
+    default boolean brokerGroups() {
+        return false;
+    }
+
     /** What an answer on that connection is taken for. */
     default PeerAnswer answer(long connection) {
         return PeerAnswer.ANSWERED;

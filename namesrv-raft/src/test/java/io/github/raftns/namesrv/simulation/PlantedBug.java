@@ -225,7 +225,6 @@ enum PlantedBug {
                     real.maxStaleness(),
                     real.unknownTopicHold(),
                     Duration.ofDays(1),
-                    real.cachedFingerprints(),
                     real.offeredBytesMin(),
                     real.sessionIdle(),
                     real.hostSharePercent());

@@ -33,7 +33,7 @@ final class SameProcessInvariant implements Invariant {
             return;
         }
         BrokerKey key = command.registration().broker().key();
-        SimulatedBroker broker = scene.truth().owner(key);
+        SimulatedBroker broker = scene.truth().owner(command.registration().broker());
         int process = broker.processOf(command.registration().table().version());
         MemberRecord before = entry.before().member(key);
         if (command.process().isNew()

@@ -18,6 +18,14 @@ final class SeedRunner {
         }
     };
 
+    /** Whose brokers have slaves and stock's timing, and change their masters and topics. */
+    static final NodeOverrides BROKER_GROUPS = new NodeOverrides() {
+        @Override
+        public boolean brokerGroups() {
+            return true;
+        }
+    };
+
     private SeedRunner() {}
 
     /** One node now and then, which nobody takes over from; five often enough. */

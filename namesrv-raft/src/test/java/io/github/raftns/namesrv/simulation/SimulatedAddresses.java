@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 final class SimulatedAddresses {
     private final SimulatedNetwork links;
     private final Map<BrokerAddress, SimulatedBroker> listeners = new HashMap<>();
+    private final Map<BrokerAddress, ProbeResult> foreign = new HashMap<>();
 
     SimulatedAddresses(SimulatedNetwork links) {
         this.links = links;
@@ -20,6 +21,12 @@ final class SimulatedAddresses {
     /** From now on that broker's host has the address. */
     void belongs(BrokerAddress address, SimulatedBroker broker) {
         listeners.put(address, broker);
+        foreign.remove(address);
+    }
+
+    /** Until its broker starts there again, a proxy or another process gives this result at the address. */
+    void isTakenOver(BrokerAddress address, ProbeResult result) {
+        foreign.put(address, result);
     }
 
     CompletionStage<ProbeResult> ask(SimulatedNode node, BrokerAddress address, Duration timeout) {
@@ -27,7 +34,11 @@ final class SimulatedAddresses {
         NodeTime asking = node.time();
         asking.after(timeout, () -> word.complete(ProbeResult.SILENT));
         SimulatedBroker broker = listeners.get(address);
-        if (broker != null) {
+        ProbeResult ofAnother = foreign.get(address);
+        if (ofAnother != null) {
+            asking.after(
+                    ofAnother == ProbeResult.SILENT ? timeout : Duration.ofMillis(1), () -> word.complete(ofAnother));
+        } else if (broker != null) {
             links.send(
                     node.number(),
                     broker.place(),

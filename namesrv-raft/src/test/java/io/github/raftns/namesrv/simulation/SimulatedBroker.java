@@ -6,14 +6,17 @@ import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.RegistrationRequests;
 import io.github.raftns.rpc.message.HeartbeatRequest;
+import io.github.raftns.rpc.message.QueryDataVersionRequest;
+import io.github.raftns.rpc.message.Request;
+import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
-import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,6 +47,7 @@ final class SimulatedBroker {
      * How it is set up.
      *
      * @param isNative it speaks through a native client, with one node at a time
+     * @param queries it registers only if a node says that its data version has changed ({@code forceRegister=false})
      */
     record Manner(
             int brokers,
@@ -52,7 +56,8 @@ final class SimulatedBroker {
             long timeoutMillis,
             int parts,
             long patienceMillis,
-            boolean isNative) {}
+            boolean isNative,
+            boolean queries) {}
 
     private static final long FIRST_VERSION = 1_000_000;
 
@@ -65,6 +70,7 @@ final class SimulatedBroker {
     private final List<SimulatedNode> nodes;
     private final GroundTruth truth;
     private final int number;
+    private final int group;
     private final Manner manner;
     private final Channel[] channels;
     private final List<Channel> all = new ArrayList<>();
@@ -74,11 +80,12 @@ final class SimulatedBroker {
     private long notBefore;
     private long nextStall;
     private int moves;
+    private long id;
     private long version = FIRST_VERSION;
     private long lowestVersion = FIRST_VERSION;
     private int processNumber;
     private final Map<Long, Integer> processesByVersion = new HashMap<>();
-    private final Set<TopicName> mayBeRouted = new TreeSet<>();
+    private final Set<TopicName> everHeld = new TreeSet<>();
     private boolean dialable;
     private boolean everDialable;
     private boolean answeredOnChannel;
@@ -90,6 +97,7 @@ final class SimulatedBroker {
     private final Map<BrokerIdentity, Set<TopicName>> told = new HashMap<>();
     private final List<Consumer<ProbeResult>> atTheDoor = new ArrayList<>();
 
+    /** @param group the number of the first broker of its name, which begins as the master */
     SimulatedBroker(
             EventScheduler world,
             SimulatedNetwork links,
@@ -97,6 +105,7 @@ final class SimulatedBroker {
             List<SimulatedNode> nodes,
             GroundTruth truth,
             int number,
+            int group,
             Manner manner,
             boolean dialable) {
         this.world = world;
@@ -105,6 +114,8 @@ final class SimulatedBroker {
         this.nodes = nodes;
         this.truth = truth;
         this.number = number;
+        this.group = group;
+        this.id = number - group;
         this.manner = manner;
         this.dialable = dialable;
         this.everDialable = dialable;
@@ -229,16 +240,14 @@ final class SimulatedBroker {
         }
         processNumber++;
         nextVersion();
-        if (moving || lostItsStore || manner.isNative()) {
-            mayBeRouted.clear();
-        }
+        everHeld.clear();
         told.clear();
         brokers = new ArrayList<>();
         for (int i = 0; i < manner.brokers(); i++) {
             brokers.add(build(i));
         }
         brokers.forEach(each -> addresses.belongs(each.identity().address(), this));
-        identities().forEach(each -> mayBeRouted.addAll(holds(each)));
+        identities().forEach(each -> everHeld.addAll(holds(each).names()));
         time = new NodeTime(world, 1.0);
         change(State.RUNNING);
         truth.started(this);
@@ -249,11 +258,11 @@ final class SimulatedBroker {
             speeches.forEach(SimulatedNativeClient::begin);
             return;
         }
-        register(time);
+        register();
         if (manner.beats()) {
             time.every(Duration.ofSeconds(1), this::beat);
         }
-        time.every(Duration.ofMillis(manner.registerMillis()), () -> register(time));
+        time.every(Duration.ofMillis(manner.registerMillis()), manner.queries() ? this::query : this::register);
     }
 
     private Brokers build(int of) {
@@ -261,7 +270,7 @@ final class SimulatedBroker {
         for (int i = 0; i < manner.parts() * 2; i++) {
             topics.add("t" + i);
         }
-        Brokers named = broker("b" + number + (of == 0 ? "" : "x")).in("c" + number % 3);
+        Brokers named = broker("b" + group + (of == 0 ? "" : "x"), id).in("c" + group % 3);
         return withTopics(named, topics)
                 .at("10.1." + moves + "." + number + ":" + (10_911 + of))
                 .timeout(manner.timeoutMillis())
@@ -295,17 +304,16 @@ final class SimulatedBroker {
     }
 
     /** Returns the topics that this broker of the process holds now. */
-    Set<TopicName> holds(BrokerIdentity identity) {
-        return brokers.stream()
+    TopicSet holds(BrokerIdentity identity) {
+        return TopicSet.of(brokers.stream()
                 .filter(each -> each.identity().equals(identity))
                 .flatMap(each -> each.topics().stream())
-                .map(ReportedTopic::name)
-                .collect(Collectors.toCollection(TreeSet::new));
+                .toList());
     }
 
-    /** Returns the topics held since the last start that the nodes can certainly tell from a lost connection. */
-    Set<TopicName> mayBeRouted() {
-        return mayBeRouted;
+    /** Returns the topics that its process has held at any time. */
+    Set<TopicName> everHeld() {
+        return everHeld;
     }
 
     /** And those that every broker has: one of its own name, one of its cluster's. */
@@ -323,53 +331,107 @@ final class SimulatedBroker {
             brokers = new ArrayList<>(brokers.stream()
                     .map(each -> withTopics(each.versioned(dataVersion()), List.of("t0", "t1", "v" + version)))
                     .toList());
-            identities().forEach(each -> mayBeRouted.addAll(holds(each)));
+            identities().forEach(each -> everHeld.addAll(holds(each).names()));
             for (int i = 0; i < Math.min(speeches.size(), brokers.size()); i++) { // one that leaves has none
                 speeches.get(i).changes(brokers.get(i));
             }
         }
     }
 
-    private void register(NodeTime process) {
+    /** Returns the table of the running process's first broker. */
+    List<ReportedTopic> table() {
+        return brokers.get(0).topics();
+    }
+
+    /** Replaces the table under a new data version, and reports only the given topics. */
+    void changeTable(List<ReportedTopic> table, List<ReportedTopic> update) {
+        nextVersion();
+        told.replaceAll((identity, topics) -> new TreeSet<>());
+        brokers = List.of(brokers.get(0).versioned(dataVersion()).with(table));
+        if (!update.isEmpty()) {
+            nodes.forEach(node -> register(node, brokers.get(0).with(update)));
+        }
+    }
+
+    int group() {
+        return group;
+    }
+
+    long id() {
+        return id;
+    }
+
+    /** Takes another id, as after an election by DLedger. It tells no node yet. */
+    void takeId(long next) {
+        id = next;
+        brokers = brokers.stream().map(each -> build(0).with(each.topics())).toList();
+    }
+
+    /** Sends its whole table to every node. */
+    void register() {
+        List<Brokers> parts =
+                brokers.stream().flatMap(each -> parts(each).stream()).toList();
+        nodes.forEach(node -> parts.forEach(part -> register(node, part)));
+    }
+
+    /** Chunks come in any order, so its own topic may be in the last one of a pass and the first one of the next. */
+    private List<Brokers> parts(Brokers whole) {
+        int half = whole.topics().size() / 2;
+        if (manner.parts() == 1 || half < 2) {
+            return List.of(whole);
+        }
+        Brokers first = whole.with(whole.topics().subList(0, half));
+        Brokers second = whole.with(whole.topics().subList(half, whole.topics().size()));
+        return world.chance(0.5) ? List.of(first, second) : List.of(second, first);
+    }
+
+    private void query() {
+        boolean[] registered = {false};
         for (SimulatedNode node : nodes) {
             for (Brokers each : brokers) {
-                for (Brokers part : parts(each)) {
-                    register(process, node, part);
-                }
+                ask(node, each, new QueryDataVersionRequest(each.identity(), each.version()), 322, response -> {
+                    if (Boolean.parseBoolean(response.extFields().get("changed")) && !registered[0]) {
+                        registered[0] = true;
+                        register();
+                    }
+                });
             }
         }
     }
 
-    private List<Brokers> parts(Brokers whole) {
-        if (manner.parts() == 1 || whole.topics().size() < 2) {
-            return List.of(whole);
-        }
-        int half = whole.topics().size() / 2;
-        return List.of(
-                whole.with(whole.topics().subList(0, half)),
-                whole.with(whole.topics().subList(half, whole.topics().size())));
-    }
-
-    private void register(NodeTime process, SimulatedNode node, Brokers each) {
-        Channel channel = channel(node);
-        if (channel == null) {
-            return;
-        }
+    private void register(SimulatedNode node, Brokers each) {
         long sent = world.now();
         long sentVersion = version;
-        boolean[] answered = {false};
-        channel.send(RegistrationRequests.request(each), 103, () -> truth.sign(each.identity(), node), response -> {
-            answered[0] = true;
+        ask(node, each, RegistrationRequests.request(each), 103, response -> {
             if (response.code() == 0) {
                 isTold(each, sentVersion == version, node, sent);
             }
         });
-        process.after(Duration.ofMillis(manner.patienceMillis()), () -> {
+    }
+
+    private void ask(SimulatedNode node, Brokers sender, Request request, int code, Consumer<Response> next) {
+        Channel channel = channel(node);
+        if (channel == null) {
+            return;
+        }
+        boolean[] answered = {false};
+        channel.send(request, code, () -> truth.sign(sender.identity(), node), response -> {
+            answered[0] = true;
+            next.accept(response);
+        });
+        time.after(Duration.ofMillis(manner.patienceMillis()), () -> {
             if (!answered[0] && channel.equals(channels[node.number()])) {
-                channel.closeByPeer();
-                channels[node.number()] = null;
+                giveUp(channel);
             }
         });
+    }
+
+    /** Resets the connections that have lost data or their process. Until then, their fault has not ended. */
+    void resetBrokenChannels() {
+        all.stream().filter(each -> each.isOpenAtBroker() && !each.isWhole()).forEach(this::giveUp);
+        all.stream()
+                .filter(each -> each.isOpenAtNode() && !each.isOpenAtBroker())
+                .forEach(Channel::closeAfterReplies);
     }
 
     private void isTold(Brokers registered, boolean present, SimulatedNode node, long sent) {
@@ -560,14 +622,5 @@ final class SimulatedBroker {
         world.tell("broker b" + number + " is " + next);
         state = next;
         since = world.now();
-    }
-
-    /** The keys of all that it ever was. */
-    List<BrokerKey> keys() {
-        List<BrokerKey> keys = new ArrayList<>();
-        for (int i = 0; i < manner.brokers(); i++) {
-            keys.add(build(i).identity().key());
-        }
-        return keys;
     }
 }

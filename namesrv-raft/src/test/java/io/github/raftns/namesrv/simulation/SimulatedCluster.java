@@ -1,6 +1,8 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.List;
@@ -89,5 +91,14 @@ record SimulatedCluster(
                 .anyMatch(node -> exchangeSince(node, leader) <= from
                         && links.areOpen(node.number(), broker.place())
                         && links.openSince(node.number(), broker.place()) <= from);
+    }
+
+    /** Proposes a command as an operator would, if some node leads. */
+    void propose(Command command) {
+        if (raft.leader() >= 0
+                && nodes.get(raft.leader()).isRunning()
+                && nodes.get(raft.leader()).belief().isLeader()) {
+            raft.proposer(nodes.get(raft.leader())).propose(command, Origin.NONE);
+        }
     }
 }

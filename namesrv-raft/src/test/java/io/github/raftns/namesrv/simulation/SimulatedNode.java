@@ -269,7 +269,6 @@ final class SimulatedNode {
                 usual.maxStaleness(),
                 usual.unknownTopicHold(),
                 usual.renewalFreshness(),
-                usual.cachedFingerprints(),
                 member().equals(members.get(members.size() - 1)) ? usual.offeredBytesMin() : 0,
                 usual.sessionIdle(),
                 usual.hostSharePercent());

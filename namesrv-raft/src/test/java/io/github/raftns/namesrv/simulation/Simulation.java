@@ -1,20 +1,23 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.MarkState;
-import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.rpc.model.BrokerIdentity;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -32,6 +35,12 @@ final class Simulation {
 
     private static final int SETTLED = 90;
 
+    /** In seconds, how often a stock broker registers. */
+    private static final int PERIOD = 30;
+
+    /** In seconds, by when a broker that has closed its connections is fenced at the latest. */
+    private static final int CLOSED_GONE = 45;
+
     private final EventScheduler world;
     private final SimulatedNetwork links;
     private final SimulatedAddresses addresses;
@@ -43,6 +52,7 @@ final class Simulation {
     private final Map<FaultKind, Long> felt = new EnumMap<>(FaultKind.class);
     private final FaultInjector faults;
     private final boolean nativeBrokers;
+    private final boolean brokerGroups;
     private final SimulatedCluster scene;
     private final FinalRoutesInvariant routes;
     private final boolean dropsTopics;
@@ -51,6 +61,7 @@ final class Simulation {
         this.world = new EventScheduler(seed);
         this.coverage = coverage;
         this.nativeBrokers = overrides.nativeBrokers();
+        this.brokerGroups = overrides.brokerGroups();
         links = new SimulatedNetwork(world);
         addresses = new SimulatedAddresses(links);
         truth = new GroundTruth(world, overrides);
@@ -63,23 +74,28 @@ final class Simulation {
         raft = new SimulatedRaft(world, links, nodes, this::proposed, this::committed);
         scene = new SimulatedCluster(world, links, raft, nodes, truth);
         routes = new FinalRoutesInvariant(truth);
-        invariants = List.of(
+        invariants = new ArrayList<>(List.of(
                 new JustifiedRemovalInvariant(scene),
                 new UnregisterInvariant(truth),
                 new StaleCommandInvariant(),
                 new PeerQueryInvariant(scene),
                 new JustifiedFenceInvariant(scene),
-                new EvictionDeadlineInvariant(scene),
-                new DisconnectDeadlineInvariant(scene),
                 new EpochOrderInvariant(),
+                new NewMasterInvariant(truth),
                 new TableOrderInvariant(truth),
                 new StateDigestInvariant(truth),
-                new AcknowledgementInvariant(scene),
                 new TopicRetentionInvariant(truth),
                 new SameProcessInvariant(scene),
                 new LateRegistrationInvariant(truth),
                 new SteadyStateInvariant(scene),
-                routes);
+                routes));
+        if (!brokerGroups) {
+            // These assume that only a broker answers at its address, and that all its topics are stored.
+            invariants.addAll(List.of(
+                    new EvictionDeadlineInvariant(scene),
+                    new DisconnectDeadlineInvariant(scene),
+                    new AcknowledgementInvariant(scene)));
+        }
         faults = new FaultInjector(scene, this::felt);
         dropsTopics = world.chance(0.25);
         for (SimulatedNode node : nodes) {
@@ -126,19 +142,30 @@ final class Simulation {
     private void go(int seconds) {
         nodes.forEach(node -> node.start(0));
         raft.start();
+        commit(new ChangeMembership(Membership.NONE.withFeatureLevel(Membership.NEWEST_FEATURE_LEVEL)));
+        if (dropsTopics) {
+            commit(new ChangeSettings(
+                    new TreeMap<>(Map.of(ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION, true)), false));
+        }
         addBrokers();
         everySecond();
-        if (dropsTopics) {
-            dropTopics();
-        }
         passSeconds(8);
         faults.begin();
+        if (brokerGroups) {
+            new RouteChanges(scene).runUntil(world.now() + seconds * EventScheduler.SECOND);
+        }
         passSeconds(seconds);
         faults.endAll();
+        if (brokerGroups) {
+            requireRoutesToConverge();
+        }
         settle();
         watch(Invariant::quiet);
         passSeconds(QUIET);
         watch(Invariant::quiet);
+        if (brokerGroups) {
+            requireKilledBrokersToLeave();
+        }
         passSeconds(0); // tells what broke last
         coverage.run(raft.entries().size(), (double) world.now() / EventScheduler.SECOND);
     }
@@ -156,7 +183,7 @@ final class Simulation {
         while (!nodes.stream().allMatch(SimulatedNode::isRunning)) {
             passSeconds(1); // a pause lasts as long as it lasts
         }
-        passSeconds(dropsTopics ? 3 * QUIET : QUIET);
+        passSeconds(nativeBrokers ? QUIET : 3 * QUIET);
         boolean patient = world.chance(0.1);
         for (int waited = 0;
                 waited < SETTLED
@@ -171,28 +198,80 @@ final class Simulation {
         world.runUntil(world.now() + seconds * EventScheduler.SECOND);
     }
 
-    /** Topics that a whole registration lacks are to go, as soon as somebody leads. */
-    private void dropTopics() {
-        world.after(EventScheduler.SECOND, () -> {
-            if (raft.leader() < 0 || !nodes.get(raft.leader()).belief().isLeader()) {
-                dropTopics();
-                return;
+    private void commit(Command command) {
+        while (raft.judge() == null) {
+            passSeconds(1);
+        }
+        scene.propose(command);
+        passSeconds(1);
+    }
+
+    /** The periods count from when there is a leader, every broker has started, and no request of the faults is left. */
+    private void requireRoutesToConverge() {
+        while (raft.judge() == null || !nodes.stream().allMatch(SimulatedNode::isRunning)) {
+            passSeconds(1);
+        }
+        passSeconds(5);
+        truth.brokers().forEach(SimulatedBroker::resetBrokenChannels);
+        passSeconds(2 * PERIOD + 1);
+        routes.requireNothingMissing();
+        passSeconds(PERIOD);
+        routes.quiet();
+    }
+
+    /** Some brokers are killed together, perhaps while a node is down, and anything may happen at their addresses. */
+    private void requireKilledBrokersToLeave() {
+        if (nodes.size() > 1 && world.chance(0.5)) {
+            SimulatedNode down = nodes.get(world.random().nextInt(nodes.size()));
+            down.crash();
+            truth.brokers().forEach(each -> each.nodeEnded(down));
+            passSeconds(QUIET);
+        }
+        List<ProbeResult> results =
+                List.of(ProbeResult.SILENT, ProbeResult.REFUSED, ProbeResult.CLOSED, ProbeResult.ANSWERED);
+        List<BrokerIdentity> seenToClose = new ArrayList<>();
+        for (SimulatedBroker broker : truth.brokers()) {
+            if (world.chance(0.7)) {
+                BrokerIdentity identity = broker.identities().get(0);
+                broker.kill();
+                addresses.isTakenOver(
+                        identity.address(), results.get(world.random().nextInt(results.size())));
+                if (broker.wasConnectedAtItsEnd(identity)) {
+                    seenToClose.add(identity);
+                }
             }
-            SortedMap<ClusterSetting, Boolean> on =
-                    new TreeMap<>(Map.of(ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION, true));
-            raft.proposer(nodes.get(raft.leader())).propose(new ChangeSettings(on, false), Origin.NONE);
-        });
+        }
+        passSeconds(CLOSED_GONE);
+        for (BrokerIdentity identity : seenToClose) {
+            MemberRecord member = truth.view().member(identity.key());
+            if (member != null && !member.isFenced()) {
+                throw new Violation("a broker that closed its connections leaves", identity + " is still routed");
+            }
+        }
     }
 
     private void addBrokers() {
         int count = 5 + world.random().nextInt(4);
         for (int i = 0; i < count; i++) {
-            SimulatedBroker.Manner manner = manner();
-            SimulatedBroker broker =
-                    new SimulatedBroker(world, links, addresses, nodes, truth, i, manner, world.chance(0.85));
+            SimulatedBroker broker = new SimulatedBroker(
+                    world,
+                    links,
+                    addresses,
+                    nodes,
+                    truth,
+                    i,
+                    brokerGroups ? i - i % 2 : i,
+                    brokerGroups ? stockManner() : manner(),
+                    world.chance(0.85));
             truth.add(broker);
             world.after(world.between(0, 3_000) * EventScheduler.MILLI, () -> broker.start(false));
         }
+    }
+
+    /** With stock's period and lease. It sends its table whole, in chunks, or only when it is asked to. */
+    private SimulatedBroker.Manner stockManner() {
+        int kind = world.random().nextInt(3);
+        return new SimulatedBroker.Manner(1, false, PERIOD * 1_000L, 0, kind == 1 ? 2 : 1, 6_000, false, kind == 2);
     }
 
     /** As 5.x with heartbeats, as 5.x without, or as 4.9 which is silent for long. */
@@ -212,7 +291,8 @@ final class Simulation {
                 beats ? 10_000 : seldom ? 40_000 : 20_000,
                 world.chance(0.2) ? 2 : 1,
                 3_000 + world.random().nextInt(4) * 1_000L,
-                nativeBrokers);
+                nativeBrokers,
+                false);
     }
 
     private void proposed(SimulatedNode node, Command command) {

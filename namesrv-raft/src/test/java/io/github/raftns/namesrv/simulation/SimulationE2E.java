@@ -22,6 +22,7 @@ class SimulationE2E {
     private static final int RUNS = 3_000;
     private static final long PAIRS = 50;
     private static final int NATIVE_RUNS = 1_000;
+    private static final int GROUP_RUNS = 1_000;
     private static final long NATIVE_FAULTS = 30_000;
     private static final long NATIVE_PAIRS = 5;
     private static final int REPEATED_SEEDS = 50;
@@ -44,6 +45,13 @@ class SimulationE2E {
                     .as("native brokers removed for closed connections under %s", fault)
                     .isZero();
         }
+    }
+
+    @Test
+    void routesBecomeWhatGroupsOfBrokersReport() {
+        Coverage coverage = SeedRunner.range(1, GROUP_RUNS, OptionalInt.empty(), SeedRunner.BROKER_GROUPS, false);
+
+        assertThat(coverage.faults()).isGreaterThan(GROUP_RUNS);
     }
 
     /** Requires that many faults in all, and that every kind of fault met each of the transitions that often. */

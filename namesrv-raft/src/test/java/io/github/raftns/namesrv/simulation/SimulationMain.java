@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 /** Implements the command line of {@code bin/sim}. */
 final class SimulationMain {
     private static final String USAGE =
-            "Usage: sim --seed N | --seeds A..B [--nodes 1|3|5] [--native] [--lifecycle] [--trace]";
+            "Usage: sim --seed N | --seeds A..B [--nodes 1|3|5] [--native | --groups] [--lifecycle] [--trace]";
 
     private SimulationMain() {}
 
@@ -42,6 +42,7 @@ final class SimulationMain {
                         nodes = OptionalInt.of(Integer.parseInt(arguments.get(i)));
                     }
                     case "--native" -> overrides = SeedRunner.NATIVE_BROKERS;
+                    case "--groups" -> overrides = SeedRunner.BROKER_GROUPS;
                     case "--lifecycle" -> lifecycle = true;
                     case "--trace" -> trace = true;
                     default -> throw new IllegalArgumentException(argument);
@@ -57,8 +58,8 @@ final class SimulationMain {
                     "sim: give a seed or an ascending range of seeds from 0 on, and 1, 3 or 5 nodes\n" + USAGE);
             return 2;
         }
-        if (lifecycle && (nodes.isPresent() || overrides.nativeBrokers())) {
-            System.err.println("sim: --lifecycle takes neither --nodes nor --native\n" + USAGE);
+        if (lifecycle && (nodes.isPresent() || overrides.nativeBrokers() || overrides.brokerGroups())) {
+            System.err.println("sim: --lifecycle takes none of --nodes, --native and --groups\n" + USAGE);
             return 2;
         }
         try {

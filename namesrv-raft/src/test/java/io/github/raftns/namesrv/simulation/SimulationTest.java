@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
     private static final int SEEDS = 100;
     private static final int NATIVE_SEEDS = 30;
+    private static final int GROUP_SEEDS = 30;
 
     @Test
     void noInvariantIsViolatedInAHundredSeedsThatInjectEveryKindOfFault() {
@@ -25,5 +26,12 @@ class SimulationTest {
         Coverage coverage = SeedRunner.range(1, NATIVE_SEEDS, OptionalInt.empty(), SeedRunner.NATIVE_BROKERS, false);
 
         assertThat(coverage.faults()).isGreaterThan(NATIVE_SEEDS);
+    }
+
+    @Test
+    void routesBecomeWhatGroupsOfBrokersReport() {
+        Coverage coverage = SeedRunner.range(1, GROUP_SEEDS, OptionalInt.empty(), SeedRunner.BROKER_GROUPS, false);
+
+        assertThat(coverage.faults()).isGreaterThan(GROUP_SEEDS);
     }
 }

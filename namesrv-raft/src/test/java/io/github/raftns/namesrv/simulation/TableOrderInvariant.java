@@ -26,7 +26,7 @@ final class TableOrderInvariant implements Invariant {
                 || !before.epoch().equals(after.epoch())) {
             return;
         }
-        SimulatedBroker broker = truth.owner(key);
+        SimulatedBroker broker = truth.owner(after.identity());
         if (after.dataVersion().counter() < before.dataVersion().counter()
                 && broker.processOf(after.dataVersion()) == broker.processOf(before.dataVersion())) {
             throw new Violation(

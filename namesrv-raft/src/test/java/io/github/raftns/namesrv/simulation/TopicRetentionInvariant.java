@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.model.TopicName;
@@ -17,6 +18,9 @@ final class TopicRetentionInvariant implements Invariant {
 
     @Override
     public void committed(CommittedEntry entry) {
+        if (entry.command() instanceof DeleteTopic) {
+            return;
+        }
         for (GroupView group : entry.after().groups()) {
             GroupView before = entry.before().group(group.name());
             if (before != null && before.topicCount() > group.topicCount()) {
@@ -27,12 +31,13 @@ final class TopicRetentionInvariant implements Invariant {
 
     private void look(CommittedEntry entry, MemberRecord member) {
         MemberRecord before = entry.before().member(member.key());
-        if (before == null || !before.epoch().equals(member.epoch())) {
+        if (!member.key().id().isMaster() || before == null || !before.epoch().equals(member.epoch())) {
             return;
         }
-        SimulatedBroker broker = truth.owner(member.key());
+        SimulatedBroker broker = truth.owner(member.identity());
         boolean reportedAll = member.dataVersion().equals(broker.dataVersion());
-        for (TopicName topic : reportedAll ? broker.holds(member.identity()) : broker.toldOf(member.identity())) {
+        for (TopicName topic :
+                reportedAll ? broker.holds(member.identity()).names() : broker.toldOf(member.identity())) {
             boolean gone = entry.after().topic(member.key().name(), topic) == null
                     && entry.before().topic(member.key().name(), topic) != null;
             if (gone) {

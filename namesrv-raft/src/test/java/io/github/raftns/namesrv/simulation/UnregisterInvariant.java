@@ -16,7 +16,7 @@ final class UnregisterInvariant implements Invariant {
         if (entry.command() instanceof UnregisterBroker goodbye
                 && entry.unregistered().isPresent()) {
             BrokerIdentity gone = goodbye.broker();
-            if (truth.owner(gone.key()).wasTold(gone)) {
+            if (truth.owner(gone).wasTold(gone)) {
                 throw new Violation(
                         "an unregistration removes only its sender",
                         gone + " runs, was told that it is registered, and was removed by an unregistration");

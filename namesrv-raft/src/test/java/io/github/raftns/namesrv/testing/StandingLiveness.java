@@ -32,4 +32,9 @@ public final class StandingLiveness implements LeaderLiveness {
     public CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, boolean suspected) {
         return CompletableFuture.completedStage(Optional.of(suspected));
     }
+
+    @Override
+    public CompletionStage<Boolean> removeIfDead(BrokerKey broker, Epoch epoch) {
+        return CompletableFuture.completedStage(false);
+    }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.testing;
 
+import io.github.raftns.bench.report.Row;
 import io.github.raftns.namesrv.broker.controller.Controller;
 import io.github.raftns.namesrv.broker.controller.ControllerLimits;
 import io.github.raftns.namesrv.broker.controller.PendingTables;
@@ -62,6 +63,7 @@ public final class TestNode {
     public final LeadershipWatch leadership = new LeadershipWatch();
     public final ScriptedForwarder forwarder = new ScriptedForwarder();
     public final ScriptedBarrier barrier = new ScriptedBarrier();
+    public final ScriptedProber prober = new ScriptedProber();
     public final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     public final TestPeer peer = new TestPeer();
     public final Controller controller;
@@ -105,7 +107,7 @@ public final class TestNode {
                         forwarder,
                         log,
                         barrier,
-                        new ScriptedProber(),
+                        prober,
                         new ScriptedEventLoopLag(time),
                         new RememberedPaths(),
                         time,

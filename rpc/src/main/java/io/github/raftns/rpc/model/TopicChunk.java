@@ -148,7 +148,8 @@ public final class TopicChunk {
             return true;
         }
         return !isSame(index, known, at)
-                && !topicAt(index).over(known.topicAt(at)).equals(known.topicAt(at));
+                && (isMarked(index) != known.isMarked(at)
+                        || !topicAt(index).over(known.topicAt(at)).equals(known.topicAt(at)));
     }
 
     /** Returns the known topics with these added, each as {@link ReportedTopic#over} says. */
@@ -166,7 +167,9 @@ public final class TopicChunk {
             if (at < 0 || isSame(index, known, at)) {
                 merged.add(this, index);
             } else {
-                merged.add(TopicSet.of(topicAt(index).over(known.topicAt(at))).chunk(bucket()), 0);
+                TopicChunk one =
+                        TopicSet.of(topicAt(index).over(known.topicAt(at))).chunk(bucket());
+                merged.add(isMarked(index) ? one.marked() : one, 0);
             }
             next = Math.max(next, at + 1);
         }
@@ -183,6 +186,22 @@ public final class TopicChunk {
 
     public TopicChunk without(Set<TopicName> names) {
         return filter(index -> !names.contains(topicAt(index).name()));
+    }
+
+    TopicChunk marked() {
+        byte[] copy = records.clone();
+        for (int index = 0; index < size(); index++) {
+            TopicRecord.mark(copy, start(index));
+        }
+        return new TopicChunk(copy, hashes, ends);
+    }
+
+    TopicChunk withoutMarked() {
+        return filter(index -> !isMarked(index));
+    }
+
+    private boolean isMarked(int index) {
+        return TopicRecord.isMarked(records, start(index));
     }
 
     private TopicChunk filter(IntPredicate keep) {

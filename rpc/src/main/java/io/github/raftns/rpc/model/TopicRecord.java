@@ -3,6 +3,7 @@ package io.github.raftns.rpc.model;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,6 +14,10 @@ import java.util.TreeMap;
  */
 final class TopicRecord {
     private static final int NUMBERS = 4;
+
+    // The bits of the byte behind the numbers.
+    private static final int HAS_MAPPING = 1;
+    private static final int MARKED = 2;
 
     private TopicRecord() {}
 
@@ -97,7 +102,32 @@ final class TopicRecord {
                 in.readSInt32(),
                 Permission.of(in.readSInt32()),
                 in.readSInt32());
-        return new ReportedTopic(config, in.readBool() ? readMapping(in) : null);
+        int flags = in.readRawByte();
+        if ((flags & ~(HAS_MAPPING | MARKED)) != 0) {
+            throw new IllegalArgumentException("topic " + config.topic() + " has the unknown flags " + flags);
+        }
+        return new ReportedTopic(config, (flags & HAS_MAPPING) != 0 ? readMapping(in) : null);
+    }
+
+    static boolean isMarked(byte[] bytes, int start) {
+        return (bytes[flagsOffset(bytes, start)] & MARKED) != 0;
+    }
+
+    static void mark(byte[] bytes, int start) {
+        bytes[flagsOffset(bytes, start)] |= MARKED;
+    }
+
+    private static int flagsOffset(byte[] bytes, int start) {
+        try {
+            CodedInputStream in = CodedInputStream.newInstance(bytes, start, bytes.length - start);
+            in.skipRawBytes(in.readUInt32());
+            for (int number = 0; number < NUMBERS; number++) {
+                in.readSInt32();
+            }
+            return start + in.getTotalBytesRead();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException("every record was checked when its chunk was made", impossible);
+        }
     }
 
     private static TopicMapping readMapping(CodedInputStream in) throws IOException {

@@ -159,6 +159,23 @@ public final class TopicSet implements Iterable<ReportedTopic> {
         return map(chunk -> gone.containsKey(chunk.bucket()) ? chunk.without(gone.get(chunk.bucket())) : chunk);
     }
 
+    /** Returns the topics whose names the other set has too. */
+    public TopicSet within(TopicSet other) {
+        return missingFrom(missingFrom(other));
+    }
+
+    /**
+     * Returns these topics, marked as an operator's. The mark is one of a topic's values, so a broker's report of the
+     * topic is a {@linkplain #differenceFrom difference}, and ends it.
+     */
+    public TopicSet marked() {
+        return map(TopicChunk::marked);
+    }
+
+    public TopicSet withoutMarked() {
+        return map(TopicChunk::withoutMarked);
+    }
+
     private TopicSet map(UnaryOperator<TopicChunk> operation) {
         List<TopicChunk> results = new ArrayList<>(chunks);
         results.replaceAll(operation);

@@ -132,4 +132,21 @@ class TopicSetTest {
         assertThatThrownBy(() -> TopicSet.of(List.of(topic("a", 1), topic("b", 1), topic("a", 2))))
                 .hasMessage("topic a occurs twice in one table");
     }
+
+    @Test
+    void aMarkIsStoredWithItsTopicAndEndsWithAReportOfTheSameValues() {
+        TopicName name = new TopicName("é".repeat(100));
+        TopicConfig config = new TopicConfig(name, 1_000, -1, new Permission(6), 0);
+        TopicMapping mapping = new TopicMapping(name, new BrokerName("b"), null, 1, 1, false, new TreeMap<>());
+        TopicSet reported = TopicSet.of(ReportedTopic.of(config));
+        TopicSet mapped = TopicSet.of(new ReportedTopic(config, mapping));
+
+        TopicSet stored = TopicSet.ofChunks(List.of(
+                TopicChunk.parse(reported.marked().over(mapped).chunks().get(0).toByteArray())));
+
+        assertThat(stored.get(name)).isEqualTo(mapped.get(name));
+        assertThat(stored.withoutMarked()).isEmpty();
+        assertThat(reported.marked().differenceFrom(stored)).isEmpty();
+        assertThat(reported.differenceFrom(stored).over(stored).withoutMarked()).isEqualTo(mapped);
+    }
 }

@@ -17,11 +17,8 @@ import java.util.Map;
 
 /**
  * Tracks the brokers whose registrations the {@link StorageQuota} is refusing, for {@code ns status} and {@code ns
- * explain}. A refusal ends when the broker gets in, unregisters, or has not been refused for {@link #CURRENT_FOR}.
- *
- * <p>The broker has certainly got in when a topic that was missing is routed. If another registration succeeds instead,
- * it may have a smaller table now, or may have sent a chunk. The first is assumed, until a new refusal shows the
- * second. Thread-safe.
+ * explain}. A refusal ends when a topic that was missing is routed, when the broker unregisters, or when a complete
+ * pass of its table has not been refused, which {@link #CURRENT_FOR} covers. Thread-safe.
  */
 final class RefusedBrokers {
     /** A stock broker registers at least once a minute. */
@@ -33,24 +30,11 @@ final class RefusedBrokers {
     /** The missing topics of all brokers together, about half a million. */
     private static final int TOPIC_BYTES_MAX = 16 << 20;
 
-    private enum State {
-        REFUSED,
-        /** Another registration has succeeded since. */
-        PRESUMED_IN,
-        /** Refused again after that, so other registrations prove nothing. */
-        PARTLY_REFUSED
-    }
-
     /**
      * @param missing a topic of the refused registration that had no route; null if there was none
      * @param allMissing all such topics, also of the broker's earlier refusals, which may have been other chunks
      */
-    private record Refused(
-            BrokerIdentity broker, String detail, TopicName missing, TopicSet allMissing, long nanos, State state) {
-        Refused presumedIn() {
-            return new Refused(broker, detail, missing, allMissing, nanos, State.PRESUMED_IN);
-        }
-    }
+    private record Refused(BrokerIdentity broker, String detail, TopicName missing, TopicSet allMissing, long nanos) {}
 
     private final MonotonicClock clock;
     private final Map<BrokerSender, Refused> brokers = new LinkedHashMap<>();
@@ -64,7 +48,6 @@ final class RefusedBrokers {
         TopicSet missing = registration.table().topics().missingFrom(view.topicsOf(broker.name()));
         removeEnded(view);
         Refused before = brokers.get(BrokerSender.of(broker));
-        State state = before == null || before.state() == State.REFUSED ? State.REFUSED : State.PARTLY_REFUSED;
         if (before != null || brokers.size() < BROKERS_MAX) {
             TopicSet all = before == null ? TopicSet.EMPTY : before.allMissing();
             long kept = brokers.values().stream()
@@ -75,18 +58,15 @@ final class RefusedBrokers {
             }
             TopicName first =
                     missing.stream().findFirst().map(ReportedTopic::name).orElse(null);
-            brokers.put(BrokerSender.of(broker), new Refused(broker, detail, first, all, clock.nanoTime(), state));
+            brokers.put(BrokerSender.of(broker), new Refused(broker, detail, first, all, clock.nanoTime()));
         }
     }
 
+    /** Ends a refusal that kept no topic out. Of the others, one accepted chunk or update says nothing. */
     synchronized void accepted(Registration registration) {
-        BrokerSender sender = BrokerSender.of(registration.broker());
-        Refused last = brokers.get(sender);
-        // An update of one topic says nothing about the others.
-        boolean oneTopic = registration.table().topics().size() == 1;
-        if (last != null && last.state() == State.REFUSED && (!oneTopic || last.missing() == null)) {
-            brokers.put(sender, last.presumedIn());
-        }
+        brokers.computeIfPresent(
+                BrokerSender.of(registration.broker()),
+                (broker, refused) -> refused.missing() == null ? null : refused);
     }
 
     synchronized void unregistered(BrokerSender broker) {
@@ -118,9 +98,7 @@ final class RefusedBrokers {
 
     private List<Refused> current(RouteView view) {
         removeEnded(view);
-        return brokers.values().stream()
-                .filter(refused -> refused.state() != State.PRESUMED_IN)
-                .toList();
+        return List.copyOf(brokers.values());
     }
 
     private void removeEnded(RouteView view) {

@@ -2,9 +2,9 @@ package io.github.raftns.namesrv.broker.controller;
 
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.IdClaim;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
-import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.Tombstone;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -19,6 +19,7 @@ import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
+import java.util.Collections;
 import java.util.Optional;
 
 /**
@@ -42,11 +43,7 @@ import java.util.Optional;
  * a topic                                      not listed                        none: a table may be partial
  * a topic with a static-topic mapping          the topic without a mapping       none for that: the mapping
  *                                                                                may be in another chunk
- * the id held by another address with a later  anything                          refused, without a log entry
- * state version
- * strict names: members of another cluster,    anything but a renewal            refused, without a log entry
- * or the id held by another address with an     or a member's claim of id 0
- * equal state version
+ * members that make its IdClaim fail           anything                          refused, without a log entry
  * </pre>
  *
  * <p>A renewal ({@link #isEmpty}) is never refused, so a registration that is known to add nothing stays so when strict
@@ -85,22 +82,24 @@ public record RegistrationDifference(
         GroupView group = view.group(broker.name());
         MemberRecord holder = view.member(broker.key());
         Base base = base(view, broker.key());
-        Optional<Outcome.Refused> refusal = refusal(view, group, holder, registration);
+        IdClaim claim = claim(view, registration);
+        Optional<Outcome.Refused> refusal =
+                claim.refusal(() -> view.configuration().settings().isOn(ClusterSetting.STRICT_BROKER_NAMES));
         if (refusal.isPresent()) {
             return new RegistrationDifference(base, true, false, TopicSet.EMPTY, refusal);
         }
-        MemberRecord former = former(group, broker);
+        boolean changesId = claim.underAnotherId().isPresent();
         MemberRecord renewed = holder == null ? null : renewed(holder, registration);
         boolean publishes = group == null
                 ? broker.id().isMaster() || registration.actingMaster() != ActingMaster.UNSAID
                 : group.takesTopicsFrom(broker, registration.actingMaster());
         boolean endsDeletions = publishes && group != null && group.hasTombstoneUpTo(endedDeletions);
-        boolean record = renewed == null || !renewed.equals(holder) || former != null || endsDeletions;
+        boolean record = renewed == null || !renewed.equals(holder) || changesId || endsDeletions;
         TopicSet topics = publishes ? topics(view, group, registration, endedDeletions, arrivedAt) : TopicSet.EMPTY;
         boolean versionAlone = record
                 && renewed != null
                 && !holder.isFenced()
-                && former == null
+                && !changesId
                 && !endsDeletions
                 && topics.isEmpty()
                 && sameButForVersion(holder, renewed);
@@ -129,46 +128,11 @@ public record RegistrationDifference(
         return whole.withTable(new TopicTable(table.version(), topics, table.filterServers()));
     }
 
-    /** Returns the refusal that the state machine would give, with the same text. */
-    private static Optional<Outcome.Refused> refusal(
-            RouteView view, GroupView group, MemberRecord holder, Registration registration) {
-        BrokerIdentity broker = registration.broker();
-        boolean elsewhere = holder != null && !holder.address().equals(broker.address());
-        // negative: the claimant was elected in the holder's place
-        int seniority = elsewhere ? Long.compare(stateVersion(holder), stateVersion(registration)) : 0;
-        if (seniority > 0) {
-            return Optional.of(new Outcome.Refused(
-                    Refusal.NEWER_STATE_VERSION,
-                    holder.key() + " is held by " + holder.address() + " with state version " + stateVersion(holder)
-                            + ", " + broker.address() + " reports " + stateVersion(registration)));
-        }
-        boolean renewal = holder != null && holder.identity().equals(broker);
-        if (group == null
-                || group.members().isEmpty()
-                || renewal
-                || !view.configuration().settings().isOn(ClusterSetting.STRICT_BROKER_NAMES)) {
-            return Optional.empty();
-        }
-        if (!group.isOf(broker.cluster())) {
-            return Optional.of(new Outcome.Refused(
-                    Refusal.NAME_TAKEN,
-                    broker.name() + " belongs to cluster " + group.row().cluster() + ", " + broker.address()
-                            + " claims it for cluster " + broker.cluster()));
-        }
-        boolean promoted = broker.id().isMaster() && group.memberByAddress(broker.address()) != null;
-        return elsewhere && seniority == 0 && !promoted
-                ? Optional.of(new Outcome.Refused(
-                        Refusal.NAME_TAKEN,
-                        broker.key() + " is held by " + holder.address() + ", " + broker.address() + " claims it"))
-                : Optional.empty();
-    }
-
-    private static long stateVersion(MemberRecord member) {
-        return member.dataVersion().stateVersion();
-    }
-
-    private static long stateVersion(Registration registration) {
-        return registration.table().version().stateVersion();
+    static IdClaim claim(RouteView view, Registration registration) {
+        GroupView group = view.group(registration.broker().name());
+        return group == null
+                ? new IdClaim(registration, null, Collections.emptySortedMap())
+                : new IdClaim(registration, group.row().cluster(), group.members());
     }
 
     /** Returns the member record as the registration would leave it in the same epoch. It lifts a fence. */
@@ -205,12 +169,6 @@ public record RegistrationDifference(
 
     private static LogIndex revision(GroupView group) {
         return group == null ? LogIndex.NONE : group.row().revision();
-    }
-
-    /** Returns the member that has this address under another id, or null. */
-    private static MemberRecord former(GroupView group, BrokerIdentity broker) {
-        MemberRecord atAddress = group == null ? null : group.memberByAddress(broker.address());
-        return atAddress == null || atAddress.key().equals(broker.key()) ? null : atAddress;
     }
 
     private static TopicSet topics(

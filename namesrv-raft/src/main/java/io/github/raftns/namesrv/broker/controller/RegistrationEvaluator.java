@@ -6,6 +6,8 @@ import io.github.raftns.namesrv.metrics.OverloadSource;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.BrokerProcess;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.IdClaim;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
@@ -20,6 +22,7 @@ import io.github.raftns.rpc.model.Registration;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,10 +36,10 @@ import org.slf4j.LoggerFactory;
  * it updates a registration that no longer exists     Refused STALE_EPOCH
  * it is an update that a later one has superseded     Unchanged
  * it is a difference from another state               Refused BASE_MOVED
+ * its IdClaim fails, and the holder is not dead       Refused, without a log entry
  * it may come from a new process (NewProcessRule)     ask liveness, and evaluate again
  * it is a difference from a new process               Refused BODY_REQUIRED
  * a newer table is applied (DelayedTables)            go on with only the topics that the state lacks
- * the state machine would refuse it                   Refused, without a log entry
  * nothing differs, liveness confirms it               Unchanged
  * nothing differs, liveness says the broker is gone   evaluate again, three times; then Unknown
  * something differs, and it precedes the epoch        Refused OVERTAKEN
@@ -91,6 +94,17 @@ final class RegistrationEvaluator {
         if (job.hasStaleBase(view)) {
             return refused(Refusal.BASE_MOVED, "the state has changed since the difference was computed");
         }
+        IdClaim claim = RegistrationDifference.claim(view, job.registration());
+        Optional<Outcome.Refused> lost =
+                claim.refusal(() -> view.configuration().settings().isOn(ClusterSetting.STRICT_BROKER_NAMES));
+        if (lost.isPresent()) {
+            return refuseUnlessHolderIsDead(job, view, lost.get());
+        }
+        Optional<Outcome.Refused> late =
+                job.repeatsItsId() ? claim.refusalOfRepeat(ports.wallClock().millis()) : Optional.empty();
+        if (late.isPresent()) {
+            return completedStage(late.get());
+        }
         return switch (job.process(view)) {
             case SAME -> write(job, view, BrokerProcess.SAME);
             case NEW ->
@@ -100,6 +114,25 @@ final class RegistrationEvaluator {
             case SUSPECTED -> askWhetherProcessEnded(job, view, true);
             case POSSIBLE -> askWhetherProcessEnded(job, view, false);
         };
+    }
+
+    /** A successor that has lost its store has a lower state version. It need not wait for a dead holder's lease. */
+    private CompletionStage<Outcome> refuseUnlessHolderIsDead(
+            RegistrationJob job, RouteView view, Outcome.Refused refusal) {
+        MemberRecord holder = view.member(job.registration().broker().key());
+        CompletionStage<Boolean> removal = refusal.reason() == Refusal.NEWER_STATE_VERSION && !job.hasRetriedTooOften()
+                ? ports.liveness().removeIfDead(holder.key(), holder.epoch())
+                : completedStage(false);
+        return removal.thenComposeAsync(
+                gone -> {
+                    if (gone) {
+                        job.countRetry();
+                        return evaluate(job);
+                    }
+                    recordConflict(job, view, refusal);
+                    return completedStage(refusal);
+                },
+                ports.thread());
     }
 
     /**
@@ -147,10 +180,7 @@ final class RegistrationEvaluator {
         Registration registration = delayed ? DelayedTables.additions(view, job.registration()) : job.registration();
         RegistrationDifference difference =
                 RegistrationDifference.between(view, registration, endedDeletions, job.enteredAt());
-        if (difference.refusal().isPresent()) {
-            recordConflict(job, view, difference.refusal().get());
-            return completedStage(difference.refusal().get());
-        }
+
         return difference.isEmpty() && !process.isNew()
                 ? confirm(job, view)
                 : propose(

@@ -85,6 +85,11 @@ final class RegistrationJob {
         return !updatedEpoch.equals(Epoch.NONE);
     }
 
+    /** Whether a stock broker sends the id that it last used on its connection. */
+    boolean repeatsItsId() {
+        return !arrival.newConnection() && !arrival.nativeBroker();
+    }
+
     /** Returns how old the registration can be, or null for an update, which its epoch protects. */
     SentAfter sentAfter() {
         return isUpdate() ? null : arrival.sentAfter();

@@ -1,26 +1,13 @@
 package io.github.raftns.namesrv.broker.controller;
 
-import io.github.raftns.namesrv.state.command.ChangeMembership;
-import io.github.raftns.namesrv.state.command.ChangePermission;
-import io.github.raftns.namesrv.state.command.ChangeSettings;
-import io.github.raftns.namesrv.state.command.CloseSession;
-import io.github.raftns.namesrv.state.command.CommandHandler;
-import io.github.raftns.namesrv.state.command.DeleteKv;
+import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
-import io.github.raftns.namesrv.state.command.DropTopics;
-import io.github.raftns.namesrv.state.command.EvictSession;
-import io.github.raftns.namesrv.state.command.ExpireBroker;
-import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.MemberRecord;
-import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
-import io.github.raftns.namesrv.state.command.UnfenceBroker;
-import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RowWeight;
@@ -42,8 +29,7 @@ import java.util.Map;
  * switches count as 0, so the quota never refuses them. The exception is deleting a topic from broker names with far
  * more members than usual, because the tombstone stores a data version for each member.
  */
-final class StorageGrowth implements CommandHandler<Long> {
-    private static final Long NONE = 0L;
+final class StorageGrowth {
 
     /** Members of one broker name. With this many, a tombstone may take five times the space of its topic. */
     private static final int USUAL_MEMBERS = 5;
@@ -54,8 +40,24 @@ final class StorageGrowth implements CommandHandler<Long> {
         this.view = view;
     }
 
-    @Override
-    public Long on(RegisterBroker command) {
+    /** Sessions do not count against the quota, since the state machine limits their number. */
+    long of(Command command) {
+        if (command instanceof SequencedWrite sequenced) {
+            return of(sequenced.write());
+        }
+        if (command instanceof RegisterBroker register) {
+            return ofRegisterBroker(register);
+        }
+        if (command instanceof PutTopic put) {
+            return ofPutTopic(put);
+        }
+        if (command instanceof PutKv put) {
+            return ofPutKv(put);
+        }
+        return command instanceof DeleteTopic delete ? ofDeleteTopic(delete) : 0;
+    }
+
+    private long ofRegisterBroker(RegisterBroker command) {
         Registration registration = command.registration();
         BrokerIdentity broker = registration.broker();
         long growth = view.group(broker.name()) == null
@@ -67,29 +69,27 @@ final class StorageGrowth implements CommandHandler<Long> {
         if (atAddress != null && !atAddress.key().equals(broker.key())) {
             growth -= RowWeight.of(atAddress); // it only changes its id
         }
-        return growth + of(broker.name(), registration.table().topics());
+        return growth + ofTopics(broker.name(), registration.table().topics());
     }
 
-    @Override
-    public Long on(PutTopic command) {
+    private long ofPutTopic(PutTopic command) {
         long growth = 0;
         for (Map.Entry<BrokerName, TopicConfig> queues : command.queues().entrySet()) {
             if (view.topic(queues.getKey(), command.topic()) == null) {
-                growth += of(queues.getKey(), TopicSet.of(ReportedTopic.of(queues.getValue())));
+                growth += ofTopics(queues.getKey(), TopicSet.of(ReportedTopic.of(queues.getValue())));
             }
         }
         return growth;
     }
 
-    @Override
-    public Long on(PutKv command) {
+    private long ofPutKv(PutKv command) {
         KvKey item = command.item();
         KvValue known = view.configuration().value(item);
         long namespace = view.configuration().items(item.namespace()) == null ? RowWeight.of(item.namespace()) : 0;
         return namespace + RowWeight.of(item, command.value()) - (known == null ? 0 : RowWeight.of(item, known));
     }
 
-    private long of(BrokerName broker, TopicSet reported) {
+    private long ofTopics(BrokerName broker, TopicSet reported) {
         TopicSet known = view.topicsOf(broker);
         return RowWeight.of(broker, reported.over(known)) - RowWeight.of(broker, known);
     }
@@ -112,28 +112,7 @@ final class StorageGrowth implements CommandHandler<Long> {
                 0);
     }
 
-    @Override
-    public Long on(UnregisterBroker command) {
-        return NONE;
-    }
-
-    @Override
-    public Long on(ExpireBroker command) {
-        return NONE;
-    }
-
-    @Override
-    public Long on(FenceBroker command) {
-        return NONE;
-    }
-
-    @Override
-    public Long on(UnfenceBroker command) {
-        return NONE;
-    }
-
-    @Override
-    public Long on(DeleteTopic command) {
+    private long ofDeleteTopic(DeleteTopic command) {
         long growth = 0;
         for (BrokerName name : view.brokersOf(command.topic())) {
             GroupView group = view.group(name);
@@ -142,56 +121,5 @@ final class StorageGrowth implements CommandHandler<Long> {
             }
         }
         return growth;
-    }
-
-    @Override
-    public Long on(DropTopics command) {
-        return NONE;
-    }
-
-    @Override
-    public Long on(ChangePermission command) {
-        return NONE;
-    }
-
-    @Override
-    public Long on(MarkState command) {
-        return NONE;
-    }
-
-    @Override
-    public Long on(ChangeMembership command) {
-        return 0L;
-    }
-
-    @Override
-    public Long on(DeleteKv command) {
-        return NONE;
-    }
-
-    @Override
-    public Long on(ChangeSettings command) {
-        return NONE;
-    }
-
-    @Override
-    public Long on(SequencedWrite command) {
-        return command.write().accept(this);
-    }
-
-    /** Sessions do not count against the quota: the state machine limits their number. */
-    @Override
-    public Long on(OpenSession command) {
-        return NONE;
-    }
-
-    @Override
-    public Long on(CloseSession command) {
-        return NONE;
-    }
-
-    @Override
-    public Long on(EvictSession command) {
-        return NONE;
     }
 }

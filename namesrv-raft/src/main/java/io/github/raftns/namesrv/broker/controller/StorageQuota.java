@@ -79,7 +79,7 @@ final class StorageQuota implements Proposer {
                     Refusal.TOO_LARGE,
                     subject(command) + " would be one more than the " + MEMBERS_MAX + " members that a name may have"));
         }
-        long growth = Math.max(0, command.accept(new StorageGrowth(view)));
+        long growth = Math.max(0, new StorageGrowth(view).of(command));
         // Space is released only after its entry is in the view, so this sum misses nothing.
         long taken = view.weightBytes() + reserved;
         if (growth > 0 && taken + growth > bytesMax) {

@@ -1,77 +1,98 @@
 package io.github.raftns.namesrv.broker.liveness;
 
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
-import io.github.raftns.rpc.model.LogIndex;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
- * Tracks which registrations were acknowledged on which of this node's open connections. A connection may carry several
- * brokers, as that of a broker container does, and a broker may have several connections. For each broker and
- * connection only the latest registration is kept.
+ * Tracks which brokers use which of this node's open connections. A connection may carry several brokers, as that of a
+ * broker container does, and a broker may have several connections.
+ *
+ * <p>A connection is a <em>channel</em> of the epoch that was last acknowledged on it. It also remembers that the
+ * broker has registered on it, beyond that epoch: while it answers, the process that registered still runs.
  *
  * <p>Thread-safe: event loops write, and the liveness thread reads.
  */
 final class BrokerChannels {
-    private final Map<Long, Map<BrokerKey, Epoch>> byConnection = new HashMap<>(); // guarded by this
-    private final Map<BrokerKey, Map<Long, Open>> byBroker = new HashMap<>(); // guarded by this
+    /** The most brokers that are remembered for one connection. A broker container has a few dozen. */
+    private static final int BROKERS_MAX = 1_024;
 
-    private record Open(Epoch epoch, ChannelProbe probe) {}
-
-    /** A registration was acknowledged on the connection. */
-    synchronized void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe probe) {
-        byConnection.computeIfAbsent(connection, any -> new HashMap<>(2)).put(broker, epoch);
-        byBroker.computeIfAbsent(broker, any -> new HashMap<>(2)).put(connection, new Open(epoch, probe));
+    /** Holds what one broker has done on one connection. */
+    private static final class Use {
+        private Epoch epoch; // null unless the connection is a channel
+        private ChannelProbe channelProbe;
+        private BrokerAddress registeredAt; // null unless the broker's last registration here had this id
+        private ChannelProbe processProbe;
     }
 
-    /** The connection is gone. Returns the registrations that have no other one here. */
-    synchronized Map<BrokerKey, Epoch> closed(long connection) {
-        Map<BrokerKey, Epoch> brokers = byConnection.remove(connection);
-        if (brokers == null) {
-            return Map.of();
+    private final Map<Long, Map<BrokerKey, Use>> byConnection = new HashMap<>(); // guarded by this
+    private final Map<BrokerKey, List<Use>> byBroker = new HashMap<>(); // guarded by this
+
+    /** Records that an epoch was acknowledged on the connection. */
+    synchronized void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe probe) {
+        Use use = use(broker, connection);
+        use.epoch = epoch;
+        use.channelProbe = probe;
+    }
+
+    synchronized void registeredOn(BrokerIdentity broker, long connection, ChannelProbe probe) {
+        if (!hasRegisteredOn(broker, connection)) {
+            unregisteredOn(broker, connection);
+            Use use = use(broker.key(), connection);
+            use.registeredAt = broker.address();
+            use.processProbe = probe;
         }
-        Map<BrokerKey, Epoch> orphans = new HashMap<>();
-        brokers.forEach((broker, epoch) -> {
-            Map<Long, Open> connections = byBroker.get(broker);
-            connections.remove(connection);
-            if (connections.values().stream().noneMatch(open -> open.epoch.equals(epoch))) {
-                orphans.put(broker, epoch);
-            }
-            if (connections.isEmpty()) {
-                byBroker.remove(broker);
+    }
+
+    /** Forgets that this name and address have registered on the connection, under any id. */
+    synchronized void unregisteredOn(BrokerIdentity broker, long connection) {
+        byConnection.getOrDefault(connection, Map.of()).forEach((key, use) -> {
+            if (key.name().equals(broker.name()) && broker.address().equals(use.registeredAt)) {
+                use.registeredAt = null;
             }
         });
+    }
+
+    synchronized boolean hasRegisteredOn(BrokerIdentity broker, long connection) {
+        Use use = byConnection.getOrDefault(connection, Map.of()).get(broker.key());
+        return use != null && broker.address().equals(use.registeredAt);
+    }
+
+    /** Forgets a connection, and returns the registrations whose last channel here it was. */
+    synchronized Map<BrokerKey, Epoch> closed(long connection) {
+        Map<BrokerKey, Epoch> orphans = new HashMap<>();
+        byConnection.getOrDefault(connection, Map.of()).forEach((broker, use) -> {
+            unlink(broker, use);
+            if (use.epoch != null && open(broker, use.epoch) == 0) {
+                orphans.put(broker, use.epoch);
+            }
+        });
+        byConnection.remove(connection);
         return orphans;
     }
 
-    /**
-     * Forgets registrations that have gone, so that closing their connections reports nothing.
-     *
-     * @param at the log index of {@code registered}; registrations with a later epoch are kept
-     */
-    synchronized void keepOnly(Map<BrokerKey, BrokerDirectory.Registered> registered, LogIndex at) {
-        byBroker.entrySet().removeIf(entry -> {
-            BrokerDirectory.Registered present = registered.get(entry.getKey());
-            entry.getValue().entrySet().removeIf(open -> {
-                Epoch epoch = open.getValue().epoch();
-                boolean gone = epoch.index() <= at.value()
-                        && (present == null || !present.epoch().equals(epoch));
-                if (gone) {
-                    byConnection.get(open.getKey()).remove(entry.getKey(), epoch);
-                }
-                return gone;
-            });
-            return entry.getValue().isEmpty();
-        });
-        byConnection.values().removeIf(Map::isEmpty);
+    /** Ends the channels of registrations that have gone, so that closing their connections reports nothing. */
+    synchronized void forget(BiPredicate<BrokerKey, Epoch> isGone) {
+        byBroker.forEach((broker, uses) -> uses.forEach(use -> {
+            if (use.epoch != null && isGone.test(broker, use.epoch)) {
+                use.epoch = null;
+            }
+        }));
     }
 
-    /** The number of open connections on which this registration was acknowledged. */
+    /** Returns the number of channels of this registration. */
     int open(BrokerKey broker, Epoch epoch) {
         return probes(broker, epoch).size();
     }
@@ -81,16 +102,21 @@ final class BrokerChannels {
      * timeout makes it {@code SILENT}. Never completes exceptionally.
      */
     CompletionStage<ChannelProbe.Result> ask(BrokerKey broker, Epoch epoch, Duration timeout) {
-        return ask(probes(broker, epoch), timeout);
+        return askAll(probes(broker, epoch), timeout);
     }
 
-    /** Like {@link #ask(BrokerKey, Epoch, Duration)}, but only on the channels where the broker logs nothing. */
+    /** Like {@link #ask}, but only on the channels where the broker logs nothing. */
     CompletionStage<ChannelProbe.Result> askUnlogged(BrokerKey broker, Epoch epoch, Duration timeout) {
-        return ask(
+        return askAll(
                 probes(broker, epoch).stream()
                         .filter(probe -> !probe.isLogged())
                         .toList(),
                 timeout);
+    }
+
+    /** Like {@link #ask}, but on the connections on which the broker has registered with this address, in any epoch. */
+    CompletionStage<ChannelProbe.Result> askProcess(BrokerKey broker, BrokerAddress address, Duration timeout) {
+        return askAll(select(broker, use -> address.equals(use.registeredAt), use -> use.processProbe), timeout);
     }
 
     /** Whether this registration has a channel on which it logs no probe. */
@@ -98,22 +124,41 @@ final class BrokerChannels {
         return probes(broker, epoch).stream().anyMatch(probe -> !probe.isLogged());
     }
 
-    private static CompletionStage<ChannelProbe.Result> ask(List<ChannelProbe> probes, Duration timeout) {
+    private static CompletionStage<ChannelProbe.Result> askAll(List<ChannelProbe> probes, Duration timeout) {
         CompletionStage<ChannelProbe.Result> result = CompletableFuture.completedStage(ChannelProbe.Result.UNKNOWN);
         for (ChannelProbe probe : probes) {
-            result = result.thenCombine(probe.ask(timeout), BrokerChannels::better);
+            result = result.thenCombine(probe.ask(timeout), (one, other) -> one.compareTo(other) < 0 ? one : other);
         }
         return result;
     }
 
-    private static ChannelProbe.Result better(ChannelProbe.Result one, ChannelProbe.Result other) {
-        return one.compareTo(other) < 0 ? one : other;
+    private List<ChannelProbe> probes(BrokerKey broker, Epoch epoch) {
+        return select(broker, use -> epoch.equals(use.epoch), use -> use.channelProbe);
     }
 
-    private synchronized List<ChannelProbe> probes(BrokerKey broker, Epoch epoch) {
-        return byBroker.getOrDefault(broker, Map.of()).values().stream()
-                .filter(open -> open.epoch.equals(epoch))
-                .map(Open::probe)
+    private synchronized List<ChannelProbe> select(
+            BrokerKey broker, Predicate<Use> wanted, Function<Use, ChannelProbe> probe) {
+        return byBroker.getOrDefault(broker, List.of()).stream()
+                .filter(wanted)
+                .map(probe)
                 .toList();
+    }
+
+    private Use use(BrokerKey broker, long connection) {
+        Map<BrokerKey, Use> uses = byConnection.computeIfAbsent(connection, first -> new LinkedHashMap<>(2));
+        if (!uses.containsKey(broker)) {
+            if (uses.size() == BROKERS_MAX) {
+                BrokerKey oldest = uses.keySet().iterator().next();
+                unlink(oldest, uses.remove(oldest));
+            }
+            uses.put(broker, new Use());
+            byBroker.computeIfAbsent(broker, first -> new ArrayList<>(2)).add(uses.get(broker));
+        }
+        return uses.get(broker);
+    }
+
+    private void unlink(BrokerKey broker, Use use) {
+        byBroker.get(broker).remove(use);
+        byBroker.remove(broker, List.of());
     }
 }

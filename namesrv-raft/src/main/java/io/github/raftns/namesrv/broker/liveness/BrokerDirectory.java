@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.broker.liveness;
 
+import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.ClusterName;
@@ -34,7 +35,7 @@ public interface BrokerDirectory {
      * @param address where the broker listens
      * @param version the data version that it registered last
      * @param timeoutMillis the heartbeat timeout that it announced; 0 if none
-     * @param fenced whether routes leave it out; it keeps its epoch and its lease, and a heartbeat unfences it
+     * @param fence why routes leave it out, or null; it keeps its epoch and its lease, and a heartbeat unfences it
      */
     record Registered(
             BrokerKey broker,
@@ -43,13 +44,17 @@ public interface BrokerDirectory {
             ClusterName cluster,
             DataVersion version,
             long timeoutMillis,
-            boolean fenced) {
+            FenceCause fence) {
         public Registered {
             Objects.requireNonNull(address, "address");
             Objects.requireNonNull(cluster, "cluster");
             Objects.requireNonNull(broker, "broker");
             Objects.requireNonNull(epoch, "epoch");
             Objects.requireNonNull(version, "version");
+        }
+
+        public boolean fenced() {
+            return fence != null;
         }
     }
 }

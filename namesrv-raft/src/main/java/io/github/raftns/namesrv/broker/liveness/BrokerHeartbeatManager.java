@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -39,11 +40,9 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     private final Term term;
     private final LivenessService.Ports ports;
     private final LivenessLimits limits;
-    private final ContactBuffer buffer;
+    private final BrokerContacts contacts;
     private final ReachabilityTracker reachability;
-    private final SuspectSet suspects;
     private final BrokerStateTable brokers;
-    private final LeaseTable leases;
     private final TransitionLog transitions;
     private final ProbeScheduler probes;
     private final SelfPreservation selfPreservation;
@@ -65,27 +64,25 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             LivenessService.Ports ports,
             LivenessLimits limits,
             LagAwareProber prober,
-            ContactBuffer buffer,
+            BrokerContacts contacts,
             BrokerChannels channels,
             ReachabilityTracker reachability,
-            SuspectSet suspects,
+            LogIndex startedAt,
             LivenessQueryHandler queryHandler,
             Executor owner,
             long nowNanos) {
         this.term = term;
         this.ports = ports;
         this.limits = limits;
-        this.buffer = buffer;
+        this.contacts = contacts;
         this.reachability = reachability;
-        this.suspects = suspects;
         this.owner = owner;
         this.brokers = new BrokerStateTable(ports.clock(), nowNanos);
-        this.leases = new LeaseTable(nowNanos, limits.timeout());
         this.transitions = new TransitionLog(term, ports.metrics());
         this.probes = new ProbeScheduler(prober, channels, reachability, limits, owner, this::onProbeResult);
         this.selfPreservation = new SelfPreservation(ports.metrics());
         this.policy =
-                new EvictionPolicy(limits, brokers, leases, reachability, channels, selfPreservation, ports.lag());
+                new EvictionPolicy(limits, brokers, startedAt, reachability, channels, selfPreservation, ports.lag());
         LeadershipConfirmations confirmations = new LeadershipConfirmations(ports.barrier(), owner);
         this.evictions = new EvictionCoordinator(
                 term, ports, queryHandler, limits.queryTimeout(), owner, confirmations, policy, transitions, this);
@@ -120,7 +117,6 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     /** Extends all leases and grace periods by a time in which this node could not receive heartbeats. */
     void postpone(long nanos) {
         drainContacts(); // heartbeats from before the pause are postponed like the rest
-        leases.postponeAll(nanos, ports.clock().nanoTime());
         brokers.all().forEach(each -> each.postpone(nanos, brokers.now()));
     }
 
@@ -175,6 +171,22 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         });
     }
 
+    /** Passes on what {@link LeaderLiveness#removeIfDead} describes. */
+    void removeIfDead(BrokerKey broker, Epoch epoch, Consumer<Boolean> next) {
+        BooleanSupplier isGone = () -> ports.directory()
+                .find(broker)
+                .filter(found -> found.epoch().equals(epoch))
+                .isEmpty();
+        evictions.afterPending(broker, () -> {
+            BrokerHeartbeatState state = brokers.get(broker, epoch);
+            if (open && state != null && state.hasClosed() && !isGone.getAsBoolean() && evictions.capacity() > 0) {
+                state.onEvictionStarted(brokers.now());
+                evictions.start(List.of(new PendingEviction(state, EvictionCause.REPLACED)));
+            }
+            evictions.afterPending(broker, () -> next.accept(isGone.getAsBoolean()));
+        });
+    }
+
     void close() {
         open = false;
         renewals.close(); // first: closing the coordinator resumes the confirmations that wait for an eviction
@@ -186,12 +198,11 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     Map<BrokerKey, LivenessSnapshot> snapshots() {
         Map<BrokerKey, LivenessSnapshot> snapshots = new HashMap<>();
         for (BrokerHeartbeatState each : brokers.all()) {
-            Optional<Lease> lease = leases.find(each.broker());
             snapshots.put(
                     each.broker(),
                     new LivenessSnapshot(
                             each.registered().epoch(),
-                            brokers.clockTime(lease.map(Lease::deadlineNanos).orElse(0L)),
+                            brokers.clockTime(each.lease().deadlineNanos()),
                             reachability.path(each.registered()),
                             evictions.cause(each.broker()),
                             each.disconnected(),
@@ -199,7 +210,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
                             each.unansweredProbes(),
                             each.refusing(),
                             each.contacted(),
-                            lease.map(Lease::spared).orElse(false)));
+                            each.lease().spared()));
         }
         return snapshots;
     }
@@ -207,7 +218,6 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     /** Starts tracking new registrations, each with a full lease, and stops tracking those that have gone. */
     void follow(BrokerDirectory.Snapshot snapshot) {
         long nowNanos = ports.clock().nanoTime();
-        leases.follow(snapshot.brokers(), nowNanos);
         followed = snapshot;
         Set<BrokerKey> present = new HashSet<>();
         for (BrokerDirectory.Registered each : snapshot.brokers()) {
@@ -220,7 +230,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             if (state != null) {
                 reportGone(state, "replaced");
             }
-            brokers.put(new BrokerHeartbeatState(each, brokers.termTime(nowNanos)));
+            brokers.put(new BrokerHeartbeatState(each, limits.timeout(), brokers.termTime(nowNanos)));
             if (initialized) {
                 transitions.registered(each, state != null);
             }
@@ -240,8 +250,8 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         if (wasFenced && !current.fenced()) {
             transitions.unfenced(current, state.silence(brokers.now()), unfencer.isInFlight(current.broker()));
         }
-        if (!wasFenced && current.fenced() && state.takeUnreportedFence()) {
-            transitions.fenceSeenInView(current);
+        if (!wasFenced && current.fenced()) {
+            state.takeUnreportedFence().ifPresent(cause -> transitions.seenInView(current, cause));
         }
         state.update(current);
     }
@@ -250,7 +260,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     private void reportGone(BrokerHeartbeatState gone, String reason) {
         Optional<EvictionCause> unreported = gone.unreportedRemoval();
         if (unreported.isPresent()) {
-            transitions.removalSeenInView(gone.registered(), unreported.get());
+            transitions.seenInView(gone.registered(), unreported.get());
         } else if (evictions.proposed(gone.broker()).isEmpty() && !gone.removed()) {
             transitions.left(gone.registered(), reason);
         }
@@ -259,8 +269,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     /** Applies all heartbeats received so far to leases and states. */
     private void drainContacts() {
         long nowNanos = ports.clock().nanoTime();
-        for (LastContact contact : buffer.drain()) {
-            leases.renew(contact);
+        for (LastContact contact : contacts.drain()) {
             BrokerHeartbeatState state = brokers.get(contact.broker(), contact.epoch());
             if (state != null) {
                 reachability.onContact(contact, state.ignoresProbes(), nowNanos);
@@ -291,6 +300,8 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         if (result.isAnswer()) {
             if (path == ProbePath.ADDRESS) {
                 reachability.prove(state.registered(), result, ports.clock().nanoTime());
+            } else {
+                state.onHeard(brokers.now());
             }
             unfencer.unfenceIfAlive(state);
         } else {
@@ -318,7 +329,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     }
 
     private void markSuspect(BrokerDirectory.Registered registered) {
-        suspects.add(registered.broker(), registered.epoch(), ports.clock().nanoTime() + SuspectSet.PERIOD.toNanos());
+        contacts.suspect(registered.broker(), registered.epoch(), ports.clock().nanoTime());
     }
 
     @Override
@@ -326,7 +337,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         long nowNanos = ports.clock().nanoTime();
         for (LivenessReply.Observation each : reply.observations()) {
             if (each.contactAgeMillis() >= 0) {
-                buffer.add(new LastContact(
+                contacts.add(new LastContact(
                         each.broker(),
                         each.epoch(),
                         nowNanos - TimeUnit.MILLISECONDS.toNanos(each.contactAgeMillis()),

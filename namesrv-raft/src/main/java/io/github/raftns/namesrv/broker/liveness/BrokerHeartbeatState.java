@@ -7,14 +7,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Holds what the leader knows of one registration in its term: heartbeats, probes, disconnects and evictions. Only the
- * lease is kept apart, in {@link LeaseTable}. The state is dropped when the registration leaves the route view.
+ * Holds what the leader knows of one registration in its term: its lease, heartbeats, probes, disconnects and
+ * evictions. The state is dropped when the registration leaves the route view.
  *
  * <pre>
  * condition           begins with                          ends with
  * unanswered probes   a probe that gets no answer          a later heartbeat, an answer, a pause of this node
  * refusing            a refused connection                 a later heartbeat, any other probe result
  * disconnected        the last channel to a node closing   a later heartbeat, answer or reported channel
+ * closed              the same                             a later heartbeat or reported channel
  * stopped answering   a failed probe after a disconnect    an older connection that answers, or a minute
  * address taken       a later registration of its address  a later heartbeat or answer on a channel
  * listener replaced   an answer after a refusal, if fenced a later heartbeat or answer on a channel
@@ -30,12 +31,17 @@ final class BrokerHeartbeatState {
     /** A new process registers within this time after its address has begun to answer. */
     private static final Duration RESTART_MAX = Duration.ofSeconds(60);
 
+    private static final long NEVER = Long.MIN_VALUE / 2;
+
+    private final Duration defaultTimeout;
     private BrokerDirectory.Registered registered;
+    private Lease lease;
 
     // Contact.
     private boolean contacted;
     private long contactNanos;
     private long answerNanos;
+    private long heardNanos = NEVER; // on a connection of its own, perhaps before this term
 
     // Probes.
     private boolean probeInFlight;
@@ -58,6 +64,8 @@ final class BrokerHeartbeatState {
     private boolean disconnectedRecently;
     private long disconnectKnownNanos; // when this leader learned of the first one
     private int unansweredSinceDisconnect;
+    private long closedNanos; // the last one, postponed by pauses
+
     private long restartUntilNanos = Long.MIN_VALUE;
 
     // These times only order events, so a pause does not postpone them.
@@ -65,16 +73,19 @@ final class BrokerHeartbeatState {
     private long takenNanos;
     private long lastDisconnectNanos = Long.MIN_VALUE;
     private long aliveNanos = Long.MIN_VALUE;
+    private long connectedNanos = NEVER;
 
     // Evictions.
     private long evictionStartedNanos = Long.MIN_VALUE;
     private boolean removed;
     private boolean removalMayCommit;
     private EvictionCause unreportedRemoval; // null if none
-    private boolean unreportedFence;
+    private EvictionCause unreportedFence; // null if none
 
-    /** Starts tracking a broker; its silence counts from now. */
-    BrokerHeartbeatState(BrokerDirectory.Registered registered, long nowNanos) {
+    /** Starts tracking a broker; its lease and its silence count from now. */
+    BrokerHeartbeatState(BrokerDirectory.Registered registered, Duration defaultTimeout, long nowNanos) {
+        this.defaultTimeout = defaultTimeout;
+        this.lease = new Lease(nowNanos, 0, false).lasting(registered.timeoutMillis(), defaultTimeout);
         this.registered = registered;
         this.latestAtAddress = registered.epoch();
         this.contactNanos = nowNanos;
@@ -93,6 +104,25 @@ final class BrokerHeartbeatState {
     /** Stores the current version of the same registration. */
     void update(BrokerDirectory.Registered now) {
         registered = now;
+        lease = lease.lasting(now.timeoutMillis(), defaultTimeout);
+    }
+
+    Lease lease() {
+        return lease;
+    }
+
+    /** Lets the lease run a second time. Returns false if it has already been spared since the last heartbeat. */
+    boolean spareLease() {
+        if (lease.spared()) {
+            return false;
+        }
+        lease = lease.spare();
+        return true;
+    }
+
+    /** The broker sent a request, or answered on a channel. Unlike an answer at its address, that is surely its own. */
+    void onHeard(long atNanos) {
+        heardNanos = Math.max(heardNanos, atNanos);
     }
 
     /**
@@ -102,6 +132,9 @@ final class BrokerHeartbeatState {
      * @param earliestNanos the earliest; only a heartbeat that certainly follows a disconnect cancels it
      */
     void onContact(long atNanos, long earliestNanos) {
+        lease = lease.renewed(atNanos);
+        onHeard(atNanos);
+        connectedNanos = Math.max(connectedNanos, earliestNanos);
         contacted = true;
         unreportedRemoval = null;
         if (atNanos > contactNanos) {
@@ -190,8 +223,8 @@ final class BrokerHeartbeatState {
 
     /** An eviction was proposed, and nobody knows whether it will be applied. */
     void onOutcomeUnknown(EvictionCause cause) {
-        if (cause == EvictionCause.SILENT) {
-            unreportedFence = true;
+        if (cause.isFence()) {
+            unreportedFence = cause;
         } else {
             unreportedRemoval = cause;
             removalMayCommit = true;
@@ -217,10 +250,10 @@ final class BrokerHeartbeatState {
         return Optional.ofNullable(unreportedRemoval);
     }
 
-    /** Returns, once, whether a fence with an unknown outcome has yet to be reported. */
-    boolean takeUnreportedFence() {
-        boolean unreported = unreportedFence;
-        unreportedFence = false;
+    /** Returns, once, the cause of a fence with an unknown outcome that has yet to be reported. */
+    Optional<EvictionCause> takeUnreportedFence() {
+        Optional<EvictionCause> unreported = Optional.ofNullable(unreportedFence);
+        unreportedFence = null;
         return unreported;
     }
 
@@ -269,16 +302,19 @@ final class BrokerHeartbeatState {
     }
 
     /**
-     * The broker closed its last channel to some node. Ignored if it is known to have been alive since.
+     * The broker closed its last channel to some node.
      *
      * @param atNanos the latest time at which the channel can have closed
      * @param recent whether that was in this term or just before, so that the grace period alone may decide
      */
     void onDisconnect(long atNanos, long nowNanos, boolean recent) {
+        if (atNanos > lastDisconnectNanos) {
+            lastDisconnectNanos = atNanos;
+            closedNanos = atNanos;
+        }
         if (aliveNanos > atNanos) {
             return;
         }
-        lastDisconnectNanos = Math.max(lastDisconnectNanos, atNanos);
         disconnectedRecently |= recent;
         if (!disconnected) {
             disconnected = true;
@@ -293,6 +329,7 @@ final class BrokerHeartbeatState {
      * @param sentNanos when the query was sent to the member
      */
     void onChannelReported(long sentNanos) {
+        connectedNanos = Math.max(connectedNanos, sentNanos);
         aliveAfter(sentNanos);
     }
 
@@ -312,6 +349,8 @@ final class BrokerHeartbeatState {
 
     /** This node paused for so long, and that time must not count against the broker. */
     void postpone(long nanos, long nowNanos) {
+        lease = lease.postponed(nanos, nowNanos);
+        closedNanos += nanos;
         contactNanos = Math.min(contactNanos + nanos, nowNanos); // never into the future
         answerNanos += nanos;
         probedNanos += nanos;
@@ -328,9 +367,27 @@ final class BrokerHeartbeatState {
         return contacted;
     }
 
-    /** Whether the broker is disconnected, fails probes or has lost its address. Lets the tick skip healthy brokers cheaply. */
-    boolean isFailing() {
-        return disconnected || refusing || addressTaken || unansweredProbes > 0;
+    /** Whether it has closed its last channel to some node, and none has heard it or reported a channel since. */
+    boolean hasClosed() {
+        return lastDisconnectNanos >= connectedNanos;
+    }
+
+    long sinceClosed(long nowNanos) {
+        return nowNanos - closedNanos;
+    }
+
+    /** Whether any node is known to have heard it on a connection of its own. */
+    boolean wasHeard() {
+        return heardNanos != NEVER;
+    }
+
+    long sinceHeard(long nowNanos) {
+        return nowNanos - heardNanos;
+    }
+
+    /** The time since the last heartbeat, or since tracking began. */
+    long sinceContact(long nowNanos) {
+        return nowNanos - contactNanos;
     }
 
     boolean probeInFlight() {

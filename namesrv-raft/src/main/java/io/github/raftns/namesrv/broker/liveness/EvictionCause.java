@@ -15,6 +15,12 @@ enum EvictionCause {
      * since. Metrics count it as a disconnect.
      */
     ADDRESS_TAKEN(Transition.HUNG_UP, "another broker has registered its address"),
+    /** Removal: the broker closed its channels, answers no probe, and a successor claims its id. */
+    REPLACED(Transition.HUNG_UP, "it closed its connections, and another broker claims its id"),
+    /** Fence: the broker closed its channels and has missed a registration, whatever answers at its address. */
+    DISCONNECTED(Transition.FENCED, "it closed its connections and did not come back"),
+    /** Fence: all nodes have restarted, and the broker has neither come back nor answered a probe. */
+    UNHEARD(Transition.FENCED, "it has sent nothing since the nodes started, and its address does not answer"),
     /** Fence: the broker answers no probe on a path on which it answered before. */
     SILENT(Transition.FENCED, "it stopped answering probes");
 
@@ -37,6 +43,10 @@ enum EvictionCause {
 
     /** Whether members must probe the broker themselves before they reply to the leader's query. */
     boolean needsProbe() {
-        return this != EXPIRED;
+        return this != EXPIRED && this != DISCONNECTED;
+    }
+
+    boolean isFence() {
+        return transition == Transition.FENCED;
     }
 }

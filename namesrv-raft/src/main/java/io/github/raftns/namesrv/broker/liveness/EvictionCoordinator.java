@@ -105,6 +105,15 @@ final class EvictionCoordinator {
         return Optional.ofNullable(inFlight.get(broker)).map(PendingEviction::cause);
     }
 
+    /** Runs a task once the broker has no eviction in flight, which may be now. */
+    void afterPending(BrokerKey broker, Runnable task) {
+        if (has(broker)) {
+            inFlight.get(broker).whenFinished(() -> afterPending(broker, task));
+        } else {
+            task.run();
+        }
+    }
+
     /** How many more evictions may start now. */
     int capacity() {
         return IN_FLIGHT_MAX - inFlight.size();
@@ -209,7 +218,7 @@ final class EvictionCoordinator {
 
     private Command command(PendingEviction pending) {
         BrokerDirectory.Registered registered = pending.registered();
-        return pending.cause() == EvictionCause.SILENT
+        return pending.cause().isFence()
                 ? new FenceBroker(
                         registered.broker(),
                         registered.epoch(),
@@ -232,7 +241,7 @@ final class EvictionCoordinator {
         transitions.evictionFinished(pending, transition, outcome);
         if (transition == Transition.VERDICT_UNDECIDED) {
             listener.onOutcomeUnknown(pending);
-        } else if (outcome.isSuccess() && pending.cause() != EvictionCause.SILENT) {
+        } else if (outcome.isSuccess() && !pending.cause().isFence()) {
             listener.onRemoved(pending);
         }
         finish(List.of(pending));

@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.request.health.EventLoopLag;
 import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.LogIndex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Decides which brokers the leader should remove or fence, and for which {@link EvictionCause}. It proposes nothing.
@@ -29,25 +29,39 @@ final class EvictionPolicy {
     /** A stock broker reconnects to a restarted node when it next registers, which it does every 30 s. */
     private static final Duration RECONNECT_MAX = Duration.ofSeconds(40);
 
+    /** By then a stock broker has registered with restarted nodes, even at its longest period of 60 s. */
+    private static final Duration UNHEARD_MAX = Duration.ofSeconds(70);
+
+    /** Those that need less come first: a removal after a disconnect may wait for hours for a member that is down. */
+    private static final List<EvictionCause> CAUSES = List.of(
+            EvictionCause.EXPIRED,
+            EvictionCause.ADDRESS_TAKEN,
+            EvictionCause.DISCONNECTED,
+            EvictionCause.UNHEARD,
+            EvictionCause.SILENT,
+            EvictionCause.HUNG_UP,
+            EvictionCause.REFUSED);
+
     private final LivenessLimits limits;
     private final BrokerStateTable brokers;
-    private final LeaseTable leases;
+    private final LogIndex startedAt;
     private final ReachabilityTracker reachability;
     private final BrokerChannels channels;
     private final SelfPreservation selfPreservation;
     private final EventLoopLag lag;
 
+    /** @param startedAt registrations up to this index are older than this node's process */
     EvictionPolicy(
             LivenessLimits limits,
             BrokerStateTable brokers,
-            LeaseTable leases,
+            LogIndex startedAt,
             ReachabilityTracker reachability,
             BrokerChannels channels,
             SelfPreservation selfPreservation,
             EventLoopLag lag) {
         this.limits = limits;
         this.brokers = brokers;
-        this.leases = leases;
+        this.startedAt = startedAt;
         this.reachability = reachability;
         this.channels = channels;
         this.selfPreservation = selfPreservation;
@@ -61,15 +75,9 @@ final class EvictionPolicy {
      */
     List<PendingEviction> due(long now, Predicate<BrokerKey> inFlight) {
         List<PendingEviction> due = new ArrayList<>();
-        for (Lease lease : leases.expiredAt(brokers.clockTime(socketsReadUntil(now)))) {
-            BrokerKey broker = lease.broker();
-            if (!inFlight.test(broker) && !holdBack(broker, EvictionCause.EXPIRED)) {
-                due.add(new PendingEviction(brokers.get(broker), EvictionCause.EXPIRED));
-            }
-        }
         for (BrokerHeartbeatState each : brokers.all()) {
-            if (each.isFailing() && !inFlight.test(each.broker())) {
-                causeWithinLease(each, now).ifPresent(cause -> due.add(new PendingEviction(each, cause)));
+            if (!inFlight.test(each.broker())) {
+                firstCause(each, now).ifPresent(cause -> due.add(new PendingEviction(each, cause)));
             }
         }
         return due;
@@ -83,26 +91,21 @@ final class EvictionPolicy {
         if (state == null || !isDue(state, pending.cause(), brokers.now())) {
             return false;
         }
+        boolean unconnected = !pending.isConnected() && channels.open(broker, epoch) == 0;
+        // If this node has lagged, a request or an answer may be waiting unread.
+        boolean lagged = lag.wasBehindSince(brokers.clockTime(state.evictionStartedNanos()));
         return switch (pending.cause()) {
             case EXPIRED -> true;
             // A member that did not reply may have a channel, unless the broker's host refuses connections.
             case HUNG_UP, REFUSED ->
-                !pending.isConnected()
-                        && !pending.answers()
-                        && channels.open(broker, epoch) == 0
-                        && (!pending.isReplyMissing() || state.refusing())
-                        && !holdBack(broker, pending.cause());
+                unconnected && !pending.answers() && (!pending.isReplyMissing() || state.refusing());
+            case REPLACED, DISCONNECTED, UNHEARD -> unconnected && !pending.answers() && !lagged;
             case ADDRESS_TAKEN ->
                 !pending.answers()
                         && state.sinceAddressTaken(brokers.now())
                                 >= timeToShowLife(pending).toNanos()
-                        && !(pending.isConnected()
-                                && lag.wasBehindSince(brokers.clockTime(state.evictionStartedNanos())));
-            // If this node has lagged, the broker may have resumed unnoticed since the probes that it missed.
-            case SILENT ->
-                !pending.answers()
-                        && !selfPreservation.protects(broker)
-                        && !lag.wasBehindSince(brokers.clockTime(state.evictionStartedNanos()));
+                        && !(pending.isConnected() && lagged);
+            case SILENT -> !pending.answers() && !selfPreservation.protects(broker) && !lagged;
         };
     }
 
@@ -130,7 +133,7 @@ final class EvictionPolicy {
 
     /** The path on which the broker to be fenced stopped answering. */
     FenceCause fenceCause(PendingEviction pending) {
-        return reachability.path(pending.registered()) == ProbePath.ADDRESS
+        return pending.cause() == EvictionCause.SILENT && reachability.path(pending.registered()) == ProbePath.ADDRESS
                 ? FenceCause.ADDRESS_SILENT
                 : FenceCause.CHANNEL_SILENT;
     }
@@ -146,7 +149,7 @@ final class EvictionPolicy {
         if (limits.fences() && !atRisk.isEmpty()) {
             // Brokers that send heartbeats but stopped answering probes show that the other silent ones may be alive.
             for (BrokerHeartbeatState each : brokers.all()) {
-                if (reachability.hasLostItsPath(each.registered(), brokers.clockTime(now))) {
+                if (!each.hasClosed() && reachability.hasLostItsPath(each.registered(), brokers.clockTime(now))) {
                     atRisk.add(each.broker());
                 }
             }
@@ -154,37 +157,38 @@ final class EvictionPolicy {
         return atRisk;
     }
 
-    /** Whether the broker would soon be evicted for its silence. A host that refuses connections is not silent. */
+    /** Whether the broker would soon be evicted for its silence. A close or a refusal is not silence. */
     private boolean isAtRisk(BrokerHeartbeatState state, long now) {
-        Optional<Lease> lease = leases.find(state.broker());
-        boolean leaseEnds = lease.isPresent()
-                && lease.get().deadlineNanos() - now
-                        <= Math.min(AT_RISK_WITHIN.toNanos(), lease.get().timeoutNanos() / AT_RISK_LEASE_DIVISOR);
+        Lease lease = state.lease();
+        boolean leaseEnds = lease.deadlineNanos() - now
+                <= Math.min(AT_RISK_WITHIN.toNanos(), lease.timeoutNanos() / AT_RISK_LEASE_DIVISOR);
         // An extended lease keeps counting, or leases that end a little later would lose their protection.
-        boolean spared = lease.isPresent() && lease.get().spared();
-        return leaseEnds || spared || ((isFenceCandidate(state) || state.disconnectedRecently()) && !state.refusing());
+        return !state.hasClosed() && (leaseEnds || lease.spared() || (isFenceCandidate(state) && !state.refusing()));
     }
 
-    /**
-     * The reason to evict a broker whose lease still runs, if any. The causes that need less come first: a removal after a disconnect
-     * may wait for hours for a member that is down.
-     */
-    private Optional<EvictionCause> causeWithinLease(BrokerHeartbeatState state, long now) {
-        if (isDue(state, EvictionCause.EXPIRED, now)) {
-            return Optional.empty();
+    private Optional<EvictionCause> firstCause(BrokerHeartbeatState state, long now) {
+        for (EvictionCause cause : CAUSES) {
+            if (isDue(state, cause, now) && !holdBack(state, cause)) {
+                return Optional.of(cause);
+            }
         }
-        return Stream.of(
-                        EvictionCause.ADDRESS_TAKEN, EvictionCause.SILENT, EvictionCause.HUNG_UP, EvictionCause.REFUSED)
-                .filter(cause -> isDue(state, cause, now) && !holdBack(state.broker(), cause))
-                .findFirst();
+        return Optional.empty();
     }
 
     private boolean isDue(BrokerHeartbeatState state, EvictionCause cause, long now) {
         return switch (cause) {
-            case EXPIRED ->
-                leases.find(state.broker())
-                        .map(lease -> lease.deadlineNanos() <= socketsReadUntil(now))
-                        .orElse(false);
+            case EXPIRED -> state.lease().deadlineNanos() <= socketsReadUntil(now);
+            case REPLACED -> state.hasClosed();
+            case DISCONNECTED ->
+                state.hasClosed()
+                        && state.sinceClosed(now) >= RECONNECT_MAX.toNanos()
+                        && mayFence(state, state.sinceContact(now));
+            case UNHEARD ->
+                !state.wasHeard()
+                        && !state.registered().epoch().beganAfter(startedAt)
+                        && state.sinceContact(now) >= UNHEARD_MAX.toNanos()
+                        && mayFence(state, state.silence(now))
+                        && brokers.all().stream().anyMatch(other -> other.sinceHeard(now) < UNHEARD_MAX.toNanos());
             // Some silence is needed too: a node to which the broker has just reconnected may not know its channel
             // yet.
             case HUNG_UP ->
@@ -210,6 +214,13 @@ final class EvictionPolicy {
         };
     }
 
+    /** No fence comes sooner than {@code raft.fenceAfter}, and that counts only within this term. */
+    private boolean mayFence(BrokerHeartbeatState state, long silentNanos) {
+        return limits.fences()
+                && !state.registered().fenced()
+                && silentNanos >= limits.fenceAfter().toNanos();
+    }
+
     /** Whether the broker is not fenced yet and ignores probes on a path that it has answered on before. */
     private boolean isFenceCandidate(BrokerHeartbeatState state) {
         return limits.fences()
@@ -233,16 +244,9 @@ final class EvictionPolicy {
     }
 
     /** Returns whether self-preservation holds the eviction back. It holds an expiry back by extending the lease. */
-    private boolean holdBack(BrokerKey broker, EvictionCause cause) {
-        if (!selfPreservation.protects(broker)) {
-            return false;
-        }
-        return switch (cause) {
-            case EXPIRED -> leases.spare(broker);
-            case HUNG_UP -> !brokers.get(broker).refusing();
-            case REFUSED, ADDRESS_TAKEN -> false;
-            case SILENT -> true;
-        };
+    private boolean holdBack(BrokerHeartbeatState state, EvictionCause cause) {
+        return selfPreservation.protects(state.broker())
+                && (cause == EvictionCause.SILENT || (cause == EvictionCause.EXPIRED && state.spareLease()));
     }
 
     /** Leases expire only up to this time, because a later heartbeat may be waiting unread in a socket. */

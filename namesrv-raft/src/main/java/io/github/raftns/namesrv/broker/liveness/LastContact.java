@@ -29,12 +29,9 @@ record LastContact(BrokerKey broker, Epoch epoch, long atNanos, long earliestNan
         return TimeUnit.NANOSECONDS.toMillis(Math.max(0, nowNanos - earliestNanos));
     }
 
-    /** Merges two contacts of one broker: the later registration wins, then the later time. */
+    /** Merges two contacts of one registration. */
     static LastContact laterOf(LastContact one, LastContact other) {
-        int byEpoch = one.epoch.compareTo(other.epoch);
-        if (byEpoch != 0) {
-            return byEpoch > 0 ? one : other;
-        }
+
         boolean inOrder = one.atNanos - other.atNanos <= 0;
         LastContact earlier = inOrder ? one : other;
         LastContact later = inOrder ? other : one;

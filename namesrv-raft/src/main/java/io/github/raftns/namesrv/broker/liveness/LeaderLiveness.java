@@ -39,4 +39,12 @@ public interface LeaderLiveness {
      * @return empty if this node does not lead
      */
     CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, boolean suspected);
+
+    /**
+     * Removes a broker at once that was seen to close all its connections and whose address answers no member, so that a
+     * successor can take its id.
+     *
+     * @return whether the registration has gone. Never completes exceptionally
+     */
+    CompletionStage<Boolean> removeIfDead(BrokerKey broker, Epoch epoch);
 }

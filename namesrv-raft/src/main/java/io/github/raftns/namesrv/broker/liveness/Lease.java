@@ -1,37 +1,42 @@
 package io.github.raftns.namesrv.broker.liveness;
 
-import io.github.raftns.rpc.model.BrokerKey;
-import io.github.raftns.rpc.model.Epoch;
-import java.util.Comparator;
+import java.time.Duration;
 
 /**
  * Says how long one registration may go without a heartbeat.
  *
- * @param fromNanos when it was granted or last renewed, since the table's origin
- * @param timeoutNanos how long it runs
+ * @param fromNanos the term time at which it was granted or last renewed
  * @param spared whether {@link SelfPreservation} has already extended it
  */
-record Lease(BrokerKey broker, Epoch epoch, long fromNanos, long timeoutNanos, boolean spared) {
-    static final Comparator<Lease> BY_DEADLINE =
-            Comparator.comparingLong(Lease::deadlineNanos).thenComparing(Lease::broker);
+record Lease(long fromNanos, long timeoutNanos, boolean spared) {
+    /** Longer ones are cut: a lease is not a way to stay for ever, and sums must not overflow. */
+    private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
 
     long deadlineNanos() {
         return fromNanos + timeoutNanos;
     }
 
-    /** A full lease from that time. */
+    /** Keeps its start, and runs as long as the broker has announced, or else for the default time. */
+    Lease lasting(long announcedMillis, Duration defaultTimeout) {
+        Duration timeout = announcedMillis <= 0
+                ? defaultTimeout
+                : Duration.ofMillis(Math.min(announcedMillis, TIMEOUT_MAX.toMillis()));
+        return new Lease(fromNanos, timeout.toNanos(), spared);
+    }
+
+    /** A full lease from that time, unless this one is longer. */
     Lease renewed(long nanos) {
-        return new Lease(broker, epoch, nanos, timeoutNanos, false);
+        return nanos > fromNanos ? new Lease(nanos, timeoutNanos, false) : this;
     }
 
     /** Starts later by that much, but not in the future unless it already did. */
     Lease postponed(long nanos, long nowNanos) {
         long later = fromNanos + nanos;
-        return new Lease(broker, epoch, fromNanos > nowNanos ? later : Math.min(later, nowNanos), timeoutNanos, spared);
+        return new Lease(fromNanos > nowNanos ? later : Math.min(later, nowNanos), timeoutNanos, spared);
     }
 
     /** Extends the lease by one more timeout, which is allowed once between renewals. */
     Lease spare() {
-        return new Lease(broker, epoch, fromNanos + timeoutNanos, timeoutNanos, true);
+        return new Lease(fromNanos + timeoutNanos, timeoutNanos, true);
     }
 }

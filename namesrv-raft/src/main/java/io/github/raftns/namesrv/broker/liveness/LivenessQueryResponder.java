@@ -25,9 +25,7 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
     private final Prober prober;
     private final ReachabilityTracker reachability;
     private final BrokerChannels channels;
-    private final RegisteredConnections registeredConnections;
-    private final ContactBuffer buffer;
-    private final SuspectSet suspects;
+    private final BrokerContacts contacts;
     private final AtomicInteger dialling = new AtomicInteger();
 
     LivenessQueryResponder(
@@ -36,17 +34,13 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
             Prober prober,
             ReachabilityTracker reachability,
             BrokerChannels channels,
-            RegisteredConnections registeredConnections,
-            ContactBuffer buffer,
-            SuspectSet suspects) {
+            BrokerContacts contacts) {
         this.ports = ports;
         this.probeTimeout = probeTimeout;
         this.prober = prober;
         this.reachability = reachability;
         this.channels = channels;
-        this.registeredConnections = registeredConnections;
-        this.buffer = buffer;
-        this.suspects = suspects;
+        this.contacts = contacts;
     }
 
     /** While this is true, no probe connection may be closed, or a live broker would be reported as silent. */
@@ -74,15 +68,13 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
     /** Returns empty if this node cannot tell, because it has not applied the registration or has removed it. */
     private Optional<CompletionStage<ProbeResult>> probe(LivenessQuery.Suspect suspect) {
         if (suspect.formerProcessAt() != null && suspect.epoch().equals(Epoch.NONE)) {
-            return Optional.of(registeredConnections
-                    .anyAnswers(suspect.broker(), suspect.formerProcessAt(), probeTimeout)
-                    .thenApply(answers -> answers ? ProbeResult.ANSWERED : ProbeResult.SILENT));
+            return Optional.of(channels.askProcess(suspect.broker(), suspect.formerProcessAt(), probeTimeout)
+                    .thenApply(LivenessQueryResponder::answerOrSilence));
         }
-        suspects.add(suspect.broker(), suspect.epoch(), ports.clock().nanoTime() + SuspectSet.PERIOD.toNanos());
+        contacts.suspect(suspect.broker(), suspect.epoch(), ports.clock().nanoTime());
         if (suspect.formerProcessAt() != null) {
             return Optional.of(channels.ask(suspect.broker(), suspect.epoch(), probeTimeout)
-                    .thenApply(asked ->
-                            asked == ChannelProbe.Result.ANSWERED ? ProbeResult.ANSWERED : ProbeResult.SILENT));
+                    .thenApply(LivenessQueryResponder::answerOrSilence));
         }
         if (!suspect.dial()) {
             return Optional.of(CompletableFuture.completedStage(ProbeResult.SILENT));
@@ -91,6 +83,10 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
                 .find(suspect.broker())
                 .filter(found -> found.epoch().equals(suspect.epoch()))
                 .map(this::probeOnAllPaths);
+    }
+
+    private static ProbeResult answerOrSilence(ChannelProbe.Result asked) {
+        return asked == ChannelProbe.Result.ANSWERED ? ProbeResult.ANSWERED : ProbeResult.SILENT;
     }
 
     /** Probes the broker's address and its channels. An answer on a channel overrides the result at the address. */
@@ -119,8 +115,7 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
             return Optional.empty();
         }
         long now = ports.clock().nanoTime();
-        Optional<LastContact> heard = buffer.latest(suspect.broker())
-                .filter(contact -> contact.epoch().equals(suspect.epoch()));
+        Optional<LastContact> heard = contacts.latest(suspect.broker(), suspect.epoch());
         return Optional.of(new LivenessReply.Observation(
                 suspect.broker(),
                 suspect.epoch(),

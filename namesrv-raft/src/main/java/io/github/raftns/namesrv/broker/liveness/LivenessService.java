@@ -38,6 +38,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +51,7 @@ import org.slf4j.LoggerFactory;
  * which brokers answer this node's probes. Only removals, fences and unfences enter the log.
  *
  * <p>The public methods may be called on any thread and never block. Everything else belongs to the liveness thread,
- * the timer thread that runs the tick. Event loops reach it through {@link ContactBuffer} and a queue, so a heartbeat
+ * the timer thread that runs the tick. Event loops reach it through {@link BrokerContacts} and a queue, so a heartbeat
  * never waits. Results from other threads come back to it as tasks.
  *
  * <p>Before each task the liveness thread checks how long it did not run. A paused node received no heartbeats, so it
@@ -91,13 +93,10 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     private final LagAwareProber prober;
     private final ThreadPauseDetector pauses;
     private final BrokerChannels channels = new BrokerChannels();
-    private final ContactBuffer buffer = new ContactBuffer();
-    private final SuspectSet suspects = new SuspectSet();
-    private final RecentDisconnects disconnects = new RecentDisconnects(channels, buffer);
+    private final BrokerContacts contacts = new BrokerContacts(channels);
     private final Queue<ReportedDisconnect> reportedDisconnects = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean flushScheduled = new AtomicBoolean();
     private final AtomicBoolean reporting = new AtomicBoolean();
-    private final RegisteredConnections registeredConnections = new RegisteredConnections();
     private final LivenessQueryResponder responder;
 
     // Liveness thread only.
@@ -106,6 +105,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     private boolean suspended;
     private long suspendedNanos;
     private LogIndex followed = LogIndex.NONE;
+    private LogIndex startedAt; // null until this node has known a leader
 
     // Written by the liveness thread and read by any, for operators.
     private volatile Map<BrokerKey, LivenessSnapshot> snapshots = Map.of();
@@ -124,14 +124,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
                 owner,
                 ports.clock().nanoTime());
         this.responder = new LivenessQueryResponder(
-                ports,
-                limits.memberProbeTimeout(),
-                prober,
-                reachability,
-                channels,
-                registeredConnections,
-                buffer,
-                suspects);
+                ports, limits.memberProbeTimeout(), prober, reachability, channels, contacts);
         this.pauses = new ThreadPauseDetector(
                 limits.tick(), limits.pauseMin(), ports.clock().nanoTime());
     }
@@ -148,7 +141,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
 
     @Override
     public void recordHeartbeatAt(BrokerKey broker, Epoch epoch, long atNanos) {
-        buffer.add(new LastContact(broker, epoch, atNanos, ports.self()));
+        contacts.add(new LastContact(broker, epoch, atNanos, ports.self()));
     }
 
     @Override
@@ -161,7 +154,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
      * within that time.
      */
     private void recordDelayedContact(BrokerKey broker, Epoch epoch, long atNanos, long agoNanos, NodeId by) {
-        buffer.add(new LastContact(broker, epoch, atNanos, atNanos - agoNanos, by));
+        contacts.add(new LastContact(broker, epoch, atNanos, atNanos - agoNanos, by));
     }
 
     @Override
@@ -171,31 +164,28 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
 
     @Override
     public void registeredOn(BrokerIdentity broker, long connection, ChannelProbe probe) {
-        registeredConnections.add(broker, connection, probe);
+        channels.registeredOn(broker, connection, probe);
     }
 
     @Override
     public void unregisteredOn(BrokerIdentity broker, long connection) {
-        registeredConnections.remove(broker, connection);
+        channels.unregisteredOn(broker, connection);
     }
 
     @Override
     public boolean hasRegisteredOn(BrokerIdentity broker, long connection) {
-        return registeredConnections.contains(broker, connection);
+        return channels.hasRegisteredOn(broker, connection);
     }
 
     @Override
     public void closed(long connection, boolean counts) {
-        registeredConnections.closed(connection);
+
         Map<BrokerKey, Epoch> orphans = channels.closed(connection);
         if (!counts || orphans.isEmpty()) {
             return;
         }
         long now = ports.clock().nanoTime();
-        orphans.forEach((broker, epoch) -> {
-            suspects.add(broker, epoch, now + SuspectSet.PERIOD.toNanos());
-            disconnects.add(broker, epoch, now);
-        });
+        orphans.forEach((broker, epoch) -> contacts.disconnected(new Disconnect(broker, epoch, now)));
         scheduleDisconnectFlush();
     }
 
@@ -213,12 +203,11 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     @Override
     public boolean isSuspect(BrokerKey broker, Epoch epoch, long timeoutMillis) {
         long now = ports.clock().nanoTime();
-        if (suspects.contains(broker, epoch, now)) {
+        if (contacts.isSuspect(broker, epoch, now)) {
             return true;
         }
         long leaseMillis = timeoutMillis > 0 ? timeoutMillis : limits.timeout().toMillis();
-        return buffer.latest(broker)
-                .filter(contact -> contact.epoch().equals(epoch))
+        return contacts.latest(broker, epoch)
                 .map(contact -> contact.ageMillis(now) > leaseMillis / 2)
                 .orElse(true);
     }
@@ -229,29 +218,32 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             return CompletableFuture.completedStage(notLeader());
         }
         recordDelayedContact(broker, epoch, ports.clock().nanoTime(), FORWARDING_DELAY_MAX.toNanos(), ports.self());
-        CompletableFuture<Outcome> result = new CompletableFuture<>();
-        owner.execute(() -> {
-            Leadership leadership = ports.leadership().current();
-            if (leadership.isLeader()) {
-                startLeading(leadership.term());
-                heartbeatManager.confirm(broker, epoch, result);
-            } else {
-                result.complete(notLeader());
-            }
-        });
-        return result;
+        return asLeader(this::notLeader, result -> heartbeatManager.confirm(broker, epoch, result));
     }
 
     @Override
     public CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, boolean suspected) {
-        CompletableFuture<Optional<Boolean>> result = new CompletableFuture<>();
+        return asLeader(
+                Optional::empty,
+                result -> heartbeatManager.hasProcessEnded(
+                        broker, suspected, ended -> result.complete(Optional.of(ended))));
+    }
+
+    @Override
+    public CompletionStage<Boolean> removeIfDead(BrokerKey broker, Epoch epoch) {
+        return asLeader(() -> false, result -> heartbeatManager.removeIfDead(broker, epoch, result::complete));
+    }
+
+    /** Lets a task complete the result on the liveness thread, if this node leads. */
+    private <T> CompletionStage<T> asLeader(Supplier<T> otherwise, Consumer<CompletableFuture<T>> task) {
+        CompletableFuture<T> result = new CompletableFuture<>();
         owner.execute(() -> {
             Leadership leadership = ports.leadership().current();
             if (leadership.isLeader()) {
                 startLeading(leadership.term());
-                heartbeatManager.hasProcessEnded(broker, suspected, ended -> result.complete(Optional.of(ended)));
+                task.accept(result);
             } else {
-                result.complete(Optional.empty());
+                result.complete(otherwise.get());
             }
         });
         return result;
@@ -301,8 +293,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         long now = ports.clock().nanoTime();
         Optional<LivenessSnapshot> known = Optional.ofNullable(snapshots.get(broker))
                 .filter(each -> each.epoch().equals(epoch));
-        Optional<LastContact> seen =
-                buffer.latest(broker).filter(contact -> contact.epoch().equals(epoch));
+        Optional<LastContact> seen = contacts.latest(broker, epoch);
         return new BrokerLiveness(
                 known.map(each -> Math.max(0, TimeUnit.NANOSECONDS.toMillis(each.deadlineNanos() - now)))
                         .orElse(-1L),
@@ -324,7 +315,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     }
 
     private void onPause(long gapNanos) {
-        disconnects.postpone(gapNanos);
+
         if (heartbeatManager != null) {
             suspendedNanos += gapNanos;
             heartbeatManager.postpone(gapNanos);
@@ -336,6 +327,9 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     private void tick() {
         Optional<BrokerDirectory.Snapshot> changed = refreshBrokers();
         Leadership leadership = ports.leadership().current();
+        if (leadership.hasLeader()) {
+            noteStart();
+        }
         if (leadership.isLeader()) {
             lead(leadership.term(), changed);
         } else {
@@ -352,6 +346,13 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         selfPreservationOn = heartbeatManager.selfPreservationOn();
     }
 
+    /** Notes which registrations are older than this process. By its first leader, it has replayed its log. */
+    private void noteStart() {
+        if (startedAt == null) {
+            startedAt = ports.directory().at();
+        }
+    }
+
     /** Creates the heartbeat manager of this term, or resumes the one that exists. */
     private void startLeading(Term term) {
         if (heartbeatManager != null && heartbeatManager.term().equals(term)) {
@@ -359,15 +360,16 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             return;
         }
         stopLeading();
+        noteStart();
         heartbeatManager = new BrokerHeartbeatManager(
                 term,
                 ports,
                 limits,
                 prober,
-                buffer,
+                contacts,
                 channels,
                 reachability,
-                suspects,
+                startedAt,
                 this,
                 owner,
                 ports.clock().nanoTime());
@@ -435,10 +437,11 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         followed = snapshot.at();
         Map<BrokerKey, BrokerDirectory.Registered> registered = new HashMap<>();
         snapshot.brokers().forEach(each -> registered.put(each.broker(), each));
-        buffer.keepOnly(registered.keySet());
-        suspects.keepOnly(registered.keySet());
-        disconnects.keepOnly(registered, snapshot.at());
-        channels.keepOnly(registered, snapshot.at());
+        BiPredicate<BrokerKey, Epoch> isGone = (broker, epoch) -> !epoch.beganAfter(snapshot.at())
+                && !(registered.containsKey(broker)
+                        && registered.get(broker).epoch().equals(epoch));
+        contacts.forget(isGone);
+        channels.forget(isGone);
         reachability.follow(registered, ports.clock().nanoTime());
         return Optional.of(snapshot);
     }
@@ -446,11 +449,11 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     /** Passes disconnects to the heartbeat manager on the leader, and reports them at once on a follower. */
     private void flushDisconnects() {
         Leadership leadership = ports.leadership().current();
-        List<Disconnect> own = disconnects.unreported(leadership.term());
+        List<Disconnect> own = contacts.unreported(leadership.term());
         if (leadership.isLeader()) {
             startLeading(leadership.term()); // the manager of an earlier term would lose them
             own.forEach(heartbeatManager::onDisconnect);
-            disconnects.markReported(own, leadership.term(), ports.clock().nanoTime());
+            contacts.markReported(own, leadership.term());
             for (ReportedDisconnect each = reportedDisconnects.poll();
                     each != null;
                     each = reportedDisconnects.poll()) {
@@ -466,12 +469,12 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             return;
         }
         long now = ports.clock().nanoTime();
-        List<Disconnect> gone = disconnects.unreported(term);
+        List<Disconnect> gone = contacts.unreported(term);
         List<HeartbeatReport.Disconnected> disconnected = gone.stream()
                 .map(each -> new HeartbeatReport.Disconnected(
                         each.broker(), each.epoch(), TimeUnit.NANOSECONDS.toMillis(now - each.atNanos())))
                 .toList();
-        List<LastContact> drained = buffer.drain();
+        List<LastContact> drained = contacts.drain();
         drained.forEach(contact -> reachability.onContact(contact, false, now));
         List<HeartbeatReport.Contact> heard = drained.stream()
                 .map(contact -> new HeartbeatReport.Contact(contact.broker(), contact.epoch(), contact.ageMillis(now)))
@@ -500,9 +503,9 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     /** @param term the term that this node follows; a deposed leader may still respond with an older one */
     private void reported(List<LastContact> drained, List<Disconnect> gone, Term term, HeartbeatReportResult reply) {
         if (reply.accepted()) {
-            disconnects.markReported(gone, reply.term(), ports.clock().nanoTime());
+            contacts.markReported(gone, reply.term());
         } else {
-            buffer.requeue(drained);
+            drained.forEach(contacts::add);
             ports.metrics().reportFailed();
         }
         reporting.set(false);

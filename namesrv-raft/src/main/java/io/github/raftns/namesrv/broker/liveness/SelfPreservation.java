@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Holds evictions back when so many brokers are at risk at once that the fault is more likely on the NameServer's side:
  * more than half of at least four, or all of a broker cluster of two or more. While it is on, none of these is fenced
- * or removed for a disconnect alone, and each of their leases runs a second time. It ends by itself when they send
+ * for its silence, and each of their leases runs a second time. It ends by itself when they send
  * heartbeats again or have gone.
  *
  * <p>Liveness thread only.

@@ -52,13 +52,8 @@ final class TransitionLog {
         eviction(eviction.registered(), eviction.cause(), result, outcome.toString());
     }
 
-    /** A fence with an unknown outcome turned out to be applied. */
-    void fenceSeenInView(BrokerDirectory.Registered broker) {
-        eviction(broker, EvictionCause.SILENT, Transition.FENCED, "seen-in-the-state");
-    }
-
-    /** A removal with an unknown outcome turned out to be applied. */
-    void removalSeenInView(BrokerDirectory.Registered broker, EvictionCause cause) {
+    /** An eviction with an unknown outcome turned out to be applied. */
+    void seenInView(BrokerDirectory.Registered broker, EvictionCause cause) {
         eviction(broker, cause, cause.transition(), "seen-in-the-state");
     }
 
@@ -83,7 +78,7 @@ final class TransitionLog {
         metrics.transition(result);
         LOG.info(
                 "event={} broker={} address={} epoch={} term={} cause={} result={} outcome={}",
-                cause == EvictionCause.SILENT ? "fence" : "expiry",
+                cause.isFence() ? "fence" : "expiry",
                 broker.broker(),
                 broker.address(),
                 broker.epoch(),

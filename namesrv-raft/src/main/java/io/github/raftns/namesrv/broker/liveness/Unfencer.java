@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.broker.liveness;
 
+import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
@@ -54,13 +55,18 @@ final class Unfencer {
         return inFlight.containsKey(broker);
     }
 
-    /** Unfences a fenced broker that has sent a heartbeat or answered a probe since it fell silent. */
+    /**
+     * Unfences a fenced broker that has sent a heartbeat or answered a probe since it fell silent. An answer at its
+     * address may be another process's, so it counts only if the silence of that address is all that spoke against it.
+     */
     void unfenceIfAlive(BrokerHeartbeatState state) {
         if (!state.registered().fenced() || !state.contacted()) {
             return;
         }
         Duration silenceMin = limits.fences() ? limits.fenceAfter().minus(limits.queryTimeout()) : limits.probeAfter();
-        if (state.silence(brokers.now()) < silenceMin.toNanos()) {
+        boolean addressCounts = state.registered().fence() == FenceCause.ADDRESS_SILENT && !state.hasClosed();
+        long silence = addressCounts ? state.silence(brokers.now()) : state.sinceHeard(brokers.now());
+        if (silence < silenceMin.toNanos()) {
             // The fence may have been lifted since the last tick.
             refresh(state)
                     .filter(BrokerDirectory.Registered::fenced)

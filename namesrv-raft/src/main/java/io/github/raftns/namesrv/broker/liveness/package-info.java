@@ -6,13 +6,11 @@
  *
  * <pre>
  * LivenessService              every node: receives heartbeats and disconnects, reports them to the leader
- *   ContactBuffer              the latest heartbeat of each broker
+ *   BrokerContacts             the latest heartbeat and disconnect of each broker
  *   ReachabilityTracker        which brokers answer this node's probes
  *   SharedAddresses            the addresses at which an answer may come from another broker
- *   RegisteredConnections      the connections on which each broker has registered
  *   LivenessQueryResponder     answers the leader's queries
  *   BrokerHeartbeatManager     the leader, for one term
- *     LeaseTable               how long each broker may stay silent
  *     BrokerHeartbeatState     everything else that is known of one broker
  *     ProbeScheduler           probes silent brokers
  *     EvictionPolicy           decides which removal or fence is due

@@ -28,7 +28,6 @@ public final class BrokerRequestQueues {
         private final Consumer<Entry> start;
         private volatile boolean waited;
         private volatile boolean unregisterBehind;
-        private Runnable afterwards = () -> {}; // guarded by the queues
 
         private Entry(BrokerSender broker, Peer peer, boolean isUnregister, Consumer<Entry> start) {
             this.broker = broker;
@@ -101,16 +100,6 @@ public final class BrokerRequestQueues {
         });
     }
 
-    /** Runs a quick action once the broker's present requests have left. It replaces one that waits at that place. */
-    synchronized void afterLast(BrokerSender broker, Runnable action) {
-        Deque<Entry> queue = queues.get(broker);
-        if (queue == null) {
-            action.run();
-        } else {
-            queue.getLast().afterwards = action;
-        }
-    }
-
     private void enter(Entry entry) {
         synchronized (this) {
             Deque<Entry> queue = queues.computeIfAbsent(entry.broker, first -> new ArrayDeque<>(2));
@@ -132,7 +121,7 @@ public final class BrokerRequestQueues {
         if (queue == null || queue.peek() != entry) {
             return Optional.empty();
         }
-        queue.remove().afterwards.run();
+        queue.remove();
         if (queue.isEmpty()) {
             queues.remove(entry.broker);
         }

@@ -8,7 +8,6 @@ import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
-import io.github.raftns.rpc.model.TopicTable;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -64,24 +63,15 @@ public final class DeletionHolds {
     }
 
     /**
-     * Returns whether a registration may remove the tombstones of ended deletions. An update of some topics may not: it
-     * says nothing about the deleted ones, and without their tombstones the broker would not be asked for its table.
+     * Returns whether a native broker's registration is an update of some topics. That must leave the tombstones of ended
+     * deletions, since only they make a node ask such a broker for its table. It sends an update under a new version,
+     * and its table under the version that is stored.
      */
-    static boolean settlesDeletions(RouteView view, Registration registration, boolean nativeBroker) {
-        BrokerIdentity broker = registration.broker();
-        TopicTable table = registration.table();
-        MemberRecord member = view.member(broker.key());
-        if (member == null || view.hasOnly(broker.name(), table)) {
-            return true;
-        }
-        if (nativeBroker) {
-            // It sends an update to one node and under a new version, and its table under the version that is stored.
-            return member.dataVersion().equals(table.version());
-        }
-        return TableRound.couldBeWhole(registration)
-                || table.topics().stream()
-                        .map(topic -> view.tombstone(broker.name(), topic.name()))
-                        .anyMatch(tombstone -> tombstone != null && tombstone.covers(broker.id(), table.version()));
+    static boolean isNativeUpdate(RouteView view, Registration registration) {
+        MemberRecord member = view.member(registration.broker().key());
+        return member != null
+                && !member.dataVersion().equals(registration.table().version())
+                && !view.hasOnly(member.key().name(), registration.table());
     }
 
     private synchronized LogIndex endedUpTo(LogIndex applied) {

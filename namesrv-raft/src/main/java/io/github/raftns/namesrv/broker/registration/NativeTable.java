@@ -1,8 +1,13 @@
 package io.github.raftns.namesrv.broker.registration;
 
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.message.Marks;
+import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
+import java.util.Optional;
 
 /**
  * Adds up the parts in which a native broker sends its topics. The broker says with each part how many topics it holds.
@@ -14,19 +19,27 @@ final class NativeTable {
     private DataVersion version; // null before the first part
     private long held;
 
-    /** Adds a part, and returns whether the table is now whole. */
-    boolean add(TopicTable part, long nowHeld) {
+    /** Adds a part that the view contains. If the table is now whole, returns the stored topics that it lacks. */
+    Optional<TopicSet> add(RouteView view, Registration registration, Marks marks) {
+        TopicTable part = registration.table();
+        // An older client gives no number. It creates a registration with its whole table, or with no topic.
+        if (marks.topics() == null && (marks.epoch() != null || part.topics().isEmpty())) {
+            return Optional.empty();
+        }
+        long nowHeld = marks.topics() == null ? part.topics().size() : marks.topics();
         if (!part.version().equals(version) || nowHeld != held) {
             reported = TopicSet.EMPTY;
             version = part.version();
             held = nowHeld;
         }
         reported = part.topics().over(reported);
-        return reported.size() == held;
-    }
-
-    /** Returns those of the topics that no part had. */
-    TopicSet omitted(TopicSet topics) {
-        return topics.missingFrom(reported);
+        if (reported.size() != held) {
+            return Optional.empty();
+        }
+        BrokerKey broker = registration.broker().key();
+        TopicSet omitted = view.topicsOf(broker.name()).missingFrom(reported);
+        reported = TopicSet.EMPTY;
+        // A table that was delayed lacks the topics that the broker has since reported through another node.
+        return view.member(broker).dataVersion().equals(version) ? Optional.of(omitted) : Optional.empty();
     }
 }

@@ -69,7 +69,8 @@ record ParsedRegistration(PendingRegistration pending, Registration registration
     private LogIndex endedDeletions(RouteView view) {
         Arrival arrival = pending.arrival();
         return arrival.endedDeletions().equals(LogIndex.NONE)
-                        || DeletionHolds.settlesDeletions(view, registration, arrival.nativeBroker())
+                        || !arrival.nativeBroker()
+                        || !DeletionHolds.isNativeUpdate(view, registration)
                 ? arrival.endedDeletions()
                 : LogIndex.NONE;
     }

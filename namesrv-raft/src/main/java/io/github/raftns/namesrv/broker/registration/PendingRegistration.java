@@ -13,10 +13,11 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Holds a registration that could not be answered from the {@link FingerprintCache}, until it is answered.
+ * Holds a registration that was not recognised as a repeat, until it is answered.
  *
  * @param request the decoded header; its body buffer is no longer valid
  * @param body a heap copy of the body, until {@link #takeBody}
+ * @param number its place among the reports that the reconciler has seen arrive
  * @param needsConfirmation whether the leader must confirm it even if it changes nothing
  * @param arrival what the leader must know of its arrival
  * @param permit accounts for its memory
@@ -27,6 +28,8 @@ record PendingRegistration(
         RegisterBrokerRequest request,
         AtomicReference<ByteBuffer> body,
         RegistrationFingerprint fingerprint,
+        TopicReconciler reconciler,
+        long number,
         boolean needsConfirmation,
         Arrival arrival,
         GrowingPermit permit,

@@ -5,9 +5,12 @@ import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.DataVersionBody;
 import io.github.raftns.rpc.message.QueryDataVersionRequest;
 import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.Optional;
@@ -16,8 +19,8 @@ import java.util.TreeMap;
 /**
  * Handles {@code QUERY_DATA_VERSION} (code 322), with which a broker asks whether it must register again. The request
  * counts as a heartbeat of an existing registration, and never creates one. A fenced broker is told to register, as
- * stock RocketMQ tells a removed one, and that lifts the fence. So is a broker whose table is needed, after the hold
- * of a deletion ({@link DeletionHolds}) or for {@link OmittedTopics} or {@link MissedTopics}.
+ * stock RocketMQ tells a removed one, and that lifts the fence. An equal version proves little, so a stock broker is
+ * also told to register unless its id is the stored one and its {@link TopicReconciler} has found the topics equal.
  *
  * <p>Where {@link LeaseRenewals} requires it, "unchanged" is first confirmed by the leader. If the leader refuses or
  * does not reply in time, the reply is "changed" and not an error: a stock broker takes any error code for "unchanged"
@@ -30,14 +33,11 @@ public final class QueryDataVersionHandler {
     private final BrokerActivity liveness;
     private final LeaseRenewals renewals;
     private final DeletionHolds deletions;
-    private final OmittedTopics omittedTopics;
 
-    public QueryDataVersionHandler(
-            BrokerActivity liveness, LeaseRenewals renewals, DeletionHolds deletions, OmittedTopics omittedTopics) {
+    public QueryDataVersionHandler(BrokerActivity liveness, LeaseRenewals renewals, DeletionHolds deletions) {
         this.liveness = liveness;
         this.renewals = renewals;
         this.deletions = deletions;
-        this.omittedTopics = omittedTopics;
     }
 
     /** Call it on the connection's event loop. */
@@ -59,8 +59,9 @@ public final class QueryDataVersionHandler {
                 member.isPresent() && (waited || renewals.needsConfirmation(context.connection(), member.get()));
         member.ifPresent(found -> liveness.recordHeartbeat(found.key(), found.epoch()));
         Optional<MemberRecord> live = member.filter(found -> !found.isFenced());
-        if (!needsConfirmation || isChanged(context, live, request)) {
-            context.reply(answer(context, live, isChanged(context, live, request)));
+        boolean changed = live.isEmpty() || isChanged(context, live.get(), request);
+        if (!needsConfirmation || changed) {
+            context.reply(answer(context, live, changed));
             return;
         }
         context.releaseView();
@@ -73,7 +74,11 @@ public final class QueryDataVersionHandler {
                 renewals.acknowledgeRegistration(
                         context.peer(), member.get().identity(), member.get().epoch());
                 Optional<MemberRecord> now = registered(context, request).filter(found -> !found.isFenced());
-                context.reply(answer(context, now, isChanged(context, now, request)));
+                context.reply(answer(
+                        context,
+                        now,
+                        now.filter(found -> found.dataVersion().equals(request.version()))
+                                .isEmpty()));
             } else if (context.namedEpoch() == null) {
                 context.reply(answer(context, Optional.empty(), true));
             } else {
@@ -93,20 +98,27 @@ public final class QueryDataVersionHandler {
                 .filter(context::matchesEpochOf);
     }
 
-    private boolean isChanged(RequestContext context, Optional<MemberRecord> live, QueryDataVersionRequest request) {
-        return live.filter(found -> found.dataVersion().equals(request.version()))
-                .map(found -> !context.header().oneway() && needsTable(context, found))
-                .orElse(true);
+    private boolean isChanged(RequestContext context, MemberRecord member, QueryDataVersionRequest request) {
+        return !member.dataVersion().equals(request.version())
+                || (!context.header().oneway() && needsTable(context, member, request.broker()));
     }
 
-    /** Returns whether only the broker's table can show which topics it has. */
-    private boolean needsTable(RequestContext context, MemberRecord member) {
-        return !deletions
-                        .ended(context.view(), member.identity(), member.actingMaster())
-                        .equals(LogIndex.NONE)
-                || (!context.header().marked()
-                        && context.connection().missedTopics().of(member.identity()))
-                || omittedTopics.awaitsTable(context.view(), member, context.header());
+    private boolean needsTable(RequestContext context, MemberRecord member, BrokerIdentity broker) {
+        RouteView view = context.view();
+        GroupView group = view.group(broker.name());
+        if (!deletions.ended(view, member.identity(), member.actingMaster()).equals(LogIndex.NONE)) {
+            return true;
+        }
+        if (context.header().marked()) {
+            // An older client does not say how many topics it holds, and would be asked for ever.
+            return broker.id().isMaster()
+                    && group.row().hasFormerTopics()
+                    && context.header().marks().topics() != null;
+        }
+        return !member.identity().equals(broker)
+                || (group.takesTopicsFrom(broker, member.actingMaster())
+                        && !TopicReconciler.of(context, BrokerSender.of(broker))
+                                .equalsTable(view, broker.name(), member.dataVersion()));
     }
 
     private static Response answer(RequestContext context, Optional<MemberRecord> live, boolean changed) {

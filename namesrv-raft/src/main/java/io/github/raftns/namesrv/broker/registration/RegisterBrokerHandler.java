@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.broker.registration;
 
-import io.github.raftns.namesrv.broker.controller.RegistrationDifference;
 import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.OutcomeReply;
@@ -17,7 +16,6 @@ import io.github.raftns.rpc.codec.RegistrationFingerprint;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.BrokerIdentity;
-import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.nio.ByteBuffer;
@@ -35,16 +33,16 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * step, and where it runs             reply if it ends here                             result metric
  * 1. this class, on the event loop
- *      fingerprint is cached -------> success, without parsing                          RENEWAL_RECOGNISED
+ *      repeats the last report -----> success, without parsing                          RENEWAL_RECOGNISED
  *      no admission permit ---------> SYSTEM_BUSY                                       FAILED
  *    TableOffers, on a follower: offer a new broker's table by its fingerprint
  *      the leader has stored it ----> success, without parsing                          RENEWAL_RECOGNISED
  * 2. RegistrationProcessor, on a worker: parse, and diff against the route view
  *      no memory for the table -----> SYSTEM_BUSY                                       FAILED
  *      malformed body --------------> SYSTEM_ERROR                                      REFUSED
- *      no difference ---------------> success, and the fingerprint is cached            RENEWAL_PARSED
+ *      no difference ---------------> success, and the fingerprint is kept              RENEWAL_PARSED
  *      only the data version grew --> success, if that keeps happening                  RENEWAL_PARSED
- *      whole table omits topics ----> success, after they are deleted                   RENEWAL_PARSED
+ *      third table to omit topics --> success, after they are deleted                   RENEWAL_PARSED
  * 3. RegistrationSubmitter, then WriteSubmitter, then the leader
  *      applied on this node --------> success                                           CHANGED
  *      refused, or timed out -------> see OutcomeReply                                  REFUSED, FAILED
@@ -70,8 +68,6 @@ public final class RegisterBrokerHandler {
     private final BrokerRequestQueues queues;
     private final StaleRequestGuard staleRequests;
     private final DeletionHolds deletions;
-    private final OmittedTopics omittedTopics;
-    private final FingerprintCache fingerprints;
     private final MonotonicClock clock;
     private final TableOffers offers;
     private final RegistrationReplies replies;
@@ -84,8 +80,6 @@ public final class RegisterBrokerHandler {
             BrokerRequestQueues queues,
             StaleRequestGuard staleRequests,
             DeletionHolds deletions,
-            OmittedTopics omittedTopics,
-            FingerprintCache fingerprints,
             MonotonicClock clock,
             TableOffers offers,
             RegistrationReplies replies) {
@@ -96,8 +90,6 @@ public final class RegisterBrokerHandler {
         this.queues = queues;
         this.staleRequests = staleRequests;
         this.deletions = deletions;
-        this.omittedTopics = omittedTopics;
-        this.fingerprints = fingerprints;
         this.clock = clock;
         this.offers = offers;
         this.replies = replies;
@@ -115,23 +107,24 @@ public final class RegisterBrokerHandler {
             liveness.recordHeartbeat(member.key(), member.epoch()); // now, because the reply may take long
         }
         LogIndex endedDeletions = deletions.ended(context.view(), broker, request.actingMaster());
-        boolean unchanged = !needsConfirmation
-                && queues.isEmpty(sender)
-                && isUnchanged(context.view(), broker.key(), fingerprint, endedDeletions);
-        if (unchanged && !omittedTopics.needsParsing(context.view(), broker, fingerprint)) {
+        TopicReconciler reconciler = TopicReconciler.of(context, sender);
+        long number = reconciler.nextNumber();
+        boolean mayAnswerNow = !needsConfirmation && queues.isEmpty(sender) && endedDeletions.equals(LogIndex.NONE);
+        if (mayAnswerNow && reconciler.isRecognised(context.view(), broker.name(), fingerprint)) {
+            reconciler.recordRepeat(number);
             replies.recognised(context, request);
             return;
         }
         int bytes = request.body().remaining();
         Optional<GrowingPermit> permit =
                 queues.isFull(sender) ? Optional.empty() : admission.registration(bytes, member != null);
-        if (permit.isEmpty() && unchanged) {
-            omittedTopics.forget(broker); // a later round can find them
-            replies.recognised(context, request);
+        if (permit.isEmpty() && mayAnswerNow && reconciler.isStored(context.view(), broker.name(), fingerprint)) {
+            replies.recognised(context, request); // later tables find what it omits
+
             return;
         }
         if (permit.isEmpty()) {
-            refuse(context, broker);
+            replies.fail(context, OutcomeReply.overloaded());
             return;
         }
         SentAfter sentAfter =
@@ -150,17 +143,9 @@ public final class RegisterBrokerHandler {
                     new Arrival(newConnection, context.header().marked(), endedDeletions, sentAfter, requester);
             boolean confirm =
                     needsConfirmation || (entry.waited() && needsConfirmation(context, contexts.currentView(), broker));
-            atHeadOfQueue(
-                    new PendingRegistration(context, request, body, fingerprint, confirm, arrival, granted, entry));
+            atHeadOfQueue(new PendingRegistration(
+                    context, request, body, fingerprint, reconciler, number, confirm, arrival, granted, entry));
         });
-    }
-
-    /** Answers {@code SYSTEM_BUSY} to a registration that is not queued, and leaves a note of the gap in its place. */
-    private void refuse(RequestContext context, BrokerIdentity broker) {
-        if (OmittedTopics.applies(context.view(), broker)) {
-            queues.afterLast(BrokerSender.of(broker), () -> omittedTopics.forget(broker));
-        }
-        replies.fail(context, broker, OutcomeReply.overloaded());
     }
 
     /** Runs on the connection's event loop. The requests ahead may have changed what this one means. */
@@ -169,12 +154,9 @@ public final class RegisterBrokerHandler {
         BrokerIdentity broker = pending.broker();
         RouteView view = contexts.currentView();
         if (!pending.needsConfirmation()
-                && isUnchanged(
-                        view,
-                        broker.key(),
-                        pending.fingerprint(),
-                        pending.arrival().endedDeletions())
-                && !omittedTopics.needsParsing(view, broker, pending.fingerprint())) {
+                && pending.arrival().endedDeletions().equals(LogIndex.NONE)
+                && pending.reconciler().isRecognised(view, broker.name(), pending.fingerprint())) {
+            pending.reconciler().recordRepeat(pending.number());
             context.refreshView();
             replies.recognised(context, pending.request());
             finish(pending, null);
@@ -187,7 +169,7 @@ public final class RegisterBrokerHandler {
     }
 
     private void giveUp(PendingRegistration pending, Response response) {
-        replies.fail(pending.context(), pending.broker(), response);
+        replies.fail(pending.context(), response);
         finish(pending, null);
     }
 
@@ -206,7 +188,7 @@ public final class RegisterBrokerHandler {
         context.peer().execute(pending.entry()::leave); // behind the task that records the acknowledgement
         if (fault != null) {
             LOG.error("event=registration-failed broker={}", broker, fault);
-            replies.fail(context, broker, context.failure(new Outcome.Unknown("fault: " + fault)));
+            replies.fail(context, context.failure(new Outcome.Unknown("fault: " + fault)));
         }
     }
 
@@ -222,12 +204,5 @@ public final class RegisterBrokerHandler {
     private static MemberRecord registered(RouteView view, BrokerIdentity broker) {
         MemberRecord member = view.member(broker.key());
         return member != null && member.identity().equals(broker) ? member : null;
-    }
-
-    private boolean isUnchanged(
-            RouteView view, BrokerKey key, RegistrationFingerprint fingerprint, LogIndex endedDeletions) {
-        return endedDeletions.equals(LogIndex.NONE)
-                && view.member(key) != null
-                && fingerprints.isUnchanged(key, RegistrationDifference.revision(view, key.name()), fingerprint);
     }
 }

@@ -1,15 +1,14 @@
 package io.github.raftns.namesrv.broker.registration;
 
 import io.github.raftns.namesrv.broker.controller.RegistrationDifference;
-import io.github.raftns.namesrv.request.MissedTopics;
 import io.github.raftns.namesrv.request.OutcomeReply;
+import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
-import io.github.raftns.rpc.model.BrokerIdentity;
-import io.github.raftns.rpc.model.TopicTable;
+import io.github.raftns.rpc.model.LogIndex;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -26,10 +25,9 @@ public final class RegistrationProcessor {
     private final Executor workers;
     private final RegistrationBodyDecoder decoder;
     private final LeaseRenewals renewals;
-    private final FingerprintCache fingerprints;
     private final RegistrationSubmitter submitter;
     private final SkippedTopics skippedTopics;
-    private final OmittedTopics omittedTopics;
+    private final TopicRemover remover;
     private final RegistrationReplies replies;
 
     public RegistrationProcessor(
@@ -37,19 +35,17 @@ public final class RegistrationProcessor {
             Executor workers,
             RegistrationBodyDecoder decoder,
             LeaseRenewals renewals,
-            FingerprintCache fingerprints,
             RegistrationSubmitter submitter,
             SkippedTopics skippedTopics,
-            OmittedTopics omittedTopics,
+            TopicRemover remover,
             RegistrationReplies replies) {
         this.views = views;
         this.workers = workers;
         this.decoder = decoder;
         this.renewals = renewals;
-        this.fingerprints = fingerprints;
         this.submitter = submitter;
         this.skippedTopics = skippedTopics;
-        this.omittedTopics = omittedTopics;
+        this.remover = remover;
         this.replies = replies;
     }
 
@@ -59,7 +55,7 @@ public final class RegistrationProcessor {
             return CompletableFuture.supplyAsync(() -> parseAndAnswer(pending), workers)
                     .thenCompose(answered -> answered);
         } catch (RejectedExecutionException full) {
-            replies.fail(pending.context(), pending.broker(), OutcomeReply.overloaded());
+            replies.fail(pending.context(), OutcomeReply.overloaded());
             return CompletableFuture.completedStage(null);
         }
     }
@@ -69,8 +65,8 @@ public final class RegistrationProcessor {
             ParsedRegistration parsed = ParsedRegistration.parse(pending, decoder);
             RouteView view = views.view();
             pending.context().releaseView();
-            boolean wasRegistered = view.member(pending.broker().key()) != null;
-            return decide(parsed, view).thenCompose(outcome -> answer(parsed, wasRegistered, outcome));
+
+            return decide(parsed, view).thenCompose(outcome -> answer(parsed, outcome));
         } catch (BodyException unreadable) {
             replies.rejectBody(pending, unreadable);
             return CompletableFuture.completedStage(null);
@@ -94,38 +90,29 @@ public final class RegistrationProcessor {
                 : submitter.submit(parsed, difference);
     }
 
-    /** Replies, after any topics that a successful registration shows to be omitted have been removed. */
-    private CompletionStage<Void> answer(ParsedRegistration parsed, boolean wasRegistered, Outcome outcome) {
+    /** Replies, after any topics that a successful registration shows to be surplus have been removed. */
+    private CompletionStage<Void> answer(ParsedRegistration parsed, Outcome outcome) {
         PendingRegistration pending = parsed.pending();
-        CompletionStage<Void> examined = CompletableFuture.completedStage(null);
-        if (outcome instanceof Outcome.Success success) {
-            recordSuccess(parsed, wasRegistered);
-            examined = omittedTopics.examine(parsed, success.index());
-        }
-        return examined.thenRun(() -> replies.answer(pending.context(), pending.broker(), outcome));
+        CompletionStage<Void> reconciled = outcome instanceof Outcome.Success success
+                ? reconcile(parsed, success.index())
+                : CompletableFuture.completedStage(null);
+        return reconciled.thenRun(() -> replies.answer(pending.context(), pending.broker(), outcome));
     }
 
-    private void recordSuccess(ParsedRegistration parsed, boolean wasRegistered) {
+    /** @param appliedAt an index at which the state had the registration; a later epoch is another process's */
+    private CompletionStage<Void> reconcile(ParsedRegistration parsed, LogIndex appliedAt) {
         PendingRegistration pending = parsed.pending();
-        BrokerIdentity broker = pending.broker();
         RouteView view = views.view();
-        RegistrationDifference rest = parsed.differenceFrom(view);
-        if (rest.isEmpty()) {
-            fingerprints.remember(broker.key(), rest.base().revision(), pending.fingerprint());
+        MemberRecord member = view.member(pending.broker().key());
+        if (member == null
+                || !member.identity().equals(pending.broker())
+                || member.epoch().beganAfter(appliedAt)) {
+            return CompletableFuture.completedStage(null);
         }
-        skippedTopics.record(view, parsed.registration(), parsed.skipped());
-
-        TopicTable table = parsed.registration().table();
-        MissedTopics missed = pending.context().connection().missedTopics();
-        if (!rest.topics().isEmpty() && parsed.isOlderThan(view)) {
-            // Its values were not stored, and the later table may have been only a part.
-            pending.context().peer().execute(() -> missed.onFailure(broker));
-        } else if (table.topics().size() == 1) {
-            boolean first =
-                    !wasRegistered || (pending.arrival().newConnection() && !view.hasOnly(broker.name(), table));
-            pending.context().peer().execute(() -> missed.onSingleTopic(broker, table, first));
-        } else {
-            pending.context().peer().execute(() -> missed.onTable(broker));
-        }
+        boolean omitsSkipped = skippedTopics.record(view, parsed.registration(), parsed.skipped());
+        return pending.reconciler()
+                .record(view, parsed, omitsSkipped)
+                .map(surplus -> remover.remove(view, pending, surplus))
+                .orElseGet(() -> CompletableFuture.completedStage(null));
     }
 }

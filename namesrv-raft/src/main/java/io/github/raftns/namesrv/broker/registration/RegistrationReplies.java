@@ -3,7 +3,6 @@ package io.github.raftns.namesrv.broker.registration;
 import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.RegistrationResult;
-import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
@@ -36,20 +35,16 @@ public final class RegistrationReplies {
     private final BrokerActivity liveness;
     private final NodeMetrics metrics;
     private final LeaseRenewals renewals;
-    private final OmittedTopics omittedTopics;
 
-    public RegistrationReplies(
-            BrokerActivity liveness, NodeMetrics metrics, LeaseRenewals renewals, OmittedTopics omittedTopics) {
+    public RegistrationReplies(BrokerActivity liveness, NodeMetrics metrics, LeaseRenewals renewals) {
         this.liveness = liveness;
         this.metrics = metrics;
         this.renewals = renewals;
-        this.omittedTopics = omittedTopics;
     }
 
     /** Acknowledges a repeat that was recognised by its fingerprint, without parsing. Runs on the event loop. */
     void recognised(RequestContext context, RegisterBrokerRequest request) {
         metrics.registration(RegistrationResult.RENEWAL_RECOGNISED);
-        context.connection().missedTopics().onTable(request.broker());
         succeed(context, request.broker(), context.view().at().index());
     }
 
@@ -69,7 +64,6 @@ public final class RegistrationReplies {
             unchanged(context, broker, unchanged.index());
         } else if (outcome instanceof Outcome.Refused refused) {
             metrics.registration(RegistrationResult.REFUSED);
-            noteFailure(context, broker);
             context.reply(
                     refused.reason() == Refusal.STALE_EPOCH && context.namedEpoch() != null
                             ? NativeHeartbeats.unknownEpoch(context.namedEpoch())
@@ -79,32 +73,23 @@ public final class RegistrationReplies {
                 // It may have been applied under an epoch unknown here, so an unregister must look the epoch up.
                 context.peer().execute(() -> context.connection().forget(broker));
             }
-            fail(context, broker, context.failure(outcome));
+            fail(context, context.failure(outcome));
         }
     }
 
-    void fail(RequestContext context, BrokerIdentity broker, Response response) {
+    void fail(RequestContext context, Response response) {
         metrics.registration(RegistrationResult.FAILED);
-        noteFailure(context, broker);
         context.reply(response);
-    }
-
-    /** The topics of a failed registration are unknown: they must be asked for, and must not count as omitted. */
-    private void noteFailure(RequestContext context, BrokerIdentity broker) {
-        omittedTopics.forget(broker);
-        BrokerConnection connection = context.connection();
-        context.peer().execute(() -> connection.missedTopics().onFailure(broker));
     }
 
     /** Replies to a body that could not be parsed. A shortage of memory that may pass is answered as overload. */
     void rejectBody(PendingRegistration pending, BodyException unreadable) {
         if (unreadable.kind() == BodyException.Kind.NO_MEMORY
                 && !pending.permit().isTooLarge()) {
-            fail(pending.context(), pending.broker(), OutcomeReply.overloaded());
+            fail(pending.context(), OutcomeReply.overloaded());
             return;
         }
         metrics.registration(RegistrationResult.REFUSED);
-        noteFailure(pending.context(), pending.broker());
         pending.context().reply(unreadable(unreadable));
     }
 

@@ -32,9 +32,7 @@ public final class TableOffers {
             LeadershipWatch leadership,
             WriteSubmitter submitter,
             PendingTables pendingTables,
-            FingerprintCache fingerprints,
             SkippedTopics skippedTopics,
-            OmittedTopics omittedTopics,
             RegistrationProcessor processor,
             RegistrationReplies replies,
             MonotonicClock clock) {}
@@ -77,12 +75,16 @@ public final class TableOffers {
                 .whenComplete((answered, fault) -> ports.pendingTables().end(offer, storedAt(pending)));
     }
 
-    /** A table with skipped topics is left to each node, so that each can name them. */
+    /** A table that omits stored topics or has skipped ones is left to each node, which counts and names them. */
     private Optional<LogIndex> storedAt(PendingRegistration pending) {
         RouteView view = ports.views().view();
         BrokerKey broker = pending.broker().key();
-        LogIndex revision = RegistrationDifference.revision(view, broker.name());
-        boolean stored = ports.fingerprints().isUnchanged(broker, revision, pending.fingerprint())
+        TopicReconciler reconciler = pending.reconciler();
+        boolean stored = reconciler.isRecognised(view, broker.name(), pending.fingerprint())
+                && (reconciler.equalsLastReport(view, broker.name())
+                        || !view.group(broker.name())
+                                .takesTopicsFrom(
+                                        pending.broker(), pending.request().actingMaster()))
                 && ports.skippedTopics().of(view.member(broker)).isEmpty();
         return stored ? Optional.of(view.at().index()) : Optional.empty();
     }
@@ -111,7 +113,7 @@ public final class TableOffers {
         return ports.leadership().current().isLeader();
     }
 
-    /** Caches the fingerprint unless the broker name has changed since the index, and returns whether that is all. */
+    /** Records the table as stored unless this node must compare it after all, and returns whether it did. */
     private boolean isSettled(PendingRegistration pending, LogIndex storedAt) {
         RouteView view = pending.context().refreshView();
         BrokerIdentity broker = pending.broker();
@@ -119,7 +121,11 @@ public final class TableOffers {
         if (view.member(broker.key()) == null || revision.compareTo(storedAt) > 0) {
             return false;
         }
-        ports.fingerprints().remember(broker.key(), revision, pending.fingerprint());
-        return !ports.omittedTopics().needsParsing(view, broker, pending.fingerprint());
+        // A leader of 0.2.0 also says "stored" of a table that omits topics.
+        if (view.group(broker.name()).row().hasFormerTopics() || TopicReconciler.deletesOmitted(view)) {
+            return false;
+        }
+        pending.reconciler().recordOffered(view, pending);
+        return true;
     }
 }

@@ -5,14 +5,14 @@
  * <p>A {@code REGISTER_BROKER} request meets these classes in order:
  *
  * <ol>
- *   <li>{@code RegisterBrokerHandler} answers an unchanged repeat from the {@code FingerprintCache}, unless {@code
+ *   <li>{@code RegisterBrokerHandler} answers an unchanged repeat by its fingerprint, unless {@code
  *       LeaseRenewals} requires the leader's confirmation.
  *   <li>{@code BrokerRequestQueues} makes it wait for the broker's earlier requests.
  *   <li>{@code StaleRequestGuard} rejects the request if its sender went away during a pause of this node.
  *   <li>{@code TableOffers} lets a follower leave a new broker's table to the leader.
  *   <li>{@code RegistrationProcessor} parses the body and diffs it against the route view.
  *   <li>{@code RegistrationSubmitter} hands the diff to the {@code WriteSubmitter}, which takes it to the leader.
- *   <li>{@code OmittedTopics} removes the topics that a whole table omits, where that is wanted.
+ *   <li>{@code TopicReconciler} finds the topics that three tables have omitted, and {@code TopicRemover} removes them.
  *   <li>{@code RegistrationReplies} replies once this node has applied the result.
  * </ol>
  *

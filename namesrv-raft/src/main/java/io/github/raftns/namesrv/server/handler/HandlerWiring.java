@@ -1,18 +1,18 @@
 package io.github.raftns.namesrv.server.handler;
 
 import io.github.raftns.namesrv.broker.registration.BrokerRequestQueues;
-import io.github.raftns.namesrv.broker.registration.FingerprintCache;
 import io.github.raftns.namesrv.broker.registration.HeartbeatHandler;
 import io.github.raftns.namesrv.broker.registration.LeaseRenewals;
-import io.github.raftns.namesrv.broker.registration.OmittedTopics;
 import io.github.raftns.namesrv.broker.registration.QueryDataVersionHandler;
 import io.github.raftns.namesrv.broker.registration.RegisterBrokerHandler;
 import io.github.raftns.namesrv.broker.registration.RegistrationProcessor;
 import io.github.raftns.namesrv.broker.registration.RegistrationReplies;
 import io.github.raftns.namesrv.broker.registration.RegistrationSubmitter;
+import io.github.raftns.namesrv.broker.registration.SingleTopicReports;
 import io.github.raftns.namesrv.broker.registration.SkippedTopics;
 import io.github.raftns.namesrv.broker.registration.StaleRequestGuard;
 import io.github.raftns.namesrv.broker.registration.TableOffers;
+import io.github.raftns.namesrv.broker.registration.TopicRemover;
 import io.github.raftns.namesrv.broker.registration.UnregisterBrokerHandler;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.RequestContextFactory;
@@ -31,7 +31,6 @@ public final class HandlerWiring {
     private final SkippedTopics skippedTopics = new SkippedTopics();
     private final ConnectedClients clients = new ConnectedClients();
     private final LeaseRenewals renewals;
-    private final OmittedTopics omittedTopics;
     private final StaleRequestGuard staleRequests;
     private final WorkerReplies workerReplies;
     private final AdminWrites adminWrites;
@@ -54,7 +53,6 @@ public final class HandlerWiring {
                 node.clock(),
                 node.metrics(),
                 limits.renewalFreshness());
-        this.omittedTopics = new OmittedTopics(node.views(), node.submitter(), node.workers());
         this.staleRequests = new StaleRequestGuard(node.pauseDetector(), node.clock());
         this.workerReplies = new WorkerReplies(node.workers());
         this.adminWrites = new AdminWrites(node.leadership(), node.submitter(), node.admission());
@@ -81,7 +79,7 @@ public final class HandlerWiring {
                 registerBrokerHandler(),
                 new UnregisterBrokerHandler(
                         node.submitter(), node.admission(), node.clock(), brokerQueues, node.liveness(), staleRequests),
-                new QueryDataVersionHandler(node.liveness(), renewals, node.deletions(), omittedTopics),
+                new QueryDataVersionHandler(node.liveness(), renewals, node.deletions()),
                 new HeartbeatHandler(node.liveness(), renewals),
                 new LookupRouteHandler(node.leaderAge(), node.admission(), node.timers(), node.metrics(), limits),
                 new NativeLookups(
@@ -95,22 +93,20 @@ public final class HandlerWiring {
                 nativeHandler(),
                 new KvHandler(adminWrites),
                 new PermissionHandler(adminWrites),
-                new TopicHandler(adminWrites),
+                new TopicHandler(adminWrites, new SingleTopicReports(brokerQueues)),
                 new ConfigHandler(node.configuration(), adminWrites));
     }
 
     private RegisterBrokerHandler registerBrokerHandler() {
-        FingerprintCache fingerprints = new FingerprintCache(limits.cachedFingerprints());
-        RegistrationReplies replies = new RegistrationReplies(node.liveness(), node.metrics(), renewals, omittedTopics);
+        RegistrationReplies replies = new RegistrationReplies(node.liveness(), node.metrics(), renewals);
         RegistrationProcessor processor = new RegistrationProcessor(
                 node.views(),
                 node.workers(),
                 node.decoder(),
                 renewals,
-                fingerprints,
                 new RegistrationSubmitter(node.views(), node.submitter(), renewals, node.clock()),
                 skippedTopics,
-                omittedTopics,
+                new TopicRemover(node.submitter()),
                 replies);
         TableOffers offers = new TableOffers(
                 new TableOffers.Ports(
@@ -118,9 +114,7 @@ public final class HandlerWiring {
                         node.leadership(),
                         node.submitter(),
                         node.pendingTables(),
-                        fingerprints,
                         skippedTopics,
-                        omittedTopics,
                         processor,
                         replies,
                         node.clock()),
@@ -133,8 +127,6 @@ public final class HandlerWiring {
                 brokerQueues,
                 staleRequests,
                 node.deletions(),
-                omittedTopics,
-                fingerprints,
                 node.clock(),
                 offers,
                 replies);

@@ -1,6 +1,8 @@
 package io.github.raftns.namesrv.server.handler;
 
+import io.github.raftns.namesrv.broker.registration.SingleTopicReports;
 import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.rpc.message.DeleteTopicRequest;
@@ -21,8 +23,10 @@ import java.util.TreeMap;
  */
 final class TopicHandler {
     private final AdminWrites writes;
+    private final SingleTopicReports reports;
 
-    TopicHandler(AdminWrites writes) {
+    TopicHandler(AdminWrites writes, SingleTopicReports reports) {
+        this.reports = reports;
         this.writes = writes;
     }
 
@@ -37,7 +41,9 @@ final class TopicHandler {
         }
         SortedMap<BrokerName, TopicConfig> queues = new TreeMap<>();
         request.queues().forEach(entry -> queues.put(entry.broker(), config(request.topic(), entry)));
-        writes.write(context, new PutTopic(request.topic(), queues), (view, outcome) -> Response.ok());
+        boolean marked = !reports.record(context, request)
+                && context.view().configuration().membership().featureLevel() >= Membership.SECOND_FEATURE_LEVEL;
+        writes.write(context, new PutTopic(request.topic(), queues, marked), (view, outcome) -> Response.ok());
     }
 
     private static TopicConfig config(TopicName topic, RouteQueues queues) {

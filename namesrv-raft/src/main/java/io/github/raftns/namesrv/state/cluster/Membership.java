@@ -18,8 +18,11 @@ public record Membership(long revision, int featureLevel, boolean established, L
     /** The level of release 0.2.0, which every later release supports. */
     public static final int FIRST_FEATURE_LEVEL = 1;
 
+    /** From this level on, the topics of a broker name follow its master's tables. */
+    public static final int SECOND_FEATURE_LEVEL = 2;
+
     /** The newest feature level that this release can run. */
-    public static final int NEWEST_FEATURE_LEVEL = 1;
+    public static final int NEWEST_FEATURE_LEVEL = SECOND_FEATURE_LEVEL;
 
     /** Stands for the membership of a node that has not received any state yet. */
     public static final Membership NONE = new Membership(0, 0, false, List.of());

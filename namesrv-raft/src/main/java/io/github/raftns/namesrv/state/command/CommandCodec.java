@@ -242,7 +242,7 @@ public final class CommandCodec {
             }
             putAscending(queues, new BrokerName(entry.getBroker()), settings.config(), "PutTopic.queues");
         }
-        return new PutTopic(topic, queues);
+        return new PutTopic(topic, queues, StrictWire.flag(wire.hasMarked(), wire.getMarked(), "PutTopic.marked"));
     }
 
     private static DropTopics fromWire(CommandWire.DropTopics wire) {
@@ -453,6 +453,9 @@ public final class CommandCodec {
                     .forEach((broker, config) -> wire.addQueues(CommandWire.BrokerQueues.newBuilder()
                             .setBroker(StrictWire.text(broker.value()))
                             .setSettings(ValueCodec.toWire(config))));
+            if (command.marked()) {
+                wire.setMarked(true);
+            }
             return envelope().setPutTopic(wire).build();
         }
 

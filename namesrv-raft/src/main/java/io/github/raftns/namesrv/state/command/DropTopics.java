@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Removes topics that a master's whole table omits, if its broker name {@linkplain GroupRecord#hasFormerTopics has
- * former topics} or {@link ClusterSetting#DELETE_TOPIC_WITH_BROKER_REGISTRATION} is on. It leaves no tombstone, so a
- * later report brings a topic back.
+ * Removes topics that a master's tables omit, if its broker name {@linkplain GroupRecord#followsMaster follows its
+ * master} or {@linkplain GroupRecord#hasFormerTopics has former topics}, or if
+ * {@link ClusterSetting#DELETE_TOPIC_WITH_BROKER_REGISTRATION} is on. It leaves no tombstone, so a later report brings a
+ * topic back.
  *
  * @param broker who registered
  * @param base the state in which the table was proven complete and they were missing

@@ -6,7 +6,7 @@ package io.github.raftns.namesrv.state.command;
 public enum FenceCause {
     /** Its own listening address, which had answered before. */
     ADDRESS_SILENT(1),
-    /** The connection on which it registered; its listening address has never answered. */
+    /** Its own connections, which are silent or closed. An answer at its address does not lift this fence. */
     CHANNEL_SILENT(2);
 
     private final int number;

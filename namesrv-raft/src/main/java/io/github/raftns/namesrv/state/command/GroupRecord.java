@@ -14,6 +14,8 @@ import java.util.Objects;
  * @param masterUnregistered whether the last master unregistered, so that the next one is a new process
  * @param hasFormerTopics whether the master is a new process that may lack some of the name's topics, and has not shown
  *     a whole table yet
+ * @param followsMaster whether a master's epoch has begun at feature level 2. From then on the topics of operators are
+ *     marked, so that any other topic can go when the master's tables omit it
  */
 public record GroupRecord(
         BrokerName name,
@@ -21,7 +23,8 @@ public record GroupRecord(
         LogIndex revision,
         Mask mask,
         boolean masterUnregistered,
-        boolean hasFormerTopics) {
+        boolean hasFormerTopics,
+        boolean followsMaster) {
     public GroupRecord {
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(cluster, "cluster");
@@ -30,7 +33,7 @@ public record GroupRecord(
 
     /** A group that has nothing of a former master. */
     public GroupRecord(BrokerName name, ClusterName cluster, LogIndex revision, Mask mask) {
-        this(name, cluster, revision, mask, false, false);
+        this(name, cluster, revision, mask, false, false, false);
     }
 
     /**

@@ -20,7 +20,7 @@ import java.util.Objects;
  * @param haServerAddress null when not reported
  * @param heartbeatTimeoutMillis 0 when not reported
  * @param zone null when not reported
- * @param registeredAtMillis wall clock of the leader at the epoch, for display only
+ * @param registeredAtMillis wall clock of the leader at the epoch; the state machine decides nothing by it
  * @param fence null when the broker is live, that is, shown in answers
  */
 public record MemberRecord(

@@ -2,8 +2,10 @@ package io.github.raftns.namesrv.state.command;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -15,8 +17,9 @@ import java.util.TreeMap;
  * tombstone goes.
  *
  * @param queues what each broker name holds of the topic, each of them under the topic's own name; sorted, unmodifiable
+ * @param marked whether the topic is an operator's, which stays although the master's tables omit it
  */
-public record PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queues) implements Write {
+public record PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queues, boolean marked) implements Write {
     /** @throws IllegalArgumentException when a configuration is of another topic */
     public PutTopic {
         Objects.requireNonNull(topic, "topic");
@@ -29,6 +32,17 @@ public record PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queue
         }
     }
 
+    /** Puts a topic without a mark. */
+    public PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queues) {
+        this(topic, queues, false);
+    }
+
+    /** Returns the topic as it is to be stored for one of the broker names. */
+    public TopicSet on(BrokerName broker) {
+        TopicSet one = TopicSet.of(ReportedTopic.of(queues.get(broker)));
+        return marked ? one.marked() : one;
+    }
+
     @Override
     public <R> R accept(CommandHandler<R> handler) {
         return handler.on(this);
@@ -36,6 +50,6 @@ public record PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queue
 
     @Override
     public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
+        return marked ? Membership.SECOND_FEATURE_LEVEL : Membership.FIRST_FEATURE_LEVEL;
     }
 }

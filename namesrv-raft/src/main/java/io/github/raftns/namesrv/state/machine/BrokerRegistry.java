@@ -1,9 +1,11 @@
 package io.github.raftns.namesrv.state.machine;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.BrokerProcess;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
+import io.github.raftns.namesrv.state.command.IdClaim;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
@@ -39,29 +41,26 @@ final class BrokerRegistry {
         if (command.base() != null && !command.base().equals(found)) {
             return baseMoved(broker.key(), command.base(), found);
         }
-        if (holder.isPresent() && outranks(holder.get(), registration)) {
-            MemberRecord inOffice = holder.get();
-            return Entry.refused(
-                    Refusal.NEWER_STATE_VERSION,
-                    broker.key() + " is held by " + inOffice.address() + " with state version "
-                            + inOffice.dataVersion().stateVersion() + ", " + broker.address() + " reports "
-                            + registration.table().version().stateVersion());
-        }
-
-        Optional<Outcome> taken = taken(entry, group, holder, registration);
-        if (taken.isPresent()) {
-            return taken.get();
+        IdClaim claim = new IdClaim(registration, group.cluster(), group.members());
+        Optional<Outcome.Refused> refusal =
+                claim.refusal(() -> SettingTable.isOn(entry.rows(), ClusterSetting.STRICT_BROKER_NAMES));
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
 
         if (!group.hasLiveMember()) {
             group.setCluster(broker.cluster()); // as if those that are fenced had expired
         }
-        group.memberAt(broker.address())
-                .filter(former -> !former.key().equals(broker.key()))
+        claim.underAnotherId()
                 .ifPresent(former -> group.removeMember(former.key().id()));
-        group.put(record(entry, command, holder));
+        MemberRecord member = record(entry, command, holder);
+        group.put(member);
         if (broker.id().isMaster()) {
             group.setMasterUnregistered(false);
+            if (member.epoch().index() == entry.index().value()
+                    && MembershipTable.read(entry.rows()).featureLevel() >= Membership.SECOND_FEATURE_LEVEL) {
+                group.followMaster();
+            }
             if (command.process().isNew()) {
                 group.endWipe();
                 group.setHasFormerTopics(command.process() == BrokerProcess.NEW_LACKING_TOPICS);
@@ -122,45 +121,6 @@ final class BrokerRegistry {
                 Refusal.BASE_MOVED,
                 broker + ": judged at epoch " + judged.epoch() + " and revision " + judged.revision()
                         + ", now at epoch " + found.epoch() + " and revision " + found.revision());
-    }
-
-    /**
-     * Refuses a registration that claims a broker name or id in use, if strict broker names are on. The holder keeps
-     * both until it unregisters or its lease ends. A renewal claims nothing new, so turning the setting on removes no
-     * registered broker. A later state version wins, since it means that a RocketMQ controller elected the claimant in
-     * the holder's place. So does a
-     * member of the group that claims id 0, since DLedger elects without a state version.
-     */
-    private static Optional<Outcome> taken(
-            Entry entry, GroupEdit group, Optional<MemberRecord> holder, Registration registration) {
-        BrokerIdentity broker = registration.broker();
-        if (group.members().isEmpty()
-                || holder.map(MemberRecord::identity).filter(broker::equals).isPresent()
-                || !SettingTable.isOn(entry.rows(), ClusterSetting.STRICT_BROKER_NAMES)) {
-            return Optional.empty();
-        }
-        if (!group.isOf(broker.cluster())) {
-            return Optional.of(Entry.refused(
-                    Refusal.NAME_TAKEN,
-                    broker.name() + " belongs to cluster " + group.cluster() + ", " + broker.address()
-                            + " claims it for cluster " + broker.cluster()));
-        }
-        if (broker.id().isMaster() && group.memberAt(broker.address()).isPresent()) {
-            return Optional.empty();
-        }
-        return holder.filter(member -> !member.address().equals(broker.address())
-                        && member.dataVersion().stateVersion()
-                                >= registration.table().version().stateVersion())
-                .map(member -> Entry.refused(
-                        Refusal.NAME_TAKEN,
-                        broker.key() + " is held by " + member.address() + ", " + broker.address() + " claims it"));
-    }
-
-    /** Whether the id's holder is at another address and became master later than the broker that claims the id. */
-    private static boolean outranks(MemberRecord holder, Registration registration) {
-        return !holder.address().equals(registration.broker().address())
-                && holder.dataVersion().stateVersion()
-                        > registration.table().version().stateVersion();
     }
 
     /** Queue data belongs to the broker name: it goes with the last member. */

@@ -44,6 +44,7 @@ final class GroupEdit {
     private GroupRecord.Mask mask;
     private boolean masterUnregistered;
     private boolean hasFormerTopics;
+    private boolean followsMaster;
 
     GroupEdit(RowOverlay rows, BrokerName name) {
         this.rows = rows;
@@ -56,6 +57,7 @@ final class GroupEdit {
         this.mask = before == null ? null : before.mask();
         this.masterUnregistered = before != null && before.masterUnregistered();
         this.hasFormerTopics = before != null && before.hasFormerTopics();
+        this.followsMaster = before != null && before.followsMaster();
     }
 
     boolean exists() {
@@ -179,6 +181,14 @@ final class GroupEdit {
         hasFormerTopics = has;
     }
 
+    boolean followsMaster() {
+        return followsMaster;
+    }
+
+    void followMaster() {
+        followsMaster = true;
+    }
+
     void setMasterUnregistered(boolean unregistered) {
         masterUnregistered = unregistered;
     }
@@ -233,7 +243,7 @@ final class GroupEdit {
     }
 
     private GroupRecord row(LogIndex revision) {
-        return new GroupRecord(name, cluster, revision, mask, masterUnregistered, hasFormerTopics);
+        return new GroupRecord(name, cluster, revision, mask, masterUnregistered, hasFormerTopics, followsMaster);
     }
 
     private void write(RouteChange change) {

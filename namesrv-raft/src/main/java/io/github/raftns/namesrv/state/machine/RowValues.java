@@ -81,6 +81,9 @@ final class RowValues {
         if (group.hasFormerTopics()) {
             wire.setFormerTopics(true);
         }
+        if (group.followsMaster()) {
+            wire.setFollowsMaster(true);
+        }
         return wire.build().toByteArray();
     }
 
@@ -95,7 +98,8 @@ final class RowValues {
                     wire.hasMask() ? mask(wire.getMask()) : null,
                     StrictWire.flag(
                             wire.hasMasterUnregistered(), wire.getMasterUnregistered(), "GroupRow.master_unregistered"),
-                    StrictWire.flag(wire.hasFormerTopics(), wire.getFormerTopics(), "GroupRow.former_topics"));
+                    StrictWire.flag(wire.hasFormerTopics(), wire.getFormerTopics(), "GroupRow.former_topics"),
+                    StrictWire.flag(wire.hasFollowsMaster(), wire.getFollowsMaster(), "GroupRow.follows_master"));
         });
     }
 

@@ -9,12 +9,8 @@ import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Epoch;
-import io.github.raftns.rpc.model.ReportedTopic;
-import io.github.raftns.rpc.model.TopicConfig;
-import io.github.raftns.rpc.model.TopicSet;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -35,9 +31,9 @@ final class TopicPlacement {
             groups.add(group);
         }
         int next = 0;
-        for (Map.Entry<BrokerName, TopicConfig> queues : command.queues().entrySet()) {
+        for (BrokerName name : command.queues().keySet()) {
             GroupEdit group = groups.get(next++);
-            group.topics().put(TopicSet.of(ReportedTopic.of(queues.getValue())));
+            group.topics().put(command.on(name));
             group.removeTombstone(command.topic());
             entry.close(group);
         }
@@ -47,7 +43,8 @@ final class TopicPlacement {
     /** Drops the topics and counts them. It drops none if the reason has gone since a node asked for this. */
     static Outcome drop(Entry entry, DropTopics command) {
         GroupEdit group = entry.edit(command.broker().name());
-        if (!group.hasFormerTopics()
+        if (!group.followsMaster()
+                && !group.hasFormerTopics()
                 && !SettingTable.isOn(entry.rows(), ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION)) {
             return entry.applied(0);
         }

@@ -191,6 +191,11 @@ class ControllerConfirmationTest {
         }
 
         @Override
+        public CompletionStage<Boolean> removeIfDead(BrokerKey broker, Epoch epoch) {
+            return CompletableFuture.completedStage(false);
+        }
+
+        @Override
         public CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, boolean suspected) {
             return CompletableFuture.completedStage(Optional.of(suspected));
         }

@@ -322,6 +322,7 @@ class ControllerTest {
     @Test
     void aNameThatBecomesStrictBeforeItsClaimIsAppliedIsRefusedByTheLogAndReported() {
         register(broker("b").with("t1"));
+        time.advance(Duration.ofSeconds(30));
         log.goesBeforeNext(new ChangeSettings(
                 new TreeMap<>(Collections.singletonMap(ClusterSetting.STRICT_BROKER_NAMES, true)), false));
 
@@ -336,6 +337,7 @@ class ControllerTest {
         for (int heartbeat = 0; heartbeat < 3; heartbeat++) {
             time.advance(Duration.ofSeconds(30));
             assertThat(register(broker("b").at("elsewhere:1").with("t1"))).isInstanceOf(Outcome.Applied.class);
+            time.advance(Duration.ofSeconds(24));
             assertThat(register(broker("b").with("t1"))).isInstanceOf(Outcome.Applied.class);
         }
 
@@ -355,6 +357,7 @@ class ControllerTest {
     @Test
     void aClaimWithAnUnknownOutcomeIsReportedWhenItIsDecided() {
         register(broker("b").with("t1"));
+        time.advance(Duration.ofSeconds(30));
         log.answerNextWith(new Outcome.Unknown("timed out"));
         register(broker("b").at("elsewhere:1"));
         assertThat(conflicts("taken_over")).isZero();

@@ -56,12 +56,12 @@ import net.jqwik.api.lifecycle.BeforeTry;
  * whole tables into another. Marks fill up whichever log is shorter, so that both number alike.
  */
 class DifferenceMatchesStateMachineTest {
-    private static final long TIME = 1_000;
 
     private final Set<Refusal> refusals = EnumSet.noneOf(Refusal.class);
     private InMemoryLog byDifferences;
     private InMemoryLog byTables;
     private Controller controller;
+    private long nowMillis;
 
     @BeforeTry
     void start() {
@@ -95,6 +95,8 @@ class DifferenceMatchesStateMachineTest {
     }
 
     private void register(Random random) {
+        nowMillis += 30_000; // the leader alone refuses a repeat that comes sooner
+
         Brokers broker = random(random);
         RegistrationDifference difference =
                 RegistrationDifference.between(byTables.window().view(), broker.registration());
@@ -131,13 +133,13 @@ class DifferenceMatchesStateMachineTest {
         RouteView view = byTables.window().view();
         Registration registration = broker.registration();
         if (NewProcessRule.of(view, registration, Arrival.USUAL) != NewProcessRule.Result.NEW) {
-            return new RegisterBroker(registration, null, true, TIME);
+            return new RegisterBroker(registration, null, true, nowMillis);
         }
         return new RegisterBroker(
                 registration,
                 null,
                 true,
-                TIME,
+                nowMillis,
                 NewProcessRule.newProcess(view, registration),
                 view.at().index());
     }
@@ -152,7 +154,7 @@ class DifferenceMatchesStateMachineTest {
             BrokerName name = new BrokerName("b" + random.nextInt(2));
             return switch (random.nextInt(4)) {
                 case 0 -> new DeleteTopic(new TopicName("t" + random.nextInt(5)), null);
-                case 1 -> new ChangePermission(name, random.nextBoolean(), TIME);
+                case 1 -> new ChangePermission(name, random.nextBoolean(), nowMillis);
                 case 2 -> putTopic(name, Brokers.topic("t" + random.nextInt(5), 4 + random.nextInt(2)));
                 default -> strictNames(random.nextBoolean());
             };
@@ -162,7 +164,8 @@ class DifferenceMatchesStateMachineTest {
             case 0 -> new UnregisterBroker(member.identity(), member.epoch());
             case 1 -> new ExpireBroker(member.key(), member.epoch(), byTables.term());
             case 2 -> new UnfenceBroker(member.key(), member.epoch(), byTables.term());
-            default -> new FenceBroker(member.key(), member.epoch(), byTables.term(), FenceCause.ADDRESS_SILENT, TIME);
+            default ->
+                new FenceBroker(member.key(), member.epoch(), byTables.term(), FenceCause.ADDRESS_SILENT, nowMillis);
         };
     }
 
@@ -195,7 +198,7 @@ class DifferenceMatchesStateMachineTest {
                 .with(topics);
     }
 
-    private static Controller newController(InMemoryLog log) {
+    private Controller newController(InMemoryLog log) {
         LeadershipWatch leadership = new LeadershipWatch();
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         return new Controller(
@@ -207,7 +210,7 @@ class DifferenceMatchesStateMachineTest {
                         new StandingLiveness(),
                         new PendingTables(new ManualTime()),
                         () -> 0,
-                        () -> TIME,
+                        () -> nowMillis,
                         Runnable::run,
                         new NodeMetrics(new SimpleMeterRegistry())),
                 TestNode.UNLIMITED);

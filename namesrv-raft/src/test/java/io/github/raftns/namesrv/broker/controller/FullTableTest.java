@@ -53,9 +53,7 @@ class FullTableTest {
                         Runnable::run,
                         new NodeMetrics(new SimpleMeterRegistry())),
                 new ControllerLimits(
-                        Long.MAX_VALUE,
-                        written(holding("b", 0, 100))
-                                .accept(new StorageGrowth(log.window().view()))));
+                        Long.MAX_VALUE, new StorageGrowth(log.window().view()).of(written(holding("b", 0, 100)))));
     }
 
     @Test
@@ -135,13 +133,14 @@ class FullTableTest {
     }
 
     @Test
-    void theTroubleOutlastsAnUpdateOfOneTopicAndEndsWithASmallerTable() {
+    void theTroubleOutlastsAnUpdateAndEndsWhenAPassIsNotRefused() {
         assertApplied(register(holding("b", 0, 10)));
         assertFull(register(holding("b", 0, 200).versioned(2)));
         assertApplied(register(holding("b", 0, 1).versioned(3)));
         assertThat(controller.troubles()).hasSize(1);
 
         assertApplied(register(holding("b", 0, 10).versioned(4)));
+        time.advance(RefusedBrokers.CURRENT_FOR.plusSeconds(1));
         assertThat(controller.troubles()).isEmpty();
     }
 

@@ -64,7 +64,7 @@ class StorageQuotaTest {
                 new PutKv(ITEM, new KvValue("")));
         for (Command command : commands) {
             RouteView before = view();
-            long growth = command.accept(new StorageGrowth(before));
+            long growth = new StorageGrowth(before).of(command);
             log.append(command);
             assertThat(view().weightBytes() - before.weightBytes())
                     .as(command.toString())

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
-import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
-import io.github.raftns.rpc.model.LogIndex;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -21,29 +19,28 @@ class BrokerChannelsTest {
     void whatHasGoneFromTheDirectoryIsForgottenWhileItsConnectionLives() {
         channels.opened(A, new Epoch(3), 1, LivenessWorld.UNUSABLE_CHANNEL);
 
-        channels.keepOnly(Map.of(), new LogIndex(4));
+        channels.forget((broker, epoch) -> true);
 
         assertThat(channels.open(A, new Epoch(3))).isZero();
         assertThat(channels.closed(1)).isEmpty();
     }
 
     @Test
-    void whatTheDirectoryDoesNotShowYetIsKept() {
-        channels.opened(A, new Epoch(5), 1, LivenessWorld.UNUSABLE_CHANNEL);
+    void aConnectionRemembersOnlyTheLastIdOfABrokerAndKeepsItAfterARemoval() {
+        BrokerIdentity asSlave = broker("a", 1).at(IDENTITY.address().value()).identity();
+        channels.registeredOn(IDENTITY, 1, LivenessWorld.UNUSABLE_CHANNEL);
+        channels.registeredOn(asSlave, 1, LivenessWorld.UNUSABLE_CHANNEL);
+        channels.forget((broker, epoch) -> true);
 
-        channels.keepOnly(Map.of(), new LogIndex(4));
-
-        assertThat(channels.closed(1)).containsExactly(Map.entry(A, new Epoch(5)));
+        assertThat(channels.hasRegisteredOn(IDENTITY, 1)).isFalse();
+        assertThat(channels.hasRegisteredOn(asSlave, 1)).isTrue();
     }
 
     @Test
     void anOlderRegistrationGoesAndThePresentOneStays() {
         channels.opened(A, new Epoch(3), 1, LivenessWorld.UNUSABLE_CHANNEL);
         channels.opened(A, new Epoch(5), 2, LivenessWorld.UNUSABLE_CHANNEL);
-        BrokerDirectory.Registered present = new BrokerDirectory.Registered(
-                A, new Epoch(5), IDENTITY.address(), IDENTITY.cluster(), DataVersion.INITIAL, 0, false);
-
-        channels.keepOnly(Map.of(A, present), new LogIndex(6));
+        channels.forget((broker, epoch) -> epoch.index() == 3);
 
         assertThat(channels.closed(1)).isEmpty();
         assertThat(channels.closed(2)).containsExactly(Map.entry(A, new Epoch(5)));

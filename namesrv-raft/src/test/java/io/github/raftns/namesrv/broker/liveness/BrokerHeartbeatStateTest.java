@@ -21,7 +21,8 @@ class BrokerHeartbeatStateTest {
                     new ClusterName("c"),
                     DataVersion.INITIAL,
                     0,
-                    false),
+                    null),
+            LivenessLimits.DEFAULT.timeout(),
             0);
 
     @Test

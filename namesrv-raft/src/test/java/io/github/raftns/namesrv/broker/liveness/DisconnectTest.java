@@ -56,11 +56,11 @@ class DisconnectTest {
     }
 
     @Test
-    void oneThatAnswersStays() {
+    void oneThatAnswersStaysUntilItsNextRegistrationIsDue() {
         connected();
         world.service.closed(1, true);
 
-        world.pass(60_000);
+        world.pass(39_000);
 
         assertThat(world.livenessCommands()).isEmpty();
     }
@@ -262,7 +262,7 @@ class DisconnectTest {
     }
 
     @Test
-    void butNotOfWhatOneLeaderHadTheTimeToActOn() {
+    void aNewLeaderIsToldOfAnOldDisconnectToo() {
         connected();
         world.follows();
         world.pass(500);
@@ -274,7 +274,7 @@ class DisconnectTest {
         int before = world.forwarder.reported().size();
         world.pass(500);
 
-        assertThat(world.forwarder.reported().get(before).signs().disconnects()).isEmpty();
+        assertThat(world.forwarder.reported().get(before).signs().disconnects()).hasSize(1);
     }
 
     @Test

@@ -38,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.rocksdb.Snapshot;
 
 class LivenessServiceTest {
     private static final BrokerKey A = new BrokerKey(new BrokerName("a"), BrokerId.MASTER);
@@ -488,7 +489,7 @@ class LivenessServiceTest {
                 new ClusterName("of " + key.name()),
                 DataVersion.INITIAL,
                 timeoutMillis,
-                false);
+                null);
     }
 
     private void advance(long millis) {

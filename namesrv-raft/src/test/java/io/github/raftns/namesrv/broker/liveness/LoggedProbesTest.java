@@ -94,13 +94,13 @@ class LoggedProbesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"REJECTED", "CLOSED"})
-    void oneAnswerAfterADisconnectKeepsTheBroker(ProbeResult answer) {
+    void oneAnswerAfterADisconnectKeepsTheBrokerUntilItsNextRegistrationIsDue(ProbeResult answer) {
         register(answer);
 
         channel.close();
         world.pass(1_000);
         int probes = world.addresses.asked().size();
-        world.pass(60_000);
+        world.pass(38_000);
 
         assertThat(world.livenessCommands()).isEmpty();
         assertThat(world.addresses.asked()).hasSize(probes);

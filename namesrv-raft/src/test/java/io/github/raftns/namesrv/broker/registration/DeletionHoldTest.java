@@ -95,7 +95,6 @@ class DeletionHoldTest {
         registers(BROKER, BROKER);
         assertThat(has("deleted")).isTrue();
         assertThat(has("kept")).isFalse();
-        assertThat(isChanged(BROKER)).isFalse();
 
         node.time.advance(Duration.ofSeconds(5));
         registers(BROKER);
@@ -104,9 +103,10 @@ class DeletionHoldTest {
     }
 
     @Test
-    void theVersionQueryIsAnsweredChangedFromTheEndOfTheHoldUntilTheNextTable() {
+    void theVersionQueryIsAnsweredChangedUntilATableHasBroughtTheTopicBack() {
         node.time.advance(ALMOST);
-        assertThat(isChanged(BROKER)).isFalse();
+        registers(BROKER);
+        assertThat(isChanged(BROKER)).isTrue();
         node.time.advance(REST);
         assertThat(isChanged(BROKER)).isTrue();
 

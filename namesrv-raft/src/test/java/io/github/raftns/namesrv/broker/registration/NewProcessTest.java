@@ -164,9 +164,10 @@ class NewProcessTest {
     }
 
     @Test
-    void aConnectionOnWhichTheBrokerHasOnlyQueriedItsVersionIsAnOldOneToo() {
+    void aBrokerThatQueriesOnANewConnectionIsAskedForItsTableAndKeepsTheWipe() {
         close(old);
-        assertThat(isChanged(MASTER)).isFalse();
+        assertThat(isChanged(MASTER)).isTrue();
+        registers(fresh, MASTER);
         expire();
 
         registers(fresh, MASTER);
@@ -237,19 +238,18 @@ class NewProcessTest {
     }
 
     @Test
-    void formerTopicsGoWithTheSecondWholeTableAndNothingIsWrittenAfterwards() {
+    void formerTopicsGoWithTheThirdTableAndNothingIsWrittenAfterwards() {
         close(old);
-        registers(fresh, RESTARTED);
+        registers(fresh, RESTARTED, RESTARTED);
         assertThat(has("former")).isTrue();
         assertThat(isChanged(RESTARTED)).isTrue();
 
         registers(fresh, RESTARTED);
         assertThat(has("former")).isFalse();
         assertThat(has("kept")).isTrue();
-        assertThat(isChanged(RESTARTED)).isFalse();
-
         int entries = node.log.entries().size();
         registers(fresh, RESTARTED, RESTARTED, RESTARTED);
+        assertThat(isChanged(RESTARTED)).isFalse();
         assertThat(node.log.entries()).hasSize(entries);
     }
 
@@ -263,7 +263,7 @@ class NewProcessTest {
     }
 
     @Test
-    void theyGoOnceOnlySoALaterTableThatOmitsATopicLeavesIt() {
+    void atFeatureLevelOneTheyGoOnceOnlySoALaterTableThatOmitsATopicLeavesIt() {
         close(old);
         Brokers later = RESTARTED.versioned(1).with("b", "c1");
 
@@ -277,21 +277,19 @@ class NewProcessTest {
         registers(ofSlave, SLAVE);
         node.ask(new UnregisterBrokerRequest(MASTER.identity()), old);
 
-        registers(fresh, RESTARTED.versioned(41), RESTARTED.versioned(41));
+        registers(fresh, RESTARTED.versioned(41), RESTARTED.versioned(41), RESTARTED.versioned(41));
 
         assertThat(has("former")).isFalse();
     }
 
     @Test
-    void oneTopicOrOneChunkRemovesNothingHoweverOftenItComes() {
+    void anUpdateRemovesNothingHoweverOftenItComes() {
         close(old);
-        for (Brokers part :
-                List.of(RESTARTED.with("b"), RESTARTED.with("kept", "other"), RESTARTED.with("b", "other"))) {
+        for (Brokers part : List.of(RESTARTED.with("b"), RESTARTED.with("kept", "other"))) {
             registers(fresh, part, part, part, part);
         }
         assertThat(view().group(B).topicCount()).isEqualTo(5);
-
-        registers(fresh, RESTARTED, RESTARTED);
+        registers(fresh, RESTARTED, RESTARTED, RESTARTED);
 
         assertThat(view().topicsOf(B).names()).map(TopicName::value).containsExactly("b", "c1", "kept");
     }

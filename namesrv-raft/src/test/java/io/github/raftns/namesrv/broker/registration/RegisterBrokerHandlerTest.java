@@ -89,7 +89,7 @@ class RegisterBrokerHandlerTest {
     }
 
     @Test
-    void fullOneTopicAndSplitFormsAllBecomeKnown() {
+    void formsThatAlternateAreParsedButWriteNothing() {
         Brokers whole = broker("b").with("t1", "t2", "t3", "t4");
         node.register(whole);
         Brokers[] forms = {whole, whole.with("t2"), whole.with("t1", "t2"), whole.with("t4", "t3"), whole.with()};
@@ -100,8 +100,8 @@ class RegisterBrokerHandlerTest {
         }
 
         assertThat(node.log.entries()).hasSize(1);
-        assertThat(results("renewal_parsed")).isEqualTo(4);
-        assertThat(results("renewal_recognised")).isEqualTo(21);
+        assertThat(results("renewal_parsed")).isEqualTo(24);
+        assertThat(results("renewal_recognised")).isEqualTo(1);
     }
 
     @Test

@@ -99,7 +99,7 @@ class RequestOrderTest {
 
     @Test
     void aVersionQuerySeesTheRegistrationBeforeIt() {
-        Brokers changed = MASTER.versioned(2);
+        Brokers changed = MASTER.versioned(2).with("b", "t");
         node.register(changed);
         RecordedCall query = node.ask(new QueryDataVersionRequest(changed.identity(), changed.version()));
 

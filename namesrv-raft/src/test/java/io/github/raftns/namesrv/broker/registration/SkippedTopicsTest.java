@@ -69,16 +69,19 @@ class SkippedTopicsTest {
         }
         assertThat(log.messages()).hasSize(2);
 
-        register(0, 20);
+        for (int pass = 0; pass < 3; pass++) {
+            register(0, 20);
+            register(0, 0, BLANK + " ");
+            register(20, 40, "b");
+        }
         assertThat(shown()).containsExactly(" ");
-        register(20, 40, "b");
-        assertThat(shown()).isEmpty();
     }
 
     @Test
     void itEndsAlthoughTheTableAlsoLacksTopicsThatAreStillRouted() throws Exception {
         register(0, 20, BLANK);
-        register(2, 20);
+        Brokers smaller = broker("b").versioned(2).with("b", "t2");
+        List.of(smaller, smaller, smaller).forEach(node::register);
 
         assertThat(shown()).isEmpty();
     }

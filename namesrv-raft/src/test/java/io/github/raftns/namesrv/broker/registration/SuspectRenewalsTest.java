@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which renewals a follower has the leader confirm, and how they are answered. */
 class SuspectRenewalsTest {
-    private static final Brokers BROKER = broker("b").with("t1").filters(FilterServers.of(List.of()));
+    private static final Brokers BROKER = broker("b").with("b", "t1").filters(FilterServers.of(List.of()));
     private static final BrokerKey B = BROKER.identity().key();
     private static final ControllerRequest NOTHING_NEW =
             new ControllerRequest.Register(BROKER.with().registration(), new Base(new Epoch(1), new LogIndex(1)));
@@ -181,6 +181,8 @@ class SuspectRenewalsTest {
 
     @Test
     void theVersionIsUnchangedWhenTheLeaderSaysThatItIsRegistered() {
+        acknowledged();
+        node.activity.suspects.add(B);
         RecordedCall call = version();
         leaderReplies(0).complete(STANDS);
 
@@ -190,6 +192,8 @@ class SuspectRenewalsTest {
 
     @Test
     void theVersionIsChangedWhenTheLeaderSaysThatItHasGone() {
+        acknowledged();
+        node.activity.suspects.add(B);
         RecordedCall call = version();
         leaderReplies(0).complete(GONE);
 
@@ -200,6 +204,7 @@ class SuspectRenewalsTest {
 
     @Test
     void theVersionIsChangedWhenNobodySaysAnythingAsAnErrorWouldMeanUnchanged() {
+        acknowledged();
         nobodyLeads();
         RecordedCall call = version();
         node.time.advance(Duration.ofMillis(2_499));

@@ -2,8 +2,11 @@ package io.github.raftns.namesrv.state.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.rpc.model.TopicName;
 import java.nio.ByteBuffer;
+import java.util.TreeMap;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -77,5 +80,15 @@ class CodecRoundTripTest {
 
     private static ByteBuffer direct(byte[] bytes) {
         return ByteBuffer.allocateDirect(bytes.length).put(bytes).flip();
+    }
+
+    @Example
+    void aMarkedTopicKeepsItsMarkAndNeedsLevelTwo() {
+        PutTopic marked = new PutTopic(new TopicName("t"), new TreeMap<>(), true);
+
+        assertThat(CommandCodec.decode(ByteBuffer.wrap(CommandCodec.encode(marked)))
+                        .command())
+                .isEqualTo(marked);
+        assertThat(marked.requiredLevel()).isEqualTo(2);
     }
 }

@@ -76,7 +76,7 @@ class RowGoldenTest {
         rows.put(
                 "row-2-group-former-master",
                 new RouteChange.GroupPut(
-                        new GroupRecord(BROKER, new ClusterName("c"), new LogIndex(300), null, true, true)));
+                        new GroupRecord(BROKER, new ClusterName("c"), new LogIndex(300), null, true, true, false)));
         rows.put(
                 "row-1-member-full",
                 new RouteChange.MemberPut(new MemberRecord(

@@ -10,7 +10,6 @@ import io.github.raftns.rpc.model.Epoch;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -19,41 +18,54 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class ContactBufferTest {
+class BrokerContactsTest {
     private static final NodeId NODE = new NodeId("n1");
     private static final BrokerKey A = new BrokerKey(new BrokerName("a"), BrokerId.MASTER);
 
-    private final ContactBuffer buffer = new ContactBuffer();
+    private final BrokerContacts contacts = new BrokerContacts(new BrokerChannels());
 
     @Test
     void theLatestOfTheLatestEpochIsKept() {
-        buffer.add(contact(2, 10));
-        buffer.add(contact(2, 30));
-        buffer.add(contact(2, 20));
-        buffer.add(contact(1, 99));
+        contacts.add(contact(2, 10));
+        contacts.add(contact(2, 30));
+        contacts.add(contact(2, 20));
+        contacts.add(contact(1, 99));
 
-        assertThat(buffer.drain()).containsExactly(contact(2, 30));
-        assertThat(buffer.drain()).isEmpty();
-        assertThat(buffer.latest(A)).contains(contact(2, 30));
+        assertThat(contacts.drain()).containsExactly(contact(2, 30));
+        assertThat(contacts.drain()).isEmpty();
+        assertThat(contacts.latest(A, new Epoch(2))).contains(contact(2, 30));
     }
 
     @Test
     void whatIsGivenBackYieldsToWhatWasHeardSince() {
-        buffer.add(contact(2, 10));
-        List<LastContact> undelivered = buffer.drain();
-        buffer.add(contact(2, 50));
-        buffer.requeue(undelivered);
+        contacts.add(contact(2, 10));
+        List<LastContact> undelivered = contacts.drain();
+        contacts.add(contact(2, 50));
+        undelivered.forEach(contacts::add);
 
-        assertThat(buffer.drain()).containsExactly(contact(2, 50));
+        assertThat(contacts.drain()).containsExactly(contact(2, 50));
+    }
+
+    @Test
+    void aSuspicionLastsFromItsLastReasonAndAnOlderEpochDoesNotReplaceIt() {
+        long end = 50 + BrokerContacts.SUSPECT_FOR.toNanos();
+        contacts.suspect(A, new Epoch(2), 10);
+        contacts.suspect(A, new Epoch(2), 50);
+        contacts.suspect(A, new Epoch(1), 100);
+
+        assertThat(contacts.isSuspect(A, new Epoch(2), end - 1)).isTrue();
+        assertThat(contacts.isSuspect(A, new Epoch(2), end)).isFalse();
+        contacts.suspect(A, new Epoch(3), 100);
+        assertThat(contacts.isSuspect(A, new Epoch(3), end)).isTrue();
     }
 
     @Test
     void goneBrokersAreForgotten() {
-        buffer.add(contact(2, 10));
-        buffer.keepOnly(Set.of());
+        contacts.add(contact(2, 10));
+        contacts.forget((broker, epoch) -> true);
 
-        assertThat(buffer.drain()).isEmpty();
-        assertThat(buffer.latest(A)).isEmpty();
+        assertThat(contacts.drain()).isEmpty();
+        assertThat(contacts.latest(A, new Epoch(2))).isEmpty();
     }
 
     @Test
@@ -84,13 +96,13 @@ class ContactBufferTest {
         for (int round = 0; round < rounds; round++) {
             for (int broker = 0; broker < brokers; broker++) {
                 BrokerKey key = new BrokerKey(new BrokerName("b" + broker), BrokerId.MASTER);
-                buffer.add(new LastContact(key, new Epoch(1), round * 4L + thread, NODE));
+                contacts.add(new LastContact(key, new Epoch(1), round * 4L + thread, NODE));
             }
         }
     }
 
     private void drainInto(Map<BrokerKey, Long> drained) {
-        for (LastContact contact : buffer.drain()) {
+        for (LastContact contact : contacts.drain()) {
             drained.merge(contact.broker(), contact.atNanos(), Math::max);
         }
     }

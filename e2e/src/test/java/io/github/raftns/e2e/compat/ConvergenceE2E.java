@@ -1,0 +1,163 @@
+package io.github.raftns.e2e.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.e2e.Figures;
+import io.github.raftns.lab.node.LogEvents;
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.rocketmq.StockNameServer;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Compares raftns with a stock NameServer when real brokers die or change their master in ways that a node may miss. */
+@Tag(Group.COMPAT)
+@Timeout(400)
+final class ConvergenceE2E {
+    private static final String TOPIC = "Converging";
+
+    private static final Pattern REGISTERED = Pattern.compile("register broker.*to name server .* OK");
+
+    private final Lab lab = Lab.open("convergence");
+    private final Figures figures = new Figures("convergence");
+    private RaftnsCluster cluster;
+    private StockNameServer stock;
+
+    @BeforeEach
+    void startServers() throws InterruptedException {
+        cluster = RaftnsCluster.start(lab, 3, new ReadyzLeaderLookup());
+        stock = StockNameServer.start(lab, RocketmqVersion.V5_5_0);
+        cluster.awaitReady(Routes.TIMEOUT);
+        stock.awaitReady();
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        lab.close();
+    }
+
+    @Test
+    void aPairThatIsKilledBehindHaproxyLeavesTheRoutes() throws Exception {
+        BrokerSpec spec = spec(RocketmqVersion.V5_5_0, "pair").with("bindAddress", "127.0.0.1");
+        List<StockBroker> pair = List.of(
+                StockBroker.startAs(lab, "127.0.0.2", spec), StockBroker.startAs(lab, "127.0.0.2", spec.asSlave(1)));
+        startHaproxy(pair);
+        for (StockBroker broker : pair) {
+            broker.awaitReady();
+        }
+        BrokerLogs.awaitHeartbeats(pair, 2);
+        Routes.awaitOnAllNodes(
+                cluster, "pair", "both", route -> pair.stream().allMatch(each -> Routes.hasMember(route, each)));
+
+        long killed = System.nanoTime();
+        for (StockBroker broker : pair) {
+            broker.process().kill();
+        }
+
+        await().atMost(Routes.TIMEOUT).until(() -> inStock("pair").isEmpty());
+        figures.time("pair behind HAProxy", "stock", Duration.ofNanos(System.nanoTime() - killed));
+        Routes.awaitOnAllNodes(cluster, "pair", "gone", String::isEmpty);
+        figures.time("pair behind HAProxy", "raftns", Duration.ofNanos(System.nanoTime() - killed));
+        new Socket("127.0.0.2", pair.get(0).address().port()).close(); // the proxy still accepts connections
+    }
+
+    @Test
+    void aFollowerThatPausesDuringADledgerElectionDoesNotBringTheFormerMasterBack() throws Exception {
+        List<StockBroker> group = startDledgerGroup();
+        StockBroker former = awaitMasterInStock(group);
+        BrokerLogs.awaitHeartbeats(group, 1);
+        RaftnsNode leader = cluster.awaitLeader(Routes.TIMEOUT);
+        RaftnsNode follower = cluster.without(leader).nodes().get(0);
+
+        follower.process().pause();
+        former.awaitLogged(REGISTERED, former.linesLogged(REGISTERED) + 3, Routes.TIMEOUT); // with all other servers
+        former.process().pause();
+        StockBroker elected =
+                awaitMasterInStock(group.stream().filter(each -> each != former).toList());
+        Routes.awaitWritable(cluster.without(follower), TOPIC, elected);
+        long resumed = System.nanoTime();
+        former.process().resume();
+        follower.process().resume();
+
+        BrokerLogs.awaitHeartbeats(group, 2);
+        assertThat(awaitMasterInStock(group)).isSameAs(elected);
+        Routes.awaitWritable(cluster, TOPIC, elected);
+        assertThat(leader.events().since(resumed))
+                .filteredOn(event -> event.isAbout(elected.address().toString()))
+                .extracting(LogEvents.Event::name)
+                .doesNotContain("left", "new-process");
+    }
+
+    private void startHaproxy(List<StockBroker> brokers) throws IOException {
+        StringBuilder config =
+                new StringBuilder("defaults\n mode tcp\n timeout connect 1s\n timeout client 5m\n timeout server 5m\n");
+        for (StockBroker broker : brokers) {
+            config.append("listen b%1$d%n bind 127.0.0.2:%1$d%n server broker 127.0.0.1:%1$d%n"
+                    .formatted(broker.address().port()));
+        }
+        Path file = Files.writeString(lab.directory("haproxy").resolve("haproxy.cfg"), config);
+        lab.startCommand("haproxy", List.of("haproxy", "-db", "-n", "100", "-f", file.toString()));
+    }
+
+    private List<StockBroker> startDledgerGroup() throws InterruptedException {
+        List<String> ids = List.of("n0", "n1", "n2");
+        BrokerSpec spec = spec(RocketmqVersion.V4_9_7, "dledger")
+                .with("enableDLegerCommitLog", "true")
+                .with("dLegerGroup", "dledger")
+                .with(
+                        "dLegerPeers",
+                        ids.stream()
+                                .map(id -> id + "-127.0.0.1:" + lab.freePort())
+                                .collect(Collectors.joining(";")));
+        List<StockBroker> group = new ArrayList<>();
+        for (String id : ids) {
+            group.add(StockBroker.startWithTopics(lab, spec.with("dLegerSelfId", id), List.of(TOPIC)));
+        }
+        for (StockBroker broker : group) {
+            broker.awaitReady();
+        }
+        return group;
+    }
+
+    private BrokerSpec spec(RocketmqVersion version, String name) {
+        return BrokerLogs.loggingMaster(lab, version, name, cluster.nameServers() + ";" + stock.address());
+    }
+
+    private StockBroker awaitMasterInStock(List<StockBroker> candidates) {
+        return await().atMost(Routes.TIMEOUT)
+                .until(
+                        () -> {
+                            String route = inStock(TOPIC);
+                            return candidates.stream()
+                                    .filter(each -> Routes.hasMaster(route, each))
+                                    .findFirst();
+                        },
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private String inStock(String topic) throws IOException {
+        return RawClient.route(stock.address(), topic, Routes.ASK_TIMEOUT).body();
+    }
+}

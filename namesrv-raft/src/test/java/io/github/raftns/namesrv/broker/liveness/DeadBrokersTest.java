@@ -1,0 +1,132 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.metrics.Transition;
+import io.github.raftns.rpc.model.Epoch;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the rules for dead brokers whose addresses do not refuse connections. */
+class DeadBrokersTest {
+    private final LivenessWorld world = new LivenessWorld();
+
+    @Test
+    void selfPreservationDoesNotProtectAClusterThatHasClosedItsConnections() {
+        List<String> pair = List.of("a", "b");
+        List<LivenessWorld.Channel> channels = pair.stream()
+                .map(name ->
+                        world.connect(name, world.proven(LivenessWorld.of(name).in("pair"))))
+                .toList();
+        world.membersReply(0, false, -1);
+        pair.forEach(name -> world.behaves(name, ProbeResult.UNREACHABLE));
+        channels.forEach(LivenessWorld.Channel::close);
+        world.passAnswering(4_000);
+
+        assertThat(pair).noneMatch(world::isRegistered);
+        assertThat(world.count(Transition.GUARD_ON)).isZero();
+    }
+
+    @Test
+    void aClosedBrokerIsFencedAfterFortySecondsAndOnlyItsOwnRequestLiftsThat() {
+        Epoch epoch = world.proven("a");
+        world.membersAreGone();
+        world.connect("a", epoch).close();
+        world.passAnswering(39_000);
+        assertThat(world.isFenced("a")).isFalse();
+        world.passAnswering(2_000);
+        assertThat(world.isFenced("a")).isTrue();
+
+        world.leadsNextTerm();
+        world.passAnswering(30_000);
+        assertThat(world.livenessCommands()).hasSize(1);
+        world.connect("a", epoch);
+        world.passAnswering(1_000);
+        assertThat(world.isFenced("a")).isFalse();
+    }
+
+    @Test
+    void aChangeOfLeaderDoesNotStartTheFortySecondsAgain() {
+        world.connect("a", world.proven("a")).close();
+        world.pass(20_000);
+        world.leadsNextTerm();
+        world.pass(21_000);
+
+        assertThat(world.isFenced("a")).isTrue();
+    }
+
+    @Test
+    void aChannelAtAnotherNodeKeepsIt() {
+        world.membersReply(1, false, -1);
+        world.connect("a", world.proven("a")).close();
+        world.passAnswering(100_000);
+
+        assertThat(world.livenessCommands()).isEmpty();
+    }
+
+    @Test
+    void aCloseThatThisNodeMayHaveCausedDoesNotCount() {
+        world.service.closed(world.connect("a", world.proven("a")).id, false);
+        world.pass(100_000);
+
+        assertThat(world.livenessCommands()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SILENT, true, -1, true",
+        "ANSWERED, true, -1, false",
+        "SILENT, false, -1, false",
+        "SILENT, true, 80000, false"
+    })
+    void afterARestartABrokerIsFencedIfNoNodeHasHeardOrReachedItButAnotherIsHeard(
+            ProbeResult address, boolean otherIsHeard, long heardByMembersMillis, boolean fenced) {
+        world.registered("a");
+        Epoch other = world.registered("other");
+        world.behaves("a", address);
+        world.membersReply(0, false, heardByMembersMillis);
+        world.passAnswering(69_000);
+        if (otherIsHeard) {
+            world.connect("other", other);
+        }
+        assertThat(world.isFenced("a")).isFalse();
+
+        world.passAnswering(4_000);
+        assertThat(world.isFenced("a")).isEqualTo(fenced);
+    }
+
+    @Test
+    void aMereChangeOfLeaderIsNoRestart() {
+        Epoch other = world.proven("other");
+        world.registered("a");
+        world.behaves("a", ProbeResult.SILENT);
+        world.leadsNextTerm();
+        world.pass(60_000);
+        world.connect("other", other);
+        world.pass(30_000);
+
+        assertThat(world.isFenced("a")).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, SILENT, true", "true, ANSWERED, false", "false, SILENT, false"})
+    void aHolderYieldsOnlyIfItWasSeenToCloseAndDoesNotAnswer(boolean closed, ProbeResult address, boolean removed) {
+        Epoch epoch = world.proven("a");
+        world.membersAreGone();
+        world.behaves("a", address);
+        if (closed) {
+            world.connect("a", epoch).close();
+        }
+
+        CompletionStage<Boolean> gone =
+                world.service.removeIfDead(LivenessWorld.of("a").identity().key(), epoch);
+        world.passAnswering(1_500);
+
+        assertThat(gone).isCompletedWithValue(removed);
+        assertThat(world.isRegistered("a")).isNotEqualTo(removed);
+    }
+}
