@@ -254,11 +254,8 @@ public final class RaftReplication implements AutoCloseable {
                 .toList();
     }
 
-    /** Begins to connect both JRaft's client and the forwarder's, and returns whether both are connected already. */
-    private boolean dial(Endpoint peer) {
-        boolean forwards = addresses.locate(peer).filter(sender::isConnected).isPresent();
-        return node.getRpcService().checkConnection(peer, true) && forwards;
-    }
+    /** Begins to connect both JRaft's client and the forwarder's. */
+private void dial(Endpoint peer) { addresses.locate(peer).ifPresent(sender::isConnected); node.getRpcService().checkConnection(peer, true); }
 
     /** Says where these peers are now. A started node reaches no peer before it has been announced. */
     public void announce(Map<Peer, Member> peers) {

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,12 +22,12 @@ public final class StandbyConnections {
     static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final Supplier<List<Endpoint>> peers;
-    private final Predicate<Endpoint> connector;
+    private final Consumer<Endpoint> connector;
     private final Executor worker;
     private CompletableFuture<Void> round = CompletableFuture.completedFuture(null);
 
     /** @param worker one thread that may be held up */
-    public StandbyConnections(Supplier<List<Endpoint>> peers, Predicate<Endpoint> connector, Executor worker) {
+    public StandbyConnections(Supplier<List<Endpoint>> peers, Consumer<Endpoint> connector, Executor worker) {
         this.peers = peers;
         this.connector = connector;
         this.worker = worker;
@@ -47,6 +47,6 @@ public final class StandbyConnections {
     }
 
     private void connect() {
-        peers.get().forEach(connector::test);
+        peers.get().forEach(connector);
     }
 }

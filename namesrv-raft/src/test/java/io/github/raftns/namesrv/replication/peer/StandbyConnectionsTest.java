@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.ManualWorkers;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class StandbyConnectionsTest {
@@ -31,7 +31,7 @@ class StandbyConnectionsTest {
 
     @Test
     void aRoundThatFailsIsNotTheLast() {
-        Predicate<Endpoint> broken = peer -> {
+        Consumer<Endpoint> broken = peer -> {
             dialled.add(peer);
             throw new IllegalStateException("broken");
         };
