@@ -255,7 +255,10 @@ public final class RaftReplication implements AutoCloseable {
     }
 
     /** Begins to connect both JRaft's client and the forwarder's. */
-private void dial(Endpoint peer) { addresses.locate(peer).ifPresent(sender::isConnected); node.getRpcService().checkConnection(peer, true); }
+    private void dial(Endpoint peer) {
+        addresses.locate(peer).ifPresent(sender::isConnected);
+        node.getRpcService().checkConnection(peer, true);
+    }
 
     /** Says where these peers are now. A started node reaches no peer before it has been announced. */
     public void announce(Map<Peer, Member> peers) {

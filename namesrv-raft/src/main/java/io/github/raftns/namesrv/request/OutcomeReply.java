@@ -87,7 +87,7 @@ public final class OutcomeReply {
 
     private static String text(Refusal reason) {
         return switch (reason) {
-            case STALE_EPOCH -> "the broker has registered again since";
+            case STALE_EPOCH -> "a later registration holds the broker's id";
             case WRONG_TERM -> "the expiry or fence was decided by an earlier leader";
             case BASE_MOVED -> "the broker's data kept changing concurrently";
             case NEWER_STATE_VERSION -> "the id is held by an address with a newer state version";

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.broker.liveness;
 
+import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.Term;
@@ -38,6 +39,7 @@ final class BrokerContacts {
     private final BrokerChannels channels;
     private final Map<BrokerKey, Seen> brokers = new HashMap<>(); // guarded by this
     private final Set<Seen> undrained = new LinkedHashSet<>(); // guarded by this
+    private final Map<NodeId, Long> lastReportNanos = new HashMap<>(); // guarded by this
 
     BrokerContacts(BrokerChannels channels) {
         this.channels = channels;
@@ -48,6 +50,15 @@ final class BrokerContacts {
             seen.contact = seen.contact == null ? contact : LastContact.laterOf(seen.contact, contact);
             undrained.add(seen);
         });
+    }
+
+    /** Notes that a member has sent a report of heartbeats, even an empty one. */
+    synchronized void reportedBy(NodeId member, long nowNanos) {
+        lastReportNanos.put(member, nowNanos);
+    }
+
+    synchronized boolean hasReportedSince(NodeId member, long nanos) {
+        return lastReportNanos.getOrDefault(member, nanos) - nanos > 0;
     }
 
     /** Returns the latest heartbeat of each broker that has got one since the last call. */

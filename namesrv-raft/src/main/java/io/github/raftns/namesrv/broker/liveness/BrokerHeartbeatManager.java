@@ -67,7 +67,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             BrokerContacts contacts,
             BrokerChannels channels,
             ReachabilityTracker reachability,
-            LogIndex startedAt,
+            boolean afterStart,
             LivenessQueryHandler queryHandler,
             Executor owner,
             long nowNanos) {
@@ -81,8 +81,8 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         this.transitions = new TransitionLog(term, ports.metrics());
         this.probes = new ProbeScheduler(prober, channels, reachability, limits, owner, this::onProbeResult);
         this.selfPreservation = new SelfPreservation(ports.metrics());
-        this.policy =
-                new EvictionPolicy(limits, brokers, startedAt, reachability, channels, selfPreservation, ports.lag());
+        this.policy = new EvictionPolicy(
+                limits, brokers, afterStart, contacts, reachability, channels, selfPreservation, ports.lag());
         LeadershipConfirmations confirmations = new LeadershipConfirmations(ports.barrier(), owner);
         this.evictions = new EvictionCoordinator(
                 term, ports, queryHandler, limits.queryTimeout(), owner, confirmations, policy, transitions, this);

@@ -271,7 +271,7 @@ final class EvictionCoordinator {
                         && observation.epoch().equals(each.registered().epoch())) {
                     each.add(observation);
                 } else {
-                    each.markReplyMissing();
+                    each.markReplyMissing(member.id());
                 }
             }
             awaited--;

@@ -4,7 +4,6 @@ import io.github.raftns.namesrv.request.health.EventLoopLag;
 import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
-import io.github.raftns.rpc.model.LogIndex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,7 +29,7 @@ final class EvictionPolicy {
     private static final Duration RECONNECT_MAX = Duration.ofSeconds(40);
 
     /** By then a stock broker has registered with restarted nodes, even at its longest period of 60 s. */
-    private static final Duration UNHEARD_MAX = Duration.ofSeconds(70);
+    static final Duration UNHEARD_MAX = Duration.ofSeconds(70);
 
     /** Those that need less come first: a removal after a disconnect may wait for hours for a member that is down. */
     private static final List<EvictionCause> CAUSES = List.of(
@@ -44,24 +43,27 @@ final class EvictionPolicy {
 
     private final LivenessLimits limits;
     private final BrokerStateTable brokers;
-    private final LogIndex startedAt;
+    private final boolean afterStart;
+    private final BrokerContacts contacts;
     private final ReachabilityTracker reachability;
     private final BrokerChannels channels;
     private final SelfPreservation selfPreservation;
     private final EventLoopLag lag;
 
-    /** @param startedAt registrations up to this index are older than this node's process */
+    /** @param afterStart whether the term began soon after this node's start, as after a restart of all nodes */
     EvictionPolicy(
             LivenessLimits limits,
             BrokerStateTable brokers,
-            LogIndex startedAt,
+            boolean afterStart,
+            BrokerContacts contacts,
             ReachabilityTracker reachability,
             BrokerChannels channels,
             SelfPreservation selfPreservation,
             EventLoopLag lag) {
         this.limits = limits;
         this.brokers = brokers;
-        this.startedAt = startedAt;
+        this.afterStart = afterStart;
+        this.contacts = contacts;
         this.reachability = reachability;
         this.channels = channels;
         this.selfPreservation = selfPreservation;
@@ -99,7 +101,8 @@ final class EvictionPolicy {
             // A member that did not reply may have a channel, unless the broker's host refuses connections.
             case HUNG_UP, REFUSED ->
                 unconnected && !pending.answers() && (!pending.isReplyMissing() || state.refusing());
-            case REPLACED, DISCONNECTED, UNHEARD -> unconnected && !pending.answers() && !lagged;
+            case REPLACED -> unconnected && !pending.answers() && !lagged && !lacksReplyOfRunningMember(pending);
+            case DISCONNECTED, UNHEARD -> unconnected && !pending.answers() && !lagged;
             case ADDRESS_TAKEN ->
                 !pending.answers()
                         && state.sinceAddressTaken(brokers.now())
@@ -107,6 +110,12 @@ final class EvictionPolicy {
                         && !(pending.isConnected() && lagged);
             case SILENT -> !pending.answers() && !selfPreservation.protects(broker) && !lagged;
         };
+    }
+
+    /** A member that still sends reports is not down, so the broker may have a channel there. */
+    private boolean lacksReplyOfRunningMember(PendingEviction pending) {
+        long since = brokers.clockTime(brokers.now()) - limits.queryTimeout().toNanos();
+        return pending.withoutReply().stream().anyMatch(member -> contacts.hasReportedSince(member, since));
     }
 
     /** How long a broker whose address was taken has to show that it is alive, given what the members replied. */
@@ -121,14 +130,19 @@ final class EvictionPolicy {
     }
 
     /**
-     * How long a started eviction must still wait; zero or less if not at all. Only a fence waits: it starts one query
-     * timeout early, so that asking the members does not delay it.
+     * How long a started eviction must still wait; zero or less if not at all. A fence starts one query timeout
+     * early, so that asking the members does not delay it. A replaced broker gets that long to reconnect.
      */
     Duration remainingDelay(PendingEviction pending) {
         BrokerHeartbeatState state = brokers.get(pending.broker());
-        return pending.cause() != EvictionCause.SILENT || state == null
-                ? Duration.ZERO
-                : limits.fenceAfter().minusNanos(state.silence(brokers.now()));
+        if (state == null) {
+            return Duration.ZERO;
+        }
+        return switch (pending.cause()) {
+            case SILENT -> limits.fenceAfter().minusNanos(state.silence(brokers.now()));
+            case REPLACED -> limits.queryTimeout().minusNanos(state.sinceClosed(brokers.now()));
+            default -> Duration.ZERO;
+        };
     }
 
     /** The path on which the broker to be fenced stopped answering. */
@@ -179,13 +193,15 @@ final class EvictionPolicy {
         return switch (cause) {
             case EXPIRED -> state.lease().deadlineNanos() <= socketsReadUntil(now);
             case REPLACED -> state.hasClosed();
+            // The time counts only within this term: the previous leader may have had a channel after the close.
             case DISCONNECTED ->
                 state.hasClosed()
-                        && state.sinceClosed(now) >= RECONNECT_MAX.toNanos()
+                        && Math.min(state.sinceClosed(now), state.sinceContact(now)) >= RECONNECT_MAX.toNanos()
                         && mayFence(state, state.sinceContact(now));
             case UNHEARD ->
-                !state.wasHeard()
-                        && !state.registered().epoch().beganAfter(startedAt)
+                afterStart
+                        && !state.wasHeard()
+                        && state.lease().timeoutNanos() <= limits.timeout().toNanos()
                         && state.sinceContact(now) >= UNHEARD_MAX.toNanos()
                         && mayFence(state, state.silence(now))
                         && brokers.all().stream().anyMatch(other -> other.sinceHeard(now) < UNHEARD_MAX.toNanos());

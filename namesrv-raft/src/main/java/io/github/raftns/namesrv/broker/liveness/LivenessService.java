@@ -105,7 +105,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     private boolean suspended;
     private long suspendedNanos;
     private LogIndex followed = LogIndex.NONE;
-    private LogIndex startedAt; // null until this node has known a leader
+    private Long firstLeaderNanos; // null until this node has known a leader
 
     // Written by the liveness thread and read by any, for operators.
     private volatile Map<BrokerKey, LivenessSnapshot> snapshots = Map.of();
@@ -265,6 +265,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             // The report may have waited through the pause, which would make its ages too young. The sender repeats it.
             return HeartbeatReportResult.NOT_ACCEPTED;
         }
+        contacts.reportedBy(report.from(), now);
         for (HeartbeatReport.Contact heard : report.contacts()) {
             recordDelayedContact(
                     heard.broker(),
@@ -328,7 +329,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         Optional<BrokerDirectory.Snapshot> changed = refreshBrokers();
         Leadership leadership = ports.leadership().current();
         if (leadership.hasLeader()) {
-            noteStart();
+            noteLeader();
         }
         if (leadership.isLeader()) {
             lead(leadership.term(), changed);
@@ -346,10 +347,9 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         selfPreservationOn = heartbeatManager.selfPreservationOn();
     }
 
-    /** Notes which registrations are older than this process. By its first leader, it has replayed its log. */
-    private void noteStart() {
-        if (startedAt == null) {
-            startedAt = ports.directory().at();
+    private void noteLeader() {
+        if (firstLeaderNanos == null) {
+            firstLeaderNanos = ports.clock().nanoTime();
         }
     }
 
@@ -360,7 +360,8 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             return;
         }
         stopLeading();
-        noteStart();
+        noteLeader();
+        boolean afterStart = ports.clock().nanoTime() - firstLeaderNanos < EvictionPolicy.UNHEARD_MAX.toNanos();
         heartbeatManager = new BrokerHeartbeatManager(
                 term,
                 ports,
@@ -369,7 +370,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
                 contacts,
                 channels,
                 reachability,
-                startedAt,
+                afterStart,
                 this,
                 owner,
                 ports.clock().nanoTime());

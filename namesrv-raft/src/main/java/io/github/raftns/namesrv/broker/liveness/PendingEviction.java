@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.broker.liveness;
 
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.model.BrokerKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +15,10 @@ final class PendingEviction {
     private final EvictionCause cause;
     private final boolean addressInDoubt;
     private final List<Runnable> waiting = new ArrayList<>();
+    private final List<NodeId> withoutReply = new ArrayList<>();
     private boolean connected;
     private boolean answers;
     private boolean heard;
-    private boolean replyMissing;
     private boolean proposed;
 
     PendingEviction(BrokerHeartbeatState state, EvictionCause cause) {
@@ -51,9 +52,9 @@ final class PendingEviction {
         heard |= observation.contactAgeMillis() >= 0;
     }
 
-    /** Some member did not reply, or its reply left this broker out. */
-    void markReplyMissing() {
-        replyMissing = true;
+    /** The member did not reply, or its reply left this broker out. */
+    void markReplyMissing(NodeId member) {
+        withoutReply.add(member);
     }
 
     /** Some member has a channel on which the registration was acknowledged. */
@@ -72,7 +73,11 @@ final class PendingEviction {
     }
 
     boolean isReplyMissing() {
-        return replyMissing;
+        return !withoutReply.isEmpty();
+    }
+
+    List<NodeId> withoutReply() {
+        return List.copyOf(withoutReply);
     }
 
     void markProposed() {

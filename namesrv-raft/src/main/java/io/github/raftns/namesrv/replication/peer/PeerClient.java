@@ -76,8 +76,18 @@ final class PeerClient implements RpcClient {
     private Optional<Endpoint> connection(Endpoint peer, boolean dial) {
         return address(peer).flatMap(resolver::now).filter(socket -> {
             forgetDeadPool(socket);
-            return bolt.checkConnection(socket, dial);
+            return !isDialling(socket) && bolt.checkConnection(socket, dial);
         });
+    }
+
+    /** Bolt makes a check wait for a dial that another thread has begun. */
+    private boolean isDialling(Endpoint socket) {
+        var making = connections().getConnPools().get(socket.toString());
+        return making != null && !making.isDone();
+    }
+
+    private DefaultConnectionManager connections() {
+        return (DefaultConnectionManager) bolt.getRpcClient().getConnectionManager();
     }
 
     /** Dials on the calling thread, unlike all other methods, so that a refused connection is known at once. */
@@ -106,7 +116,7 @@ final class PeerClient implements RpcClient {
      * as there is a pool nobody dials: for ten minutes, until it expires. Whoever needs a peer checks first.
      */
     private void forgetDeadPool(Endpoint socket) {
-        var pools = ((DefaultConnectionManager) bolt.getRpcClient().getConnectionManager()).getConnPools();
+        var pools = connections().getConnPools();
         var making = pools.get(socket.toString());
         ConnectionPool pool =
                 making != null && making.isDone() ? FutureTaskUtil.getFutureTaskResult(making, LOG) : null;

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -18,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends this node's own messages to other nodes: forwarded writes, liveness messages and the lifecycle's calls. Where
- * there is a connection, the caller's thread sends, so no message waits in a queue for another. Otherwise one dial in
- * the background serves all messages for that peer. Nothing is sent before a connection exists, so that "not sent" is
- * certain. Thread-safe.
+ * Sends this node's own messages to other nodes: forwarded writes, liveness messages and the lifecycle's calls.
+ * Forwarded writes may be large, so they are encoded on a thread of their own; other messages wait in no queue. Without
+ * a connection, one dial in the background serves all messages for that peer. Nothing is sent before a connection
+ * exists, so that "not sent" is certain. Thread-safe.
  */
 public final class PeerSender implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerSender.class);
@@ -33,6 +34,7 @@ public final class PeerSender implements AutoCloseable {
     private final Duration connectTimeout;
     private final MonotonicClock clock;
     private final ExecutorService diallers = ThreadPools.direct("peer-dial", DIALS_MAX);
+    private final ExecutorService forwarding = ThreadPools.completing("peer-forward");
     private final Map<Endpoint, CompletableFuture<Boolean>> dials = new ConcurrentHashMap<>();
 
     PeerSender(PeerClient client, Duration connectTimeout, MonotonicClock clock) {
@@ -53,6 +55,7 @@ public final class PeerSender implements AutoCloseable {
                 address,
                 timeout,
                 Optional.empty(),
+                Runnable::run,
                 left -> send(address, request, left).handle((reply, failure) -> {
                     if (failure != null) {
                         LOG.debug("no answer from {}", address, failure);
@@ -62,34 +65,41 @@ public final class PeerSender implements AutoCloseable {
     }
 
     /**
-     * Runs an action once there is a connection, with what is left of the timeout.
+     * Runs an action on the thread for forwards once there is a connection, with what is left of the timeout.
      *
      * @param notSent the result if there is none in time, also after a pause of this process
      */
     <T> CompletionStage<T> whenConnected(
             HostPort address, Duration timeout, T notSent, Function<Duration, CompletionStage<T>> action) {
+        return whenConnected(address, timeout, notSent, forwarding, action);
+    }
+
+    private <T> CompletionStage<T> whenConnected(
+            HostPort address,
+            Duration timeout,
+            T notSent,
+            Executor executor,
+            Function<Duration, CompletionStage<T>> action) {
         long begun = clock.nanoTime();
         return connect(endpointOf(address))
                 .copy()
                 .completeOnTimeout(false, Math.min(timeout.toNanos(), connectTimeout.toNanos()), TimeUnit.NANOSECONDS)
-                .thenCompose(connected -> {
-                    Duration left = timeout.minusNanos(clock.nanoTime() - begun);
-                    return connected && left.toMillis() > 0
-                            ? action.apply(left)
-                            : CompletableFuture.completedStage(notSent);
-                });
+                .thenComposeAsync(
+                        connected -> {
+                            Duration left = timeout.minusNanos(clock.nanoTime() - begun);
+                            return connected && left.toMillis() > 0
+                                    ? action.apply(left)
+                                    : CompletableFuture.completedStage(notSent);
+                        },
+                        executor);
     }
 
     private CompletableFuture<Boolean> connect(Endpoint peer) {
-        CompletableFuture<Boolean> running = dials.get(peer);
-        if (running != null) {
-            return running; // bolt would make a check wait for this dial
-        }
         if (client.checkConnection(peer)) {
             return CompletableFuture.completedFuture(true);
         }
         CompletableFuture<Boolean> dial = new CompletableFuture<>();
-        running = dials.putIfAbsent(peer, dial);
+        CompletableFuture<Boolean> running = dials.putIfAbsent(peer, dial);
         if (running != null) {
             return running;
         }
@@ -142,6 +152,7 @@ public final class PeerSender implements AutoCloseable {
     @Override
     public void close() {
         diallers.shutdownNow();
+        forwarding.shutdown();
         client.shutdown();
     }
 }

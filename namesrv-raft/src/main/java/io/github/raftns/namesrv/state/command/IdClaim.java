@@ -4,7 +4,6 @@ import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.Registration;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -32,7 +31,7 @@ import java.util.stream.Stream;
  */
 public record IdClaim(Registration registration, ClusterName cluster, SortedMap<BrokerId, MemberRecord> members) {
     /** As long as a broker waits for a reply, and less than the 30 s between its registrations. */
-    private static final Duration PROTECTED_FOR = Registration.REPLY_TIMEOUT;
+    private static final long PROTECTED_MILLIS = 24_000;
 
     /** Returns why the state refuses the claim. */
     public Optional<Outcome.Refused> refusal(BooleanSupplier strictNames) {
@@ -68,7 +67,7 @@ public record IdClaim(Registration registration, ClusterName cluster, SortedMap<
     public Optional<Outcome.Refused> refusalOfRepeat(long nowMillis) {
         return Stream.concat(holderElsewhere().stream(), underAnotherId().stream())
                 .filter(member -> stateVersion(member) >= stateVersion()
-                        && Math.abs(nowMillis - member.registeredAtMillis()) < PROTECTED_FOR.toMillis())
+                        && Math.abs(nowMillis - member.registeredAtMillis()) < PROTECTED_MILLIS)
                 .findFirst()
                 .flatMap(member -> refused(
                         Refusal.STALE_EPOCH,

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.metrics.Transition;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -50,12 +52,16 @@ class DeadBrokersTest {
     }
 
     @Test
-    void aChangeOfLeaderDoesNotStartTheFortySecondsAgain() {
+    void aNewLeaderGivesABrokerFortySecondsToReconnectHoweverOldItsClose() {
+        world.membersReply(1, false, -1);
         world.connect("a", world.proven("a")).close();
-        world.pass(20_000);
+        world.passAnswering(60_000);
+        world.membersAreGone();
         world.leadsNextTerm();
-        world.pass(21_000);
 
+        world.passAnswering(39_000);
+        assertThat(world.isFenced("a")).isFalse();
+        world.passAnswering(3_000);
         assertThat(world.isFenced("a")).isTrue();
     }
 
@@ -101,9 +107,11 @@ class DeadBrokersTest {
 
     @Test
     void aMereChangeOfLeaderIsNoRestart() {
-        Epoch other = world.proven("other");
         world.registered("a");
+        Epoch other = world.registered("other");
         world.behaves("a", ProbeResult.SILENT);
+        world.follows();
+        world.pass(80_000);
         world.leadsNextTerm();
         world.pass(60_000);
         world.connect("other", other);
@@ -128,5 +136,23 @@ class DeadBrokersTest {
 
         assertThat(gone).isCompletedWithValue(removed);
         assertThat(world.isRegistered("a")).isNotEqualTo(removed);
+    }
+
+    @Test
+    void aHolderStaysWhileAMemberThatStillReportsHasNotReplied() {
+        Epoch epoch = world.proven("a");
+        world.membersAreGone();
+        world.behaves("a", ProbeResult.SILENT);
+        world.connect("a", epoch).close();
+
+        CompletionStage<Boolean> gone =
+                world.service.removeIfDead(LivenessWorld.of("a").identity().key(), epoch);
+        for (int tick = 0; tick < 3; tick++) {
+            world.service.handleReport(new HeartbeatReport(Nodes.N2.id(), List.of(), List.of()));
+            world.passAnswering(500);
+        }
+
+        assertThat(gone).isCompletedWithValue(false);
+        assertThat(world.isRegistered("a")).isTrue();
     }
 }
