@@ -56,13 +56,15 @@ public record Reply(
 
     /** The exception for an answer that is none of those the caller expects. */
     public NameServerException refusal(Call call) {
+        return refusal(call, asRefusal());
+    }
+
+    String asRefusal() {
         String remark = response.remark() == null ? "" : ": " + Printable.excerpt(response.remark());
-        return refusal(
-                call,
-                (response.code() == ResponseCode.NO_PERMISSION
-                                ? "no permission"
-                                : "refused with code " + response.code())
-                        + remark);
+        return (response.code() == ResponseCode.NO_PERMISSION
+                        ? "no permission"
+                        : "refused with code " + response.code())
+                + remark;
     }
 
     NameServerException refusal(Call call, String outcome) {

@@ -272,9 +272,7 @@ public final class SessionCaller implements Caller {
                         ? known
                         : unopened(Reason.NO_ANSWER, fault.toString());
             } else if (!reply.isSuccess()) {
-                problem = unopened(
-                        Reason.REFUSED,
-                        "code " + reply.code() + ": " + reply.response().remark());
+                problem = unopened(Reason.REFUSED, reply.asRefusal());
             } else {
                 try {
                     opened = new Session(SessionOpened.parseFrom(reply.body().buffer()));

@@ -165,11 +165,17 @@ public final class NsMain {
                 })
                 .setExecutionExceptionHandler((fault, command, parsed) -> {
                     if (fault instanceof CliFailure || fault instanceof NameServerException) {
-                        err.println("ns: " + Printable.of(fault.getMessage()));
+                        err.println("ns: " + Printable.of(fault.getMessage()) + advice(fault));
                         return command.getCommandSpec().exitCodeOnExecutionException();
                     }
                     throw fault;
                 });
+    }
+
+    private static String advice(Exception fault) {
+        return fault instanceof NameServerException && fault.getMessage().contains("no permission")
+                ? "; " + NodeFailure.HOW_TO_IDENTIFY
+                : "";
     }
 
     /** picocli shows the message of this exception alone, and of any other its class too. */

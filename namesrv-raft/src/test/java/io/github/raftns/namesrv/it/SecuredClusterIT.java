@@ -124,7 +124,8 @@ class SecuredClusterIT {
         CommandLine.Result refused = ns(Role.READER, "kv", "put", "refused", "k", "v");
 
         assertThat(refused.code()).isOne();
-        assertThat(refused.output()).contains("the role operator is needed, and key reader has the role reader");
+        assertThat(refused.output())
+                .contains("the role operator is needed, and key reader has the role reader", "--credentials");
         try (NameServerClient reader = client(options().withCredentials(SecurityFiles.key(Role.READER)))) {
             assertThat(reader.with(Freshness.linearizable()).kv("refused", "k").value())
                     .isEmpty();
