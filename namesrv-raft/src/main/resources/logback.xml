@@ -3,6 +3,7 @@
 <configuration>
   <variable name="LINE" value="%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level [%thread] %logger{24} %replace(%msg){'[\p{Cc}\p{Cf}\p{Zl}\p{Zp}&amp;&amp;[^\t]]', '?'}%n"/>
   <include resource="logback-${raftns.log.target:-stdout}.xml"/>
+  <turboFilter class="io.github.raftns.namesrv.node.UnreachablePeerFilter"/>
   <logger name="io.github.raftns" level="INFO"/>
   <logger name="com.alipay.sofa.jraft" level="WARN"/>
   <!-- it warns of every node that has joined and has no snapshot yet -->

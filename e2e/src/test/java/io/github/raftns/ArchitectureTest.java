@@ -197,6 +197,7 @@ class ArchitectureTest {
                 "rpc.wire");
         allow(
                 "namesrv.replication",
+                "store.checkpoint",
                 "namesrv.metrics",
                 "namesrv.replication.apply",
                 "namesrv.replication.config",
@@ -250,7 +251,19 @@ class ArchitectureTest {
                 "rpc.model",
                 "rpc.time");
         allow(
+                "namesrv.broker.provisional",
+                "namesrv.broker.controller",
+                "namesrv.request",
+                "namesrv.state.command",
+                "namesrv.state.machine",
+                "namesrv.state.view",
+                "rpc.model",
+                "rpc.time",
+                "store",
+                "store.memory");
+        allow(
                 "namesrv.broker.registration",
+                "namesrv.broker.provisional",
                 "namesrv.broker.controller",
                 "namesrv.broker.liveness",
                 "namesrv.metrics",
@@ -270,6 +283,7 @@ class ArchitectureTest {
                 "rpc.time");
         allow(
                 "namesrv.server.handler",
+                "namesrv.broker.provisional",
                 "namesrv.broker.controller",
                 "namesrv.broker.liveness",
                 "namesrv.broker.registration",
@@ -684,11 +698,12 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyReplicationBackupAndNodeKnowTheMachine() {
+    void onlyReplicationTheProvisionalCopyAndNodeKnowTheMachine() {
         ArchRule rule = noClasses()
                 .that()
                 .resideOutsideOfPackages(
                         ROOT + "namesrv.state.machine",
+                        ROOT + "namesrv.broker.provisional",
                         ROOT + "namesrv.replication.backup",
                         ROOT + "namesrv.node",
                         ROOT + "bench..")

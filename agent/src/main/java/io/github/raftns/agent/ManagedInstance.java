@@ -7,6 +7,7 @@ import io.github.raftns.agent.stock.RemotingClient;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -36,6 +37,7 @@ final class ManagedInstance {
     private final Deadline nextRoutePoll;
 
     private Set<String> topics = Collections.emptySet();
+    private Set<String> routedTopics = Collections.emptySet();
 
     ManagedInstance(Agent agent, ClientInstance instance, ExecutorService workers) {
         this.agent = agent;
@@ -77,6 +79,8 @@ final class ManagedInstance {
         all.remove(DEFAULT_TOPIC);
         all.addAll(subscribed);
         topics = all;
+        routedTopics = new HashSet<>(all);
+        routedTopics.removeIf(topic -> !instance.route(topic).isPresent() || instance.hasDefaultRoute(topic));
         rebalancer.poll(subscribed);
     }
 
@@ -92,6 +96,8 @@ final class ManagedInstance {
         // been without a leader for long enough to end its watches, since it holds lookups of unknown topics.
         if (state.isGood() || (state == ServerState.NO_LEADER && pushed)) {
             refresher.poll(connection, topics);
+        } else if (state == ServerState.NO_LEADER) {
+            refresher.poll(connection, routedTopics); // its routes may follow the brokers
         }
     }
 

@@ -14,6 +14,11 @@ public interface StoreOpener {
      */
     KeyValueStore open(Path directory, Runnable released);
 
+    /** Opens a store or a checkpoint only to read it. A kind whose {@link #open} changes files must override this. */
+    default KeyValueStore openReadOnly(Path directory) {
+        return open(directory, () -> {});
+    }
+
     /** Whether a file of a checkpoint is never written again, so that a hard link is as good as a copy. */
     boolean isWrittenOnce(String fileName);
 }

@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.metrics.Health;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.disk.DataDirectory;
+import io.github.raftns.namesrv.replication.disk.DirectoryInUse;
 import io.github.raftns.namesrv.replication.disk.DirectoryRefused;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.lifecycle.AdminReplies;
@@ -74,6 +75,7 @@ public final class NameServerNode implements AutoCloseable {
     private final Deque<Runnable> toClose = new ArrayDeque<>(); // owned by the thread that starts or closes
     private final AtomicBoolean closed = new AtomicBoolean();
     private final NodeContext context;
+    private final AdminToken token;
     private final NodeLifecycle lifecycle;
     private final RaftPort raftPort;
     private volatile Supplier<List<Member>> knownMembers = List::of; // until the lifecycle exists
@@ -100,9 +102,12 @@ public final class NameServerNode implements AutoCloseable {
             NodeSecurity security = new NodeSecurity(config, () -> knownMembers.get(), securityTime);
             DataDirectory directory = openDirectory(options);
             toClose.push(directory::close);
-            recordOwner();
-            AdminGateway admin = new AdminGateway(
-                    loadToken(), config.security().trustLoopback(), security.refusals, this::administer);
+            if (config.dataDirectory().toFile().getUsableSpace() > 0) { // otherwise once there is room
+                recordOwner();
+            }
+            token = loadToken();
+            AdminGateway admin =
+                    new AdminGateway(token, config.security().trustLoopback(), security.refusals, this::administer);
             PeerNetwork network = new PeerNetwork(
                     config.dataDirectory(),
                     ConfiguredLimits.timing(config),
@@ -113,7 +118,7 @@ public final class NameServerNode implements AutoCloseable {
             toClose.push(network::close);
             lifecycle = newLifecycle(options, directory, network);
             knownMembers = lifecycle::knownMembers;
-            context = new NodeContext(config, options, security, network, admin, lifecycle::wake, fatal);
+            context = new NodeContext(config, options, security, directory, network, admin, lifecycle::wake, fatal);
             raftPort = new RaftPort(context, lifecycle, lifecycleTime);
             made = true;
         } finally {
@@ -374,7 +379,33 @@ public final class NameServerNode implements AutoCloseable {
     private final class Host implements NodeHost {
         @Override
         public Replica start(DiskState disk) throws CannotRun {
-            NodeReplica replica = new NodeReplica(new NodeAssembly(context, disk));
+            DirectoryInUse directory = new DirectoryInUse(config.dataDirectory());
+            Optional<String> full = directory.whyNoRoomFor(0);
+            if (full.isEmpty()) {
+                try {
+                    restoreOwnFiles();
+                    return start(disk, full);
+                } catch (CannotRun failed) {
+                    full = Optional.of(
+                            StorageWatch.whyFull(directory, failed.getMessage()).orElseThrow(() -> failed));
+                }
+            }
+            return start(disk, full);
+        }
+
+        /** The directory may have been lost and healed since the process started. */
+        private void restoreOwnFiles() throws CannotRun {
+            try {
+                recordOwner();
+                token.writeIfMissing(config.dataDirectory());
+            } catch (StartRefused | IOException unwritable) {
+                throw new CannotRun(
+                        config.dataDirectory() + " cannot be written: " + unwritable.getMessage(), unwritable);
+            }
+        }
+
+        private Replica start(DiskState disk, Optional<String> whyReadOnly) throws CannotRun {
+            NodeReplica replica = new NodeReplica(new NodeAssembly(context, disk), whyReadOnly);
             replica.parts().watchdog.onCheck(NameServerNode.this::reportHealth);
             latest = replica;
             replica.start();

@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.broker.liveness.LivenessService;
 import io.github.raftns.namesrv.broker.notify.BrokerNotifier;
 import io.github.raftns.namesrv.broker.notify.NoticeLimits;
 import io.github.raftns.namesrv.broker.probe.BrokerProbe;
+import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
 import io.github.raftns.namesrv.broker.registration.DeletionHolds;
 import io.github.raftns.namesrv.metrics.Health;
 import io.github.raftns.namesrv.metrics.MetricsRegistry;
@@ -106,6 +107,9 @@ final class NodeAssembly {
     /** Separate, so that no write waits for the workers to parse. On a follower it only runs retries. */
     final SystemTime controllerTime;
 
+    /** Separate, because it parses tables and copies the state. It gets a thread only if it is used. */
+    private final SystemTime provisionalTime = new SystemTime("raftns-provisional");
+
     final EventLoops loops;
     final WorkerPool workers;
     final MetricsRegistry registry;
@@ -144,7 +148,9 @@ final class NodeAssembly {
     final BackupExports backups;
     final MemberState memberState;
 
-    private final DiskState disk;
+    final StorageWatch storage;
+    final Optional<ProvisionalRoutes> provisional;
+    final DiskState disk;
 
     /** @param disk an intact directory */
     NodeAssembly(NodeContext context, DiskState disk) {
@@ -212,6 +218,14 @@ final class NodeAssembly {
         pauses = new PauseDetector(time);
         watches = newWatchManager();
         deletions = new DeletionHolds(time);
+        storage = new StorageWatch(context, diskTime, replication::halt);
+        provisional = config.lifecycle().followsBrokers()
+                ? Optional.of(new ProvisionalRoutes(
+                        new ProvisionalRoutes.Ports(
+                                views, replication::stateSnapshot, watches::notifyOfAll, provisionalTime, time, time),
+                        ConfiguredLimits.liveness(config).timeout(),
+                        config.tableBytesMax()))
+                : Optional.empty();
     }
 
     private LivenessService newLivenessService() {
@@ -348,7 +362,8 @@ final class NodeAssembly {
                         time,
                         time,
                         workers,
-                        requestMetrics),
+                        requestMetrics,
+                        provisional),
                 HandlerLimits.of(config.maxStaleness(), config.security().hostSharePercent()));
     }
 
@@ -365,6 +380,10 @@ final class NodeAssembly {
             troubles.add("so many brokers would go at once that none is fenced, and leases run once more");
         }
         troubles.addAll(controller.troubles());
+        security.expiredRaftCertificate().ifPresent(troubles::add);
+        if (hasProvisionalRoutes()) {
+            troubles.add(ProvisionalRoutes.TROUBLE);
+        }
         config.missingController().ifPresent(troubles::add);
         config.errors().all().forEach(error -> troubles.add("configuration error: " + error));
         Health health = watchdog.health();
@@ -381,7 +400,11 @@ final class NodeAssembly {
 
     /** Returns why clients should not be sent to this node although its remoting port is open. */
     Optional<String> whyNotReady() {
-        return space.whyNotReady().or(memberState::whyNotReady);
+        return storage.whyUnwritable().or(space::whyNotReady).or(memberState::whyNotReady);
+    }
+
+    boolean hasProvisionalRoutes() {
+        return provisional.filter(ProvisionalRoutes::isInUse).isPresent();
     }
 
     /** Tells the watchdog which threads must make progress. Call it once, after replication has started. */
@@ -408,6 +431,7 @@ final class NodeAssembly {
                 watchdogTime::close,
                 watchTime::close,
                 controllerTime::close,
+                provisionalTime::close,
                 registry::close,
                 loops::close,
                 workers::close,

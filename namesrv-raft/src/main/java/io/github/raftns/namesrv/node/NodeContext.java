@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.node.config.NodeConfig;
+import io.github.raftns.namesrv.replication.disk.DataDirectory;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
 import io.github.raftns.namesrv.server.admin.AdminGateway;
 
@@ -13,6 +14,7 @@ record NodeContext(
         NodeConfig config,
         NodeOptions options,
         NodeSecurity security,
+        DataDirectory directory,
         PeerNetwork network,
         AdminGateway admin,
         Runnable clusterChanged,

@@ -154,6 +154,10 @@ final class NodeGauges {
                         .filter(GroupView::lacksMaster)
                         .count());
         metrics.gauge(
+                "raftns.routes.provisional",
+                "1 while this node routes by what brokers have told it without a quorum",
+                () -> parts.hasProvisionalRoutes() ? 1 : 0);
+        metrics.gauge(
                 "raftns.old.wipes",
                 "Broker names whose write permission was wiped over an hour ago, without drains",
                 () -> parts.views.view().groups().stream()

@@ -8,11 +8,13 @@ import io.github.raftns.namesrv.replication.lifecycle.CannotRun;
 import io.github.raftns.namesrv.replication.lifecycle.LifecycleStatus;
 import io.github.raftns.namesrv.replication.lifecycle.RaftStatus;
 import io.github.raftns.namesrv.replication.lifecycle.Replica;
+import io.github.raftns.namesrv.replication.lifecycle.StorageState;
 import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.server.console.Console;
 import io.github.raftns.namesrv.server.console.MemberRequests;
 import io.github.raftns.namesrv.server.http.Readiness;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.MembershipText;
 import io.github.raftns.namesrv.state.cluster.Peer;
@@ -52,14 +54,21 @@ final class NodeReplica implements Replica {
     private final NodeConfig config;
     private final NodeAssembly parts;
     private final RemotingPort port;
+    private final boolean readOnly;
     private final StartupGate startup;
     private final Console.Replica console;
     private final Deque<Runnable> toClose = new ArrayDeque<>(); // owned by the thread that starts or closes
     private volatile boolean watched;
     private volatile boolean stopped;
 
-    /** Takes ownership of components that have not been started. */
-    NodeReplica(NodeAssembly parts) {
+    /**
+     * Takes ownership of components that have not been started.
+     *
+     * @param whyReadOnly present if the directory takes no writes, so that Raft is not to start
+     */
+    NodeReplica(NodeAssembly parts, Optional<String> whyReadOnly) {
+        this.readOnly = whyReadOnly.isPresent();
+        whyReadOnly.ifPresent(parts.storage::markUnwritable);
         this.config = parts.config;
         this.parts = parts;
         this.port = new RemotingPort(parts, parts.context.fatal());
@@ -100,6 +109,7 @@ final class NodeReplica implements Replica {
         startPeriodicTasks();
         toClose.push(startup.start()::cancel);
         toClose.push(parts.diskTime.every(SPACE_CHECK_INTERVAL, parts.space::check)::cancel);
+        toClose.push(parts.diskTime.every(StorageWatch.INTERVAL, parts.storage::check)::cancel);
         // The watchdog starts last and stops first, so that it never reports a closing component as stuck.
         toClose.push(parts.watchdog.start(parts.watchdogTime)::cancel);
         watched = true;
@@ -109,12 +119,20 @@ final class NodeReplica implements Replica {
         // Listen before replication starts: a listener is not told of earlier changes.
         parts.leadership.onChange(this::leadershipChanged);
         toClose.push(parts.marked::close); // closed after replication, whose apply thread adds handles until it stops
+        ViewPublisher publisher = new ViewPublisher(
+                parts.views,
+                parts.marked,
+                parts.notifier,
+                parts.watches,
+                parts.deletions,
+                parts.storage,
+                parts.context);
         try {
-            parts.replication.start(
-                    new ViewPublisher(
-                            parts.views, parts.marked, parts.notifier, parts.watches, parts.deletions, parts.context),
-                    parts.controller,
-                    parts.liveness);
+            if (readOnly) {
+                parts.replication.startReadOnly(publisher);
+            } else {
+                parts.replication.start(publisher, parts.controller, parts.liveness);
+            }
         } catch (ReplicationNotStarted refused) {
             throw new CannotRun(refused.getMessage(), refused);
         }
@@ -130,6 +148,7 @@ final class NodeReplica implements Replica {
         toClose.push(parts.pauses.start(parts.time)::cancel);
         toClose.push(parts.time.every(EventLoopLagMonitor.INTERVAL, parts.loopLag::sample)::cancel);
         toClose.push(parts.time.every(IsolationMonitor.INTERVAL, this::checkIsolation)::cancel);
+        parts.provisional.ifPresent(routes -> toClose.push(routes.start(this::isWithoutLeader)::cancel));
         toClose.push(parts.diskTime.every(CONTACT_SAVE_INTERVAL, this::saveLeaderContact)::cancel);
         toClose.push(parts.initialSettings(parts.memberState::hasCaughtUp).start()::cancel);
     }
@@ -180,7 +199,15 @@ final class NodeReplica implements Replica {
     }
 
     @Override
+    public StorageState storage() {
+        return parts.storage.state();
+    }
+
+    @Override
     public RaftStatus status() {
+        if (readOnly) {
+            return new RaftStatus(false, 0, RaftConfiguration.NONE, parts.disk.lastLog(), 0, parts.disk.membership());
+        }
         // Leadership first: a leader has applied all earlier entries, so what is read afterwards is current.
         boolean leading = parts.replication.isConfirmedLeader();
         RouteView view = parts.views.view();
@@ -191,7 +218,9 @@ final class NodeReplica implements Replica {
                 group.configuration(),
                 group.lastLog(),
                 view.at().index().value(),
-                view.configuration().membership());
+                view.configuration().membership(),
+                group.held(new LogPosition(
+                        view.at().term().number(), view.at().index().value())));
     }
 
     @Override
@@ -201,7 +230,9 @@ final class NodeReplica implements Replica {
 
     @Override
     public void announce(Map<Peer, Member> peers) {
-        parts.replication.announce(peers);
+        if (!readOnly) {
+            parts.replication.announce(peers);
+        }
     }
 
     @Override
@@ -281,5 +312,11 @@ final class NodeReplica implements Replica {
         if (port.opened().isDone()) {
             parts.isolation.check();
         }
+    }
+
+    private boolean isWithoutLeader() {
+        return port.hasOpened()
+                && parts.isolation.isLeaderSilent()
+                && !parts.leadership.current().hasLeader();
     }
 }

@@ -164,6 +164,13 @@ final class NodeSecurity {
         return warnings;
     }
 
+    Optional<String> expiredRaftCertificate() {
+        return raft.notAfter()
+                .filter(end -> end.toEpochMilli() < time.millis())
+                .map(end -> "other nodes refuse the certificate of the Raft port, which expired at " + end
+                        + "; replace its files");
+    }
+
     private void addCertificateWarnings(String port, ServerTls tls, List<String> warnings) {
         String certificate = "certificate of the " + port + " port";
         tls.whyFilesAreRefused().ifPresent(why -> warnings.add("the former " + certificate + " stays in use: " + why));

@@ -12,6 +12,9 @@ import java.util.OptionalLong;
  * within {@code raft.serveStaleFor}. Polled on the timer thread.
  */
 final class StaleStart {
+    /** For a node that follows its brokers, or whose disk is full. */
+    static final Duration ANY_AGE = Duration.ofMillis(Long.MAX_VALUE);
+
     private final OptionalLong upToDateAtMillis;
     private final Duration maxStaleness;
     private final Duration serveStaleFor;
@@ -57,7 +60,7 @@ final class StaleStart {
             return new Decision(false, "no leader is known, and none was ever heard");
         }
         long ageMillis = wall.millis() - upToDateAtMillis.getAsLong();
-        if (ageMillis < 0) {
+        if (ageMillis < 0 && !serveStaleFor.equals(ANY_AGE)) {
             return new Decision(
                     false, "no leader is known, and the last was heard later than it is now: the clock was set back");
         }

@@ -72,7 +72,7 @@ final class StartupGate {
         StaleStart staleStart = new StaleStart(
                 parts.leaderContactFile.read(),
                 parts.config.maxStaleness(),
-                parts.config.serveStaleFor(),
+                oldestStateToServe(),
                 parts.time,
                 parts.time);
         Timers.Timer staleCheck = parts.time.every(STALE_CHECK_INTERVAL, () -> checkStaleStart(staleStart));
@@ -94,6 +94,14 @@ final class StartupGate {
         return staleCheck;
     }
 
+    /** A node that cannot write cannot catch up either, so waiting would not make its state newer. */
+    private Duration oldestStateToServe() {
+        Duration configured = parts.config.serveStaleFor();
+        return parts.provisional.isPresent() || (parts.storage.whyUnwritable().isPresent() && !configured.isZero())
+                ? StaleStart.ANY_AGE
+                : configured;
+    }
+
     private void warnUnlessImported(StockKvFile file) {
         file.warning(parts.views.view().configuration(), parts.config.self().remoting())
                 .ifPresent(reason -> LOG.warn("event=not-imported reason={}", Printable.quoted(reason)));
@@ -104,7 +112,8 @@ final class StartupGate {
             return;
         }
         boolean leaderKnown = parts.leadership.current().leader().isPresent()
-                || parts.memberState.status().leaderReachable();
+                || (parts.memberState.status().leaderReachable()
+                        && parts.storage.whyUnwritable().isEmpty());
         staleStart.check(leaderKnown).ifPresent(decision -> {
             if (decision.serve()) {
                 port.openAfter(CompletableFuture.completedFuture(null), decision.why());

@@ -32,6 +32,7 @@ final class ViewPublisher implements StateListener {
     private final BrokerNotifier notifier;
     private final WatchManager watches;
     private final DeletionHolds deletions;
+    private final StorageWatch storage;
     private final NodeContext node;
 
     ViewPublisher(
@@ -40,7 +41,9 @@ final class ViewPublisher implements StateListener {
             BrokerNotifier notifier,
             WatchManager watches,
             DeletionHolds deletions,
+            StorageWatch storage,
             NodeContext node) {
+        this.storage = storage;
         this.views = views;
         this.marked = marked;
         this.notifier = notifier;
@@ -96,6 +99,6 @@ final class ViewPublisher implements StateListener {
 
     @Override
     public void failed(String reason, Throwable cause) {
-        node.fatal().fault(reason, cause);
+        storage.failed(reason, cause);
     }
 }

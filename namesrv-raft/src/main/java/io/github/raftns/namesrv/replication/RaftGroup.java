@@ -14,7 +14,6 @@ import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
 import io.github.raftns.rpc.time.Timers;
-import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -66,15 +65,20 @@ public final class RaftGroup {
                                 : PeerIds.peersOf(entry.getOldConf().getPeers()));
     }
 
-    /** JRaft's node shows neither the term of its last entry nor both halves of a joint configuration. */
+    /**
+     * Returns the last entry up to an applied one that is synced here, or {@code NONE}. A follower may apply an entry
+     * before it is synced, and while the stale entries that it replaces are still on disk.
+     */
+    public LogPosition held(LogPosition applied) {
+        LogId synced = JRaftFields.synced(log());
+        // Entries of one term come from one leader, so two logs agree up to the earlier of them.
+        return synced.getTerm() == applied.term()
+                ? new LogPosition(applied.term(), Math.min(applied.index(), synced.getIndex()))
+                : LogPosition.NONE;
+    }
+
     private LogManager log() {
-        try {
-            Field field = NodeImpl.class.getDeclaredField("logManager");
-            field.setAccessible(true);
-            return (LogManager) field.get(node);
-        } catch (ReflectiveOperationException changed) {
-            throw new IllegalStateException("this version of JRaft has no field NodeImpl.logManager", changed);
-        }
+        return JRaftFields.log(node);
     }
 
     /**

@@ -3,6 +3,9 @@ package io.github.raftns.namesrv.replication;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
+import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.namesrv.metrics.LatencyHistogram;
 import io.github.raftns.namesrv.replication.apply.AppliedIndexes;
@@ -37,13 +40,17 @@ import io.github.raftns.namesrv.replication.peer.ThreadPools;
 import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Peer;
+import io.github.raftns.namesrv.state.command.AppliedPoint;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.machine.StateFault;
+import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
+import io.github.raftns.store.KeyValueStore;
 import io.github.raftns.store.StoreFault;
 import io.github.raftns.store.StoreOpener;
 import io.github.raftns.store.StoreSnapshot;
+import io.github.raftns.store.checkpoint.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -106,7 +113,7 @@ public final class RaftReplication implements AutoCloseable {
     private final RaftGroup group;
     private final PeerAddresses addresses = new PeerAddresses();
     private final LeadershipEvents leadership;
-    private volatile ReplicatedState state; // null until it is opened
+    private volatile Supplier<StoreSnapshot> snapshotsOfState; // null until it is opened
     private volatile Supplier<TakenSnapshot> takenSnapshot = () -> TakenSnapshot.NONE;
     private volatile LongSupplier appliedBytes = () -> 0;
     private volatile boolean closing;
@@ -172,6 +179,22 @@ public final class RaftReplication implements AutoCloseable {
         faults.setListener(listener);
     }
 
+    /** Shows the stored state to the listener instead of starting. It writes nothing, and takes no part in Raft. */
+    public void startReadOnly(StateListener listener) {
+        toClose.push(this::stopCompletion);
+        KeyValueStore store = stores.openReadOnly(StateDirectory.currentGeneration(config.stateDirectory()));
+        toClose.push(store::close);
+        snapshotsOfState = store::snapshot;
+        AppliedPoint point = StateRows.appliedPoint(store);
+        new ApplyPublisher(listener, digests, indexes, () -> {}, completion).reset(point, store);
+    }
+
+    /** Makes sure after a fault that this member neither votes nor acknowledges again. Its state stays readable. */
+    public void halt(String reason) {
+        live.call(open -> node.onError(new RaftException(ErrorType.ERROR_TYPE_LOG, RaftError.EIO, "%s", reason)));
+        live.close();
+    }
+
     private void begin(StateListener listener, ControllerApi controller, LivenessQueryHandler queryHandler)
             throws IOException, ReplicationNotStarted {
         toClose.push(this::stopCompletion);
@@ -179,7 +202,8 @@ public final class RaftReplication implements AutoCloseable {
         Files.createDirectories(config.logDirectory());
         Files.createDirectories(config.metaDirectory());
         Files.createDirectories(config.snapshotDirectory());
-        state = ReplicatedState.open(config.stateDirectory(), stores);
+        ReplicatedState state = ReplicatedState.open(config.stateDirectory(), stores);
+        snapshotsOfState = state::snapshot;
         toClose.push(state::close);
         HistoryCheck history = new HistoryCheck(state.applied());
         ApplyPublisher publisher = new ApplyPublisher(listener, digests, indexes, commits::batchApplied, completion);
@@ -226,6 +250,10 @@ public final class RaftReplication implements AutoCloseable {
             throw new ReplicationNotStarted(
                     "node " + config.self().id() + " cannot start: " + fault.reason(), fault.cause());
         }
+        if (!group.configuration().voters().contains(config.peer())
+                && group.configuration().voters().size() == 1) {
+            JRaftFields.forgetCommitIndex(node);
+        }
         network.attach(config.historyId(), gate, controller, queryHandler);
         live.open();
         toClose.push(live::close);
@@ -233,6 +261,10 @@ public final class RaftReplication implements AutoCloseable {
         keepConnections();
         watch.onChange(changed -> confirmLeadership());
         toClose.push(timers.every(config.timing().electionTimeout().dividedBy(2), this::confirmLeadership)::cancel);
+        Duration timeout = config.timing().electionTimeout();
+        toClose.push(timers.every(
+                timeout.dividedBy(2),
+                () -> leadership.leaderSilent(JRaftFields.millisSinceLeaderCalled(node) > timeout.toMillis()))::cancel);
         LOG.info(
                 "node {} is in group {} at {}",
                 config.self().id(),
@@ -278,7 +310,7 @@ public final class RaftReplication implements AutoCloseable {
 
     /** Returns a handle on the present state, which the caller must close; usable between start and close. */
     public StoreSnapshot stateSnapshot() {
-        return state.snapshot();
+        return snapshotsOfState.get();
     }
 
     /** Returns whether this node leads and a quorum has recently confirmed that. */

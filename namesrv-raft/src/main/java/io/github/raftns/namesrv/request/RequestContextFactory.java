@@ -5,10 +5,10 @@ import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.request.access.Decision;
 import io.github.raftns.namesrv.state.view.RouteView;
-import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.message.ReplicaStamp;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.time.MonotonicClock;
+import java.util.function.Supplier;
 
 /**
  * Creates the {@link RequestContext} of each request, and supplies what all contexts need from the node: the current
@@ -16,7 +16,7 @@ import io.github.raftns.rpc.time.MonotonicClock;
  */
 public final class RequestContextFactory {
     private final String nodeId;
-    private final RouteViewHolder views;
+    private final Supplier<RouteView> views;
     private final LeadershipWatch leadership;
     private final LeaderAge leaderAge;
     private final MonotonicClock clock;
@@ -24,7 +24,7 @@ public final class RequestContextFactory {
 
     public RequestContextFactory(
             String nodeId,
-            RouteViewHolder views,
+            Supplier<RouteView> views,
             LeadershipWatch leadership,
             LeaderAge leaderAge,
             MonotonicClock clock,
@@ -42,8 +42,13 @@ public final class RequestContextFactory {
         return new RequestContext(call, this, access, currentView());
     }
 
+    /** Returns a factory whose contexts read other views. */
+    public RequestContextFactory reading(Supplier<RouteView> other) {
+        return new RequestContextFactory(nodeId, other, leadership, leaderAge, clock, timer);
+    }
+
     public RouteView currentView() {
-        return views.view();
+        return views.get();
     }
 
     long nanoTime() {

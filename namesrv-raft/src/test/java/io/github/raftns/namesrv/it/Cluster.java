@@ -262,8 +262,13 @@ public final class Cluster implements AutoCloseable {
     /** Starts a node that can call the others, while they cannot call it until {@link #heal()}. */
     void startUnreachable(int node) {
         heal(node);
-        others(node).forEach(other -> links.cutCalls(member(other), member(node)));
+        cutCallsTo(node);
         launch(node, Membership.NEWEST_FEATURE_LEVEL, false);
+    }
+
+    /** The others cannot call the node until {@link #heal()}. Its own calls are answered. */
+    void cutCallsTo(int node) {
+        others(node).forEach(other -> links.cutCalls(member(other), member(node)));
     }
 
     private void launch(int node, int featureLevel, boolean quickly) {

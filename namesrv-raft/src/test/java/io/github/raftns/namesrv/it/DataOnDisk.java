@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.testing.ZippedDirectory;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads, damages and replaces the files in the data directory of a node. Only a stopped node's may be changed. */
+/** Reads, damages and replaces the files in the data directory of a node. */
 record DataOnDisk(Path directory) {
     void wipe() {
         delete("");
@@ -45,6 +46,30 @@ record DataOnDisk(Path directory) {
             bytes[bytes.length / 2 + offset] ^= (byte) 0xff;
         }
         Files.write(largest, bytes);
+    }
+
+    /** Inverts the first eight bytes of every table file of the state. */
+    void damageState() throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve("state"))) {
+            for (Path table :
+                    files.filter(file -> file.toString().endsWith(".sst")).toList()) {
+                try (RandomAccessFile open = new RandomAccessFile(table.toFile(), "rw")) {
+                    long first = open.readLong();
+                    open.seek(0);
+                    open.writeLong(~first);
+                }
+            }
+        }
+    }
+
+    /** Copies all files to a directory that does not exist yet. */
+    DataOnDisk copyTo(Path target) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, target.resolve(directory.relativize(file)));
+            }
+        }
+        return new DataOnDisk(target);
     }
 
     /** Fills the directory from a zip file among the resources, which is named without its ending. */

@@ -105,10 +105,24 @@ class RaftTlsIT {
 
     @Test
     void aNodeWhoseOwnCertificateWouldBeRefusedDoesNotStart() throws Exception {
-        files.issue("127.0.0.1", Duration.ofDays(-1));
+        SecurityFiles foreign = new SecurityFiles(directory.resolve("foreign"));
         try (Cluster cluster = Cluster.prepare(directory, 1, files.raftTls("permissive"))) {
+            cluster.configure(
+                    1, "raft.tls.trustCertPath", foreign.file("ca.pem").toString());
             assertThatThrownBy(() -> cluster.start(1))
-                    .hasMessageContainingAll("raft.tls.certPath", "other nodes would refuse it", "is valid only from");
+                    .hasMessageContainingAll("raft.tls.certPath", "other nodes would refuse it");
+        }
+    }
+
+    @Test
+    void aNodeWhoseOwnCertificateHasExpiredServesAndReportsThat() throws Exception {
+        files.issue("127.0.0.1", Duration.ofDays(-1));
+        try (Cluster cluster = Cluster.prepare(directory, 1, files.raftTls("enforcing"))) {
+            cluster.start(1);
+            cluster.awaitReady(1);
+
+            assertThat(new Operator(cluster).fail("status"))
+                    .contains("the certificate of the Raft port, which expired");
         }
     }
 

@@ -39,6 +39,11 @@ public final class FailingStores implements StoreOpener {
     }
 
     @Override
+    public KeyValueStore openReadOnly(Path directory) {
+        return real.openReadOnly(directory);
+    }
+
+    @Override
     public boolean isWrittenOnce(String fileName) {
         return real.isWrittenOnce(fileName);
     }

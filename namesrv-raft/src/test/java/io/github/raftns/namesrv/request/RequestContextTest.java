@@ -33,7 +33,7 @@ class RequestContextTest {
     void oneThatIsOverHoldsNoView(Consumer<RequestContext> end) {
         RequestHeader header = new RequestHeader(0, 0, 1, false, HeaderForm.JSON, null);
         RequestContextFactory contexts = new RequestContextFactory(
-                "n1", node.log.window(), node.leadership, () -> 0, node.time, new IgnoringTimer());
+                "n1", node.log.window()::view, node.leadership, () -> 0, node.time, new IgnoringTimer());
         RequestContext context =
                 contexts.create(new RecordedCall(header, new ClusterInfoRequest(), node.peer), Decision.UNCHECKED);
         assertThat(context.view()).isNotNull();

@@ -364,7 +364,8 @@ final class SimulatedNode {
                         time,
                         time,
                         here,
-                        metrics),
+                        metrics,
+                        Optional.empty()),
                 overrides.door(handlerLimits()));
         liveness.start();
         time.every(PauseDetector.BEAT, pauses::beat);

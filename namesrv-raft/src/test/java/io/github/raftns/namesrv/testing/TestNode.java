@@ -171,7 +171,8 @@ public final class TestNode {
                 time,
                 time,
                 workers,
-                metrics);
+                metrics,
+                Optional.empty());
         router = HandlerWiring.createRouter(dependencies, HandlerLimits.DEFAULT);
     }
 

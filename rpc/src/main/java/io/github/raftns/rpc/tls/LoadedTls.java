@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +45,12 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
     }
 
     /** Does the same for the members of a group, which verify each other. The certificate must itself be a member's. */
-    static LoadedTls mutual(TlsSettings settings, TlsFiles files, TlsContents contents, Supplier<List<String>> hosts)
+    static LoadedTls mutual(
+            TlsSettings settings,
+            TlsFiles files,
+            TlsContents contents,
+            Supplier<List<String>> hosts,
+            boolean mayHaveExpired)
             throws TlsFault {
         MemberTrust trust = new MemberTrust(
                 certificates(files.trusted().orElseThrow(), contents.trusted().orElseThrow()), hosts);
@@ -56,7 +62,10 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
                 Optional.of(trust),
                 files.chain() + " and " + files.key());
         try {
-            trust.check(certificates(files.chain(), contents.chain()));
+            X509Certificate[] chain = certificates(files.chain(), contents.chain());
+            if (!mayHaveExpired || chain[0].getNotAfter().toInstant().isAfter(Instant.now())) {
+                trust.check(chain);
+            }
             return new LoadedTls(
                     tried.context(), client.trustManager(trust).build(), tried.certificate(), tried.trust());
         } catch (CertificateException | SSLException refused) {

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -70,12 +71,15 @@ public final class ServerTls {
      * from the trusted authorities that names one of the hosts.
      *
      * @param hosts asked at each handshake, on any thread
-     * @throws TlsFault also if this server's own certificate would be refused
+     * @throws TlsFault also if this server's own certificate would be refused, unless it has expired: that happens to
+     *     a running server too, and must not keep it from starting again
      */
     public static ServerTls loadMutual(TlsMode mode, TlsFiles files, Supplier<List<String>> hosts) throws TlsFault {
+        AtomicBoolean first = new AtomicBoolean(true);
         return load(
                 new TlsSettings(mode, Optional.of(files), ClientCertificates.REQUIRE, true, List.of(), List.of()),
-                (settings, named, contents) -> LoadedTls.mutual(settings, named, contents, hosts));
+                (settings, named, contents) ->
+                        LoadedTls.mutual(settings, named, contents, hosts, first.getAndSet(false)));
     }
 
     private static ServerTls load(TlsSettings settings, Loader loader) throws TlsFault {

@@ -66,6 +66,11 @@ public final class RocksStore implements KeyValueStore {
             }
 
             @Override
+            public KeyValueStore openReadOnly(Path directory) {
+                return RocksStore.openReadOnly(directory);
+            }
+
+            @Override
             public boolean isWrittenOnce(String fileName) {
                 return fileName.endsWith(".sst"); // manifest, options and write-ahead log may be written on
             }

@@ -11,7 +11,6 @@ import io.github.raftns.rpc.codec.SkippedTopic;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
-import io.github.raftns.rpc.model.TopicTable;
 import java.util.List;
 
 /**
@@ -29,17 +28,20 @@ record ParsedRegistration(PendingRegistration pending, Registration registration
                 pending.context().header().version(),
                 request.bodyCrc32(),
                 pending.permit()::grow);
-        TopicTable table = ChunkMappings.attach(
-                pending.context().refreshView(), request.broker().name(), body);
-        pending.permit().shrinkTo(table.topics().bytes());
-        Registration registration = new Registration(
+        Registration registration =
+                registrationOf(request, body, pending.context().refreshView());
+        pending.permit().shrinkTo(registration.table().topics().bytes());
+        return new ParsedRegistration(pending, registration, body.skipped());
+    }
+
+    static Registration registrationOf(RegisterBrokerRequest request, RegistrationBody body, RouteView view) {
+        return new Registration(
                 request.broker(),
                 request.haServerAddress(),
                 request.heartbeatTimeoutMillis(),
                 request.actingMaster(),
                 request.zone(),
-                table);
-        return new ParsedRegistration(pending, registration, body.skipped());
+                ChunkMappings.attach(view, request.broker().name(), body));
     }
 
     /** Returns what the registration would change in this view. */

@@ -93,7 +93,7 @@ public final class RegistrationReplies {
         pending.context().reply(unreadable(unreadable));
     }
 
-    private static Response unreadable(BodyException unreadable) {
+    static Response unreadable(BodyException unreadable) {
         return switch (unreadable.kind()) {
             // the same remark and empty fields as stock RocketMQ
             case CHECKSUM ->
@@ -134,7 +134,7 @@ public final class RegistrationReplies {
     }
 
     /** Returns the reply's body, from which a broker learns which of its topics are ordered. */
-    private static EncodedBody orderConfiguration(RouteView view) {
+    static EncodedBody orderConfiguration(RouteView view) {
         Configuration configuration = view.configuration();
         if (!configuration.settings().isOn(ClusterSetting.RETURN_ORDER_TOPIC_CONFIG_TO_BROKER)) {
             return EncodedBody.EMPTY;
@@ -144,7 +144,7 @@ public final class RegistrationReplies {
     }
 
     /** Returns the master's addresses for a slave, if the master is registered in the same cluster and not fenced. */
-    private static SortedMap<String, String> masterFields(RouteView view, BrokerIdentity broker) {
+    static SortedMap<String, String> masterFields(RouteView view, BrokerIdentity broker) {
         SortedMap<String, String> fields = new TreeMap<>();
         if (!broker.id().isMaster()) {
             MemberRecord master = view.member(new BrokerKey(broker.name(), BrokerId.MASTER));

@@ -346,7 +346,12 @@ public final class ConfigReader {
                             + " set both on the same node, or remove both",
                     Settings.RESTORE_BROKERS);
         }
-        return new LifecycleConfig(raftBindAddress, values.value(Settings.BOOTSTRAP), restoreFrom, restoreBrokers);
+        return new LifecycleConfig(
+                raftBindAddress,
+                values.value(Settings.BOOTSTRAP),
+                restoreFrom,
+                restoreBrokers,
+                values.value(Settings.WITHOUT_QUORUM));
     }
 
     private Duration electionTimeout() throws ConfigFault {

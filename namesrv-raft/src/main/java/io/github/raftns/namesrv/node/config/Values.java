@@ -238,6 +238,14 @@ final class Values {
         return Bootstrap.valueOf(text.toUpperCase(Locale.ROOT));
     }
 
+    static boolean followsBrokers(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "follow-brokers" -> true;
+            case "keep-routes" -> false;
+            default -> throw new IllegalArgumentException();
+        };
+    }
+
     private static Member member(String text) {
         int equals = text.indexOf('=');
         int lastColon = text.lastIndexOf(':');

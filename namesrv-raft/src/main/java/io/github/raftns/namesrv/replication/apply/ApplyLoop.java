@@ -157,7 +157,7 @@ public final class ApplyLoop extends StateMachineAdapter {
 
     @Override
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-        snapshots.save(writer, done);
+        snapshots.save(writer, done, faults);
     }
 
     @Override

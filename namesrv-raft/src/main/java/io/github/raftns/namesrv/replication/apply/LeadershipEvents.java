@@ -21,6 +21,7 @@ public final class LeadershipEvents {
     private Term term = Term.NONE;
     private boolean leading;
     private boolean learner;
+    private boolean leaderSilent;
     private Optional<Peer> followed = Optional.empty();
 
     public LeadershipEvents(LeadershipWatch watch, PeerAddresses addresses, Member self) {
@@ -34,6 +35,7 @@ public final class LeadershipEvents {
     }
 
     synchronized void following(PeerId leader, Term now) {
+        leaderSilent = false;
         change(now, false, Optional.of(PeerIds.peerOf(leader.getEndpoint())));
     }
 
@@ -47,6 +49,14 @@ public final class LeadershipEvents {
         change(term, leading, followed);
     }
 
+    /** A voter gives a silent leader up by its election timer. JRaft has none for a learner, so this takes its place. */
+    public synchronized void leaderSilent(boolean silent) {
+        if (leaderSilent != silent) {
+            leaderSilent = silent;
+            change(term, leading, followed);
+        }
+    }
+
     /** A leader whose address is not known yet counts as no leader, since nothing can be sent to it. */
     private void change(Term now, boolean leads, Optional<Peer> leader) {
         term = now;
@@ -56,6 +66,10 @@ public final class LeadershipEvents {
         watch.publish(
                 leads
                         ? new Leadership(Leadership.Role.LEADER, term, Optional.of(self))
-                        : new Leadership(otherwise, term, leader.flatMap(addresses::of)));
+                        : new Leadership(
+                                otherwise,
+                                term,
+                                leader.filter(known -> !(learner && leaderSilent))
+                                        .flatMap(addresses::of)));
     }
 }

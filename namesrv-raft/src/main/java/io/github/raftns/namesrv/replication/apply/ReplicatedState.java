@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.state.machine.StateFault;
 import io.github.raftns.namesrv.state.machine.StateMachine;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.store.KeyValueStore;
+import io.github.raftns.store.StoreFault;
 import io.github.raftns.store.StoreOpener;
 import io.github.raftns.store.StoreSnapshot;
 import io.github.raftns.store.checkpoint.StateDirectory;
@@ -19,9 +20,11 @@ import java.nio.file.Path;
  */
 public final class ReplicatedState implements AutoCloseable {
     private final StateDirectory directory;
+    private final StoreOpener opener;
     private StateMachine machine;
 
-    private ReplicatedState(StateDirectory directory) {
+    private ReplicatedState(StateDirectory directory, StoreOpener opener) {
+        this.opener = opener;
         this.directory = directory;
         this.machine = new StateMachine(directory.current());
     }
@@ -34,7 +37,7 @@ public final class ReplicatedState implements AutoCloseable {
         StateDirectory directory = StateDirectory.open(path, opener);
         ReplicatedState state = null;
         try {
-            state = new ReplicatedState(directory);
+            state = new ReplicatedState(directory, opener);
             return state;
         } finally {
             if (state == null) {
@@ -57,6 +60,17 @@ public final class ReplicatedState implements AutoCloseable {
 
     void checkpoint(Path target) {
         directory.current().checkpoint(target);
+    }
+
+    /** Reads all rows of a checkpoint from the disk, or its manifest would vouch for damaged files. Any thread. */
+    void verify(Path checkpoint, AppliedPoint point) throws DamagedCheckpoint {
+        try (KeyValueStore rows = opener.openReadOnly(checkpoint)) {
+            if (!StateRows.recount(rows).equals(point.digest())) {
+                throw new DamagedCheckpoint("the rows of a new snapshot do not match their digest", null);
+            }
+        } catch (StoreFault | StateFault unreadable) {
+            throw new DamagedCheckpoint("a new snapshot cannot be read: " + unreadable.getMessage(), unreadable);
+        }
     }
 
     /**

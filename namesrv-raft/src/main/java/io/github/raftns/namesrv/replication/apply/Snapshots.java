@@ -47,7 +47,7 @@ public final class Snapshots {
     }
 
     /** Called on the apply thread. The closure runs later, on the worker. */
-    void save(SnapshotWriter writer, Closure done) {
+    void save(SnapshotWriter writer, Closure done, FaultReporter faults) {
         AppliedPoint point = state.applied();
         long logIndex = writer.getCurrentMeta().getLastIncludedIndex();
         if (!history.verified() || point.index().value() > logIndex) {
@@ -63,7 +63,7 @@ public final class Snapshots {
         long begun = clock.nanoTime();
         try {
             state.checkpoint(checkpoint);
-            worker.execute(() -> done.run(seal(writer, checkpoint, point, begun)));
+            worker.execute(() -> done.run(seal(writer, checkpoint, point, begun, faults)));
         } catch (StoreFault fault) {
             done.run(failed(fault));
         } catch (RejectedExecutionException closing) {
@@ -81,8 +81,9 @@ public final class Snapshots {
         return taken;
     }
 
-    private Status seal(SnapshotWriter writer, Path checkpoint, AppliedPoint point, long begun) {
+    private Status seal(SnapshotWriter writer, Path checkpoint, AppliedPoint point, long begun, FaultReporter faults) {
         try {
+            state.verify(checkpoint, point);
             Manifest manifest = CheckpointWriter.seal(
                     checkpoint,
                     point.index().value(),
@@ -99,6 +100,9 @@ public final class Snapshots {
                 taken = new TakenSnapshot(point.index(), manifest.totalBytes(), took);
             }
             return listed ? Status.OK() : new Status(RaftError.EIO, "JRaft did not take a file of the snapshot");
+        } catch (DamagedCheckpoint damage) {
+            faults.report(damage.getMessage(), damage);
+            return new Status(RaftError.EIO, "%s", damage.getMessage());
         } catch (StoreFault fault) {
             return failed(fault);
         }

@@ -15,6 +15,11 @@ public record WatchedStores(StoreOpener stores, WatchedSection writes) implement
     }
 
     @Override
+    public KeyValueStore openReadOnly(Path directory) {
+        return stores.openReadOnly(directory);
+    }
+
+    @Override
     public boolean isWrittenOnce(String fileName) {
         return stores.isWrittenOnce(fileName);
     }

@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.replication.lifecycle.Promise;
 import io.github.raftns.namesrv.state.cluster.History;
 import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.machine.FirstState;
 import io.github.raftns.rpc.time.WallClock;
@@ -59,9 +60,11 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
     private final Layout layout;
     private final StoreOpener stores;
     private final WallClock clock;
-    private final DirectoryLock lock;
+    private DirectoryLock lock;
     private final Replacement replacement;
     private boolean closed;
+    private volatile Map<Peer, LogPosition> heldByPeers = Map.of();
+    private Map<Peer, LogPosition> storedHeldByPeers = Map.of();
     private volatile DiskState state; // null before the first inspection
 
     private DataDirectory(Options options, StoreOpener stores, WallClock clock, Runnable afterStep) {
@@ -154,6 +157,9 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
     public synchronized void inspect() {
         requireOpen();
         replacement.finish();
+        if (state == null) {
+            readHeldByPeers();
+        }
         if (layout.content().isEmpty()) {
             state = DiskState.empty(readPromise());
             return;
@@ -218,6 +224,7 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
     public synchronized void markDamaged(String reason) {
         requireOpen();
         DiskState before = state();
+        lockAgain();
         Disk.replace(layout.damageMark(), (reason + "\n").getBytes(StandardCharsets.UTF_8));
         String damage = Inspection.markedDamage(layout, reason).getMessage();
         state = changed(before, Condition.DAMAGED, before.incarnation(), before.promise(), damage);
@@ -227,6 +234,47 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
     public synchronized void forgetLeaderContact() {
         requireOpen();
         delete(layout.leaderContact());
+    }
+
+    @Override
+    public Map<Peer, LogPosition> heldByPeers() {
+        return heldByPeers;
+    }
+
+    @Override
+    public void rememberHeldByPeers(Map<Peer, LogPosition> held) {
+        heldByPeers = Map.copyOf(held);
+    }
+
+    /** Writes what is known of the peers, if that has changed. Any thread, so that the lifecycle waits for no disk. */
+    public synchronized void storeHeldByPeers() {
+        Map<Peer, LogPosition> held = heldByPeers;
+        if (!closed && state().condition() == Condition.INTACT && !held.equals(storedHeldByPeers)) {
+            HeldByPeersFile.write(layout, held);
+            storedHeldByPeers = held;
+        }
+    }
+
+    private void readHeldByPeers() {
+        try {
+            heldByPeers = HeldByPeersFile.read(layout);
+            storedHeldByPeers = heldByPeers;
+        } catch (Damage damage) {
+            log.warn("{}; this node learns again what its peers hold", damage.getMessage());
+        }
+    }
+
+    /** The directory may have been deleted or exchanged, and its lock with it. */
+    private void lockAgain() {
+        try {
+            if (!Files.exists(layout.root())) {
+                Files.createDirectories(layout.root(), Layout.PRIVATE);
+            }
+        } catch (IOException failed) {
+            throw Disk.fault("create", layout.root(), failed);
+        }
+        lock.release();
+        lock = DirectoryLock.of(layout.root());
     }
 
     /** Waits for a change that is under way, and gives the lock up. */
@@ -247,6 +295,7 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
                     case EMPTY, INTACT -> reasonIfIntact;
                 };
         replacement.replace(content, reason, Instant.ofEpochMilli(clock.millis()));
+        storedHeldByPeers = Map.of();
         inspect();
     }
 

@@ -40,6 +40,10 @@ record Layout(Path root) {
         return root.resolve("raft/meta");
     }
 
+    Path heldByPeers() {
+        return meta().resolve("held-by-peers");
+    }
+
     Path snapshots() {
         return root.resolve("raft/snapshot");
     }

@@ -4,28 +4,35 @@ import io.github.raftns.store.rocksdb.RocksLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /**
- * Lets RocksDB and Netty unpack their native libraries into the data directory, if the temporary one is read-only or
- * mounted {@code noexec}. Both delete the file once it is loaded.
+ * Lets RocksDB and Netty unpack their native libraries into the data directory or into shared memory, if the temporary
+ * directory is full, read-only or mounted {@code noexec}. Both delete the file once it is loaded.
  */
 final class NativeLibraries {
+    private static final long LIBRARY_BYTES = 20L << 20;
+
     private NativeLibraries() {}
 
     /** Call it before either library is used. */
     static void prepare(Path dataDirectory) {
-        if (!canExecuteTemporaryFiles()) {
-            System.getProperties().putIfAbsent("io.netty.native.workdir", dataDirectory.toString());
-            RocksLibrary.loadIn(dataDirectory);
+        if (!canHoldLibraries(Path.of(System.getProperty("java.io.tmpdir")))) {
+            Path other = Stream.of(dataDirectory, Path.of("/dev/shm"))
+                    .filter(NativeLibraries::canHoldLibraries)
+                    .findFirst()
+                    .orElse(dataDirectory);
+            System.getProperties().putIfAbsent("io.netty.native.workdir", other.toString());
+            RocksLibrary.loadIn(other);
         }
     }
 
-    private static boolean canExecuteTemporaryFiles() {
+    private static boolean canHoldLibraries(Path directory) {
         try {
-            Path trial = Files.createTempFile("raftns", null, Layout.PRIVATE);
+            Path trial = Files.createTempFile(directory, "raftns-rocksdb", null, Layout.PRIVATE);
             boolean executable = Files.isExecutable(trial);
             Files.delete(trial);
-            return executable;
+            return executable && directory.toFile().getUsableSpace() >= LIBRARY_BYTES;
         } catch (IOException notWritable) {
             return false;
         }

@@ -72,8 +72,13 @@ final class LifecycleRules {
                 return other.get();
             }
         }
+        Optional<String> rolledBack = RollbackRules.whyRolledBack(survey);
+        if (rolledBack.isPresent()) {
+            return new Step.Distrust(rolledBack.get());
+        }
         return leader.filter(found -> found.membership().revision() == newest.revision())
                 .map(found -> underLeader(survey, found))
+                .or(() -> RollbackRules.whyReplaced(survey).map(Step.Distrust::new))
                 .orElseGet(Step.Run::new);
     }
 

@@ -42,9 +42,9 @@ public record LifecycleStatus(
     }
 
     /** Returns the status of a node whose replica runs. */
-    static LifecycleStatus running(Survey survey, List<Member> listed, List<String> digestAlarms) {
+    static LifecycleStatus running(Survey survey, List<Member> listed, List<String> otherAlarms) {
         History own = survey.self().disk().history().orElseThrow();
-        List<String> alarms = new ArrayList<>(digestAlarms);
+        List<String> alarms = new ArrayList<>(otherAlarms);
         survey.leaders().stream()
                 .filter(leader -> !leader.isIn(own))
                 .forEach(leader -> alarms.add("node " + leader.id() + " leads another history of this cluster, "

@@ -69,6 +69,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     private final FoundingRules founding;
     private final LifecycleRules rules;
     private final ElectionCheck elections;
+    private final PeerLinks links;
     private final AdminCommands commands;
     private final BlockingQueue<AdminCommands.Call> queuedCalls = new ArrayBlockingQueue<>(CALLS_QUEUED_MAX);
     private volatile Optional<Running> running = Optional.empty();
@@ -87,6 +88,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         this.founding = new FoundingRules(settings, ports.backups(), ports.ids(), ports.clock());
         this.rules = new LifecycleRules(founding);
         this.elections = new ElectionCheck(settings.electionTimeout(), ports.clock());
+        this.links = new PeerLinks(settings.electionTimeout(), ports.clock());
         this.commands = new AdminCommands(settings, ports.calls(), ports.ids());
     }
 
@@ -133,6 +135,9 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     }
 
     private CompletionStage<AdminReply> enqueue(AdminRequest request, boolean mayForward) {
+        if (surveyor.whyCopy().isPresent()) { // it must not pass a command on to the original cluster
+            return AdminReplies.now(AdminResult.REFUSED, surveyor.whyCopy().get());
+        }
         AdminCommands.Call call = new AdminCommands.Call(request, mayForward, new CompletableFuture<>());
         // The leader runs a round of its own, and beside a node that hangs each round takes a whole timeout.
         if (!closed
@@ -152,6 +157,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     @Override
     public Optional<HelloReply> hello(Hello hello) {
         return report.map(own -> {
+            links.greeted(hello.sender().id());
             if (surveyor.greeted(own, hello.sender())) {
                 wake();
             }
@@ -205,24 +211,40 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     private void endRound(Hello hello, Map<HostPort, HelloReply> replies, List<AdminCommands.Call> calls)
             throws CannotRun {
         Survey survey = surveyor.conclude(publishReport(), replies);
+        ports.storage().rememberHeldByPeers(RollbackRules.heldByPeers(survey));
         Optional<String> diverged = running.flatMap(now -> now.digests()
                 .compare(
                         survey.self(),
                         hello.digestIndex(),
                         now.replica().digestAt(hello.digestIndex()),
-                        replies.values()));
+                        replies.values().stream()
+                                .filter(reply -> survey.others().contains(reply.report()))
+                                .toList()));
         Optional<Founding> recovery = Optional.empty();
         for (AdminCommands.Call call : calls) {
-            Optional<Founding> ordered = commands.execute(call, survey, running.map(Running::replica));
+            Optional<Founding> ordered = commands.execute(
+                    call,
+                    survey,
+                    running.map(Running::replica)
+                            .filter(replica -> survey.self().raft().isPresent()));
             recovery = recovery.or(() -> ordered);
         }
-        if (recovery.isPresent()) {
+        StorageState storage = storage();
+        if (surveyor.whyCopy().isPresent()) {
+            take(new Step.Wait(surveyor.whyCopy().get()), survey);
+        } else if (storage instanceof StorageState.Lost lost) {
+            take(new Step.Distrust(lost.why()), survey);
+        } else if (recovery.isPresent()) {
             take(new Step.Found(recovery.get()), survey);
         } else if (diverged.isPresent()) {
-            ports.storage().markDamaged(diverged.get());
+            take(new Step.Distrust(diverged.get()), survey);
+        } else if (storage instanceof StorageState.NeedsRestart restart) {
+            LOG.info("event=restarting node={} reason=\"{}\"", settings.self().id(), quotable(restart.why()));
             stopReplica();
         } else {
-            take(rules.next(survey), survey);
+            Step next = rules.next(survey);
+            boolean writes = next instanceof Step.Join || next instanceof Step.RenewIncarnation;
+            take(writes && storage instanceof StorageState.Unwritable ? new Step.Run() : next, survey);
         }
         NodeReport now = publishReport();
         if (Surveyor.differ(hello.sender(), now)) {
@@ -234,6 +256,10 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     private void take(Step step, Survey survey) throws CannotRun {
         if (step instanceof Step.Run) {
             run(survey);
+            return;
+        }
+        if (step instanceof Step.Distrust distrust) {
+            distrust(distrust.why());
             return;
         }
         stopReplica();
@@ -262,6 +288,20 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         }
     }
 
+    /** The mark comes first, so that a crash during the stop does not undo it. */
+    private void distrust(String why) {
+        ports.storage().markDamaged(why);
+        if (running.isPresent()) {
+            stopReplica();
+        } else {
+            inspect();
+        }
+    }
+
+    private StorageState storage() {
+        return running.map(now -> now.replica().storage()).orElseGet(StorageState.Writable::new);
+    }
+
     private void found(Founding next) {
         status = LifecycleStatus.busy("founding history " + next.history().id());
         LOG.info(
@@ -273,8 +313,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     }
 
     private void run(Survey survey) throws CannotRun {
-        boolean starts = running.isEmpty();
-        if (starts) {
+        if (running.isEmpty()) {
             status = LifecycleStatus.busy("loading the state");
             Replica replica = ports.host().start(ports.storage().state());
             running = Optional.of(new Running(
@@ -283,14 +322,21 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
                     new DigestCheck()));
         }
         Running now = running.orElseThrow();
+        if (storage() instanceof StorageState.Unwritable unwritable) {
+            publish(new LifecycleStatus(unwritable.why(), !survey.leaders().isEmpty(), true, List.of(), List.of()));
+            now.replica().update(status);
+            return;
+        }
         History history = survey.self().disk().history().orElseThrow();
         Map<Peer, Member> peers = new LinkedHashMap<>();
         survey.others().stream()
-                .filter(other -> other.isIn(history))
+                .filter(other -> other.isIn(history) && !RollbackRules.isRolledBack(other, survey.self()))
                 .forEach(other -> other.peer().ifPresent(peer -> peers.put(peer, other.node())));
         now.replica().announce(peers);
-        if (!starts) { // only a round that began with the replica running may let it serve
+        if (survey.self().raft().isPresent()) { // only a round that began with the replica running may let it serve
             now.controller().reconcile(survey);
+            links.update(survey);
+            links.successor(survey).ifPresent(now.replica()::transferLeadership);
             if (elections.mustStand(survey)) {
                 LOG.info(
                         "event=election-without-pre-vote node={}",
@@ -298,7 +344,10 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
                 now.replica().standForElection();
             }
             publish(LifecycleStatus.running(
-                    survey, settings.listed(), now.digests().alarms()));
+                    survey,
+                    settings.listed(),
+                    Stream.concat(now.digests().alarms().stream(), links.alarm(survey.self()).stream())
+                            .toList()));
             now.replica().update(status);
         }
     }
@@ -336,9 +385,10 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
                 disk.condition() == DiskState.Condition.EMPTY ? founding.backupChecksum() : Optional.empty(),
                 disk,
                 running.map(now -> now.replica().status()),
-                status.waitingFor());
-        report = Optional.of(own);
-        return own;
+                status.waitingFor(),
+                ports.storage().heldByPeers());
+        report = Optional.of(storage() instanceof StorageState.Writable ? own : own.stopped(disk, status.waitingFor()));
+        return report.orElseThrow();
     }
 
     /** Logs each line once, when it appears. */

@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -20,6 +21,7 @@ import java.util.UUID;
  * @param backup present if it is empty and names a backup: the checksum, or an empty text before it has read the file
  * @param raft present while its replica runs
  * @param waitingFor why it is not an active member; empty if it is one
+ * @param heldByPeers the last committed entry that each other peer is known to hold
  */
 public record NodeReport(
         Optional<UUID> clusterId,
@@ -30,9 +32,19 @@ public record NodeReport(
         Optional<String> backup,
         DiskState disk,
         Optional<RaftStatus> raft,
-        String waitingFor) {
+        String waitingFor,
+        Map<Peer, LogPosition> heldByPeers) {
     public NodeReport {
         listed = List.copyOf(listed);
+        heldByPeers = Map.copyOf(heldByPeers);
+    }
+
+    /** Returns whether this node's membership has that node at the address which it announces. */
+    boolean hasRecorded(NodeReport other) {
+        return membership()
+                .member(other.id())
+                .filter(row -> row.addresses().raft().equals(other.node().raft()))
+                .isPresent();
     }
 
     /** Returns this report as it stands once the replica has stopped, with the directory in the given condition. */
@@ -47,7 +59,8 @@ public record NodeReport(
                 stored.formatOneVoters(),
                 stored.promise(),
                 stored.damage());
-        return new NodeReport(clusterId, node, version, supportedLevel, listed, backup, last, Optional.empty(), why);
+        return new NodeReport(
+                clusterId, node, version, supportedLevel, listed, backup, last, Optional.empty(), why, heldByPeers);
     }
 
     NodeId id() {

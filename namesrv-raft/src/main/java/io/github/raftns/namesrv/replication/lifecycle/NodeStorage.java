@@ -1,6 +1,9 @@
 package io.github.raftns.namesrv.replication.lifecycle;
 
 import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.Peer;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -8,8 +11,8 @@ import java.util.UUID;
  * Reads and replaces the content of this node's data directory. Every change is on disk when its method returns, and a
  * crash in the middle leaves the former content or the new one. Former content is set aside, never deleted.
  *
- * <p>One thread calls it. Only {@link #state} and {@link #markDamaged} may be called while a replica runs on the
- * directory. A method that cannot write throws an unchecked exception.
+ * <p>One thread calls it. Only {@link #state}, {@link #markDamaged} and the methods about peers may be called
+ * while a replica runs on the directory. A method that cannot write throws an unchecked exception.
  */
 public interface NodeStorage {
     /** Returns what the directory held when it was last inspected or changed. Does no I/O. */
@@ -35,4 +38,10 @@ public interface NodeStorage {
 
     /** Forgets the last contact with a leader, so that the node does not serve this state without one. */
     void forgetLeaderContact();
+
+    /** Returns the last committed entry that each other peer is known to hold. Does no I/O. */
+    Map<Peer, LogPosition> heldByPeers();
+
+    /** Replaces those at once, and stores them within seconds. A crash may leave older ones, which are still true. */
+    void rememberHeldByPeers(Map<Peer, LogPosition> held);
 }

@@ -14,6 +14,9 @@ import java.util.concurrent.CompletionStage;
 public interface Replica {
     RaftStatus status();
 
+    /** Does no I/O. */
+    StorageState storage();
+
     /** Returns the state digest at a recent index. Any thread. */
     Optional<StateDigest> digestAt(long index);
 

@@ -21,6 +21,9 @@ sealed interface Step {
     /** Takes a new incarnation with the data kept, because JRaft cannot turn a learner into a voter. */
     record RenewIncarnation() implements Step {}
 
+    /** Marks the directory as damaged, so that it neither votes nor serves until it has healed. */
+    record Distrust(String why) implements Step {}
+
     /** Ends the node, which must not serve its state again. */
     record Refuse(String why) implements Step {}
 }

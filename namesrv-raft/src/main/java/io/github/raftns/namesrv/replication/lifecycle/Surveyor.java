@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * addresses come from {@code raft.peers}, from the newest membership heard of, and from the nodes that have greeted
  * this one or answered it lately. So a node that has moved is found as long as it can reach one other.
  *
- * <p>{@link #greeted} and {@link #last} may be called on any thread, the rest only on the lifecycle's.
+ * <p>{@link #greeted}, {@link #last} and {@link #whyCopy} may be called on any thread, the rest on the lifecycle's.
  */
 final class Surveyor {
     /** More than any cluster has nodes; it bounds the memory that misdirected greetings take. */
@@ -32,6 +32,7 @@ final class Surveyor {
     private final LifecycleSettings settings;
     private final PeerCalls calls;
     private final Set<HostPort> greetings = ConcurrentHashMap.newKeySet();
+    private volatile Optional<String> whyCopy = Optional.empty();
     private volatile Survey last; // null before the first round has ended
 
     Surveyor(LifecycleSettings settings, PeerCalls calls) {
@@ -99,6 +100,11 @@ final class Surveyor {
         return Optional.ofNullable(last);
     }
 
+    /** Returns why this node is a copy. It stays one, or it would take its original's place during any restart. */
+    Optional<String> whyCopy() {
+        return whyCopy;
+    }
+
     /** Turns the answers of a round into its survey. */
     Survey conclude(NodeReport self, Map<HostPort, HelloReply> replies) {
         SortedMap<String, NodeReport> others = new TreeMap<>(); // one node may answer under several names
@@ -112,7 +118,15 @@ final class Surveyor {
             }
         });
         otherClusters.sort(Comparator.comparing(HostPort::toString));
-        last = new Survey(self, List.copyOf(others.values()), otherClusters);
+        List<NodeReport> all =
+                Stream.concat(Stream.of(self), others.values().stream()).toList();
+        whyCopy = whyCopy.or(() -> CopyRules.whySelfIsCopy(self, all, settings.listed()));
+        last = new Survey(
+                self,
+                others.values().stream()
+                        .filter(other -> !CopyRules.isCopy(other, self, all))
+                        .toList(),
+                otherClusters);
         return last;
     }
 

@@ -18,7 +18,9 @@ import io.github.raftns.namesrv.state.command.StateDigest;
 import io.github.raftns.namesrv.wire.PeerMessages;
 import io.github.raftns.rpc.model.Printable;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -77,6 +79,13 @@ final class HelloCodec {
                 .setDisk(toWire(report.disk()))
                 .setWaitingFor(report.waitingFor());
         report.backup().ifPresent(wire::setBackup);
+        report.heldByPeers()
+                .forEach((peer, at) -> wire.putHeldByPeers(
+                        peer.toString(),
+                        PeerMessages.NodeReport.Position.newBuilder()
+                                .setTerm(at.term())
+                                .setIndex(at.index())
+                                .build()));
         report.raft().ifPresent(raft -> wire.setRaft(toWire(raft)));
         return wire.build();
     }
@@ -86,6 +95,9 @@ final class HelloCodec {
         if (!isPossible(wire, disk)) {
             throw new IllegalArgumentException("the report lacks ids that a " + disk.condition() + " directory has");
         }
+        Map<Peer, LogPosition> held = new HashMap<>();
+        wire.getHeldByPeersMap()
+                .forEach((peer, at) -> held.put(Peer.parse(peer), new LogPosition(at.getTerm(), at.getIndex())));
         return new NodeReport(
                 uuid(wire.getClusterId()),
                 MembershipCodec.fromWire(wire.getNode()),
@@ -95,7 +107,8 @@ final class HelloCodec {
                 wire.hasBackup() ? Optional.of(wire.getBackup()) : Optional.empty(),
                 disk,
                 wire.hasRaft() ? Optional.of(fromWire(wire.getRaft())) : Optional.empty(),
-                Printable.of(wire.getWaitingFor()));
+                Printable.of(wire.getWaitingFor()),
+                held);
     }
 
     private static boolean isPossible(PeerMessages.NodeReport wire, DiskState disk) {
@@ -155,6 +168,8 @@ final class HelloCodec {
                 .setLastLogTerm(raft.lastLog().term())
                 .setLastLogIndex(raft.lastLog().index())
                 .setAppliedIndex(raft.appliedIndex())
+                .setHeldTerm(raft.held().term())
+                .setHeldIndex(raft.held().index())
                 .setMembership(MembershipCodec.toWire(raft.membership()))
                 .build();
     }
@@ -167,7 +182,8 @@ final class HelloCodec {
                         peers(wire.getVotersList()), peers(wire.getLearnersList()), peers(wire.getFormerVotersList())),
                 new LogPosition(wire.getLastLogTerm(), wire.getLastLogIndex()),
                 wire.getAppliedIndex(),
-                MembershipCodec.fromWire(wire.getMembership()));
+                MembershipCodec.fromWire(wire.getMembership()),
+                new LogPosition(wire.getHeldTerm(), wire.getHeldIndex()));
     }
 
     private static String text(Optional<UUID> id) {

@@ -36,11 +36,20 @@ public final class AdminToken {
         }
         byte[] random = new byte[BYTES];
         new SecureRandom().nextBytes(random);
-        String secret = HexFormat.of().formatHex(random);
+        AdminToken token = new AdminToken(HexFormat.of().formatHex(random));
         Files.deleteIfExists(file);
+        token.writeIfMissing(dataDirectory);
+        return token;
+    }
+
+    /** Puts the file back into a directory that was lost while the node ran. */
+    public void writeIfMissing(Path dataDirectory) throws IOException {
+        Path file = dataDirectory.resolve(FILE_NAME);
+        if (Files.exists(file)) {
+            return;
+        }
         Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(file, secret + "\n");
-        return new AdminToken(secret);
     }
 
     /** Compares in constant time. */

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.server.handler;
 
 import io.github.raftns.namesrv.broker.controller.PendingTables;
 import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
+import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
 import io.github.raftns.namesrv.broker.registration.DeletionHolds;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
@@ -24,6 +25,7 @@ import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -59,4 +61,5 @@ public record HandlerDependencies(
         MonotonicClock clock,
         Timers timers,
         Executor workers,
-        NodeMetrics metrics) {}
+        NodeMetrics metrics,
+        Optional<ProvisionalRoutes> provisional) {}

@@ -1,8 +1,10 @@
 package io.github.raftns.namesrv.server.handler;
 
+import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
 import io.github.raftns.namesrv.broker.registration.BrokerRequestQueues;
 import io.github.raftns.namesrv.broker.registration.HeartbeatHandler;
 import io.github.raftns.namesrv.broker.registration.LeaseRenewals;
+import io.github.raftns.namesrv.broker.registration.ProvisionalRequests;
 import io.github.raftns.namesrv.broker.registration.QueryDataVersionHandler;
 import io.github.raftns.namesrv.broker.registration.RegisterBrokerHandler;
 import io.github.raftns.namesrv.broker.registration.RegistrationProcessor;
@@ -40,7 +42,7 @@ public final class HandlerWiring {
         this.limits = limits;
         this.contexts = new RequestContextFactory(
                 node.nodeInfo().self().id().value(),
-                node.views(),
+                node.views()::view,
                 node.leadership(),
                 node.leaderAge(),
                 node.clock(),
@@ -71,6 +73,7 @@ public final class HandlerWiring {
                 connectionTracker(),
                 clients,
                 new FreshReads(node.readBarrier(), node.admission()),
+                node.provisional().map(routes -> new ProvisionalRequests(routes, node.admission(), node.decoder())),
                 handlers());
     }
 
@@ -81,7 +84,7 @@ public final class HandlerWiring {
                         node.submitter(), node.admission(), node.clock(), brokerQueues, node.liveness(), staleRequests),
                 new QueryDataVersionHandler(node.liveness(), renewals, node.deletions()),
                 new HeartbeatHandler(node.liveness(), renewals),
-                new LookupRouteHandler(node.leaderAge(), node.admission(), node.timers(), node.metrics(), limits),
+                new LookupRouteHandler(this::ageOfStockRoutes, node.admission(), node.timers(), node.metrics(), limits),
                 new NativeLookups(
                         node.isolation(),
                         node.eventLoopLag(),
@@ -152,7 +155,13 @@ public final class HandlerWiring {
                 workerReplies,
                 new WatchHandler(node.watches()),
                 new InspectionHandler(
-                        node.events(), node.refusedReports(), skippedTopics, node.leadership(), clients, workerReplies),
+                        node.events(),
+                        node.refusedReports(),
+                        skippedTopics,
+                        node.leadership(),
+                        clients,
+                        node.provisional(),
+                        workerReplies),
                 new DrainHandler(adminWrites));
     }
 
@@ -165,5 +174,12 @@ public final class HandlerWiring {
                 node.eventLoopLag(),
                 node.watches(),
                 node.clock());
+    }
+
+    /** Provisional routes never prove that a topic does not exist, so they count as having no leader contact. */
+    private long ageOfStockRoutes() {
+        return node.provisional().filter(ProvisionalRoutes::isInUse).isPresent()
+                ? -1
+                : node.leaderAge().millis();
     }
 }

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.server.handler;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
 import io.github.raftns.namesrv.broker.registration.SkippedTopics;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.request.RequestContext;
@@ -12,12 +13,14 @@ import io.github.raftns.namesrv.state.inspect.EventSearch;
 import io.github.raftns.namesrv.state.inspect.RefusedReports;
 import io.github.raftns.namesrv.state.inspect.TopicExplainer;
 import io.github.raftns.namesrv.state.inspect.TopicFacts;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.ClientQuery;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.ExplainRequest;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -31,6 +34,7 @@ final class InspectionHandler {
     private final SkippedTopics skippedTopics;
     private final LeadershipWatch leadership;
     private final ConnectedClients clients;
+    private final Optional<ProvisionalRoutes> provisional;
     private final WorkerReplies workerReplies;
 
     InspectionHandler(
@@ -39,7 +43,9 @@ final class InspectionHandler {
             SkippedTopics skippedTopics,
             LeadershipWatch leadership,
             ConnectedClients clients,
+            Optional<ProvisionalRoutes> provisional,
             WorkerReplies workerReplies) {
+        this.provisional = provisional;
         this.events = events;
         this.refusedReports = refusedReports;
         this.skippedTopics = skippedTopics;
@@ -52,13 +58,18 @@ final class InspectionHandler {
         ExplainRequest asked = ExplainRequest.parseFrom(request.body().buffer());
         TopicName topic = NativeFields.read(asked.getTopic(), TopicName::new);
         String zone = asked.getZone().isBlank() ? null : asked.getZone();
-        answer(
-                context,
-                permit,
-                history -> TopicExplainer.explain(
-                                new TopicFacts(context.view(), history, topic, zone, refusedReports, skippedTopics::of))
-                        .setFromLeader(leadership.current().isLeader())
-                        .build());
+        answer(context, permit, history -> {
+            Optional<RouteView> copy = provisional
+                    .filter(ProvisionalRoutes::isInUse)
+                    .map(routes -> routes.viewThat(view -> view.hasRoute(topic)));
+            TopicFacts facts = new TopicFacts(
+                    copy.orElse(context.view()), history, topic, zone, refusedReports, skippedTopics::of);
+            return (copy.isPresent()
+                            ? TopicExplainer.explainProvisional(facts, context.view())
+                            : TopicExplainer.explain(facts))
+                    .setFromLeader(leadership.current().isLeader())
+                    .build();
+        });
     }
 
     void listEvents(RequestContext context, Permit permit, NativeRequest request)

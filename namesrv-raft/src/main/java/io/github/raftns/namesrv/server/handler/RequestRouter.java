@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.server.handler;
 
 import io.github.raftns.namesrv.broker.registration.HeartbeatHandler;
+import io.github.raftns.namesrv.broker.registration.ProvisionalRequests;
 import io.github.raftns.namesrv.broker.registration.QueryDataVersionHandler;
 import io.github.raftns.namesrv.broker.registration.RegisterBrokerHandler;
 import io.github.raftns.namesrv.broker.registration.UnregisterBrokerHandler;
@@ -96,6 +97,7 @@ public final class RequestRouter implements RequestHandler {
     private final ConnectionTracker connections;
     private final ConnectedClients clients;
     private final FreshReads reads;
+    private final Optional<ProvisionalRequests> provisional;
     private final Handlers handlers;
 
     RequestRouter(
@@ -105,7 +107,9 @@ public final class RequestRouter implements RequestHandler {
             ConnectionTracker connections,
             ConnectedClients clients,
             FreshReads reads,
+            Optional<ProvisionalRequests> provisional,
             Handlers handlers) {
+        this.provisional = provisional;
         this.clusterId = clusterId;
         this.access = access;
         this.contexts = contexts;
@@ -128,12 +132,21 @@ public final class RequestRouter implements RequestHandler {
             call.reply(Response.error(ResponseCode.OTHER_CLUSTER, "this node belongs to cluster " + clusterId));
             return;
         }
-        call.request().accept(new Dispatch(contexts.create(call, decision)));
+        RequestContext context = contextsFor(call).create(call, decision);
+        if (provisional.isEmpty() || !provisional.get().answer(context, call.request())) {
+            call.request().accept(new Dispatch(context));
+        }
         // Only after the dispatch: a handler needs to see how long the broker was silent before this request.
         // Under an enforced policy only a broker's own requests count, or lookups would keep a revoked broker routed.
         if (!access.isEnforcing() || Privilege.of(call.header().code()) == Privilege.REGISTER) {
             connections.requestReceived(call.peer());
         }
+    }
+
+    private RequestContextFactory contextsFor(Call call) {
+        return provisional.isEmpty()
+                ? contexts
+                : provisional.get().viewFor(call).map(contexts::reading).orElse(contexts);
     }
 
     /** A refused request is no heartbeat, and takes no permit. */
@@ -168,6 +181,7 @@ public final class RequestRouter implements RequestHandler {
     public void closed(Peer peer, Ending ending) {
         clients.closed(peer);
         connections.closed(peer, ending);
+        provisional.ifPresent(requests -> requests.closed(peer, ending));
     }
 
     /** Returns the reply to an unknown request code, with stock RocketMQ's text. */

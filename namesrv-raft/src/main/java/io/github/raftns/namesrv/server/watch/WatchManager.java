@@ -107,6 +107,14 @@ public final class WatchManager {
         tasks.event(this::takeApplied);
     }
 
+    /** Tells every watcher of all its routes, because stock lookups may have changed without a log entry. */
+    public void notifyOfAll() {
+        tasks.event(() -> {
+            takeApplied();
+            restartLog();
+        });
+    }
+
     /** The connection has ended. Its event loop, as {@link #watch}. */
     public void closed(Peer peer) {
         // queued behind the peer's requests: a watch that began after this would never end
@@ -166,10 +174,7 @@ public final class WatchManager {
         long index = view.at().index().value();
         long before = log.end();
         if (taken.before() == null) {
-            if (!log.isSuspended()) {
-                log.restart(index, view.routedTopics());
-            }
-            registry.forEach(watch -> touched(watch, before));
+            restartLog();
             return;
         }
         log.advance(index);
@@ -182,6 +187,14 @@ public final class WatchManager {
             registry.of(topic).forEach(watch -> touched(watch, before));
         }
         registry.ofAllTopics().forEach(this::queue);
+    }
+
+    private void restartLog() {
+        long before = log.end();
+        if (!log.isSuspended()) {
+            log.restart(view.at().index().value(), view.routedTopics());
+        }
+        registry.forEach(watch -> touched(watch, before));
     }
 
     private void touched(Watch watch, long before) {

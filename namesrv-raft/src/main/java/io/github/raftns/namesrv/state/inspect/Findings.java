@@ -52,6 +52,15 @@ final class Findings {
         return some == 0 ? "none" : Long.toString(some);
     }
 
+    Finding provisional() {
+        return finding(
+                "provisional",
+                List.of(),
+                Origin.NONE,
+                "This route is provisional. It follows the brokers that have reached this node without a leader.",
+                "Start the missing nodes. The cluster then takes the routes over by itself.");
+    }
+
     Finding neverReported() {
         if (facts.view.brokerCount() == 0) {
             return finding(

@@ -56,6 +56,13 @@ public final class TopicExplainer {
         return new TopicExplainer(facts).explain();
     }
 
+    /** Explains a route of the provisional copy, whose changes have no events and no index of their own. */
+    public static TopicExplanation.Builder explainProvisional(TopicFacts facts, RouteView committed) {
+        TopicExplainer explainer = new TopicExplainer(facts);
+        explainer.findings.add(explainer.words.provisional());
+        return explainer.explain().setIndex(committed.at().index().value());
+    }
+
     private TopicExplanation.Builder explain() {
 
         Set<String> routed = route.stream().map(RouteEntry::getBroker).collect(Collectors.toSet());

@@ -169,6 +169,7 @@ class ConfigFileTest {
                         node: raft.tls.sharedName=
                         node: raft.tls.trustCertPath=
                         node: raft.trustLoopback=true
+                        node: raft.withoutQuorum=keep-routes
                         node: serverChannelMaxIdleTimeSeconds=120
                         node: serverSelectorThreads=
                         node: serverSocketBacklog=1024

@@ -12,7 +12,9 @@ import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -40,9 +42,12 @@ final class TestNode {
     private int level = 1;
     private String release = "1.0";
     private boolean leading;
+    private final Map<Peer, LogPosition> heldByPeers = new HashMap<>();
+    private Member address;
 
     private TestNode(int number) {
         this.number = number;
+        this.address = member(number);
     }
 
     static TestNode empty(int number) {
@@ -113,6 +118,16 @@ final class TestNode {
         return this;
     }
 
+    TestNode remembering(int peer, long term, long index) {
+        heldByPeers.put(peer(peer), new LogPosition(term, index));
+        return this;
+    }
+
+    TestNode elsewhere() {
+        address = new Member(id(number), new HostPort("other-" + number, 9876), new HostPort("other-" + number, 9877));
+        return this;
+    }
+
     NodeReport report() {
         LogPosition last = lastIndex == 0 ? LogPosition.NONE : new LogPosition(2, lastIndex);
         DiskState disk = condition == DiskState.Condition.EMPTY
@@ -129,7 +144,7 @@ final class TestNode {
                         condition == DiskState.Condition.DAMAGED ? "raft/log is cut short" : "");
         return new NodeReport(
                 Optional.of(CLUSTER),
-                member(number),
+                address,
                 release,
                 level,
                 listed.stream().map(TestNode::id).toList(),
@@ -138,13 +153,14 @@ final class TestNode {
                 condition == DiskState.Condition.INTACT
                         ? Optional.of(new RaftStatus(leading, 2, configuration, last, lastIndex, membership))
                         : Optional.empty(),
-                "");
+                "",
+                heldByPeers);
     }
 
     LifecycleSettings settings(Bootstrap bootstrap) {
         return new LifecycleSettings(
                 Optional.of(CLUSTER),
-                member(number),
+                address,
                 listed.stream().map(TestNode::member).toList(),
                 bootstrap,
                 Duration.ofSeconds(1),

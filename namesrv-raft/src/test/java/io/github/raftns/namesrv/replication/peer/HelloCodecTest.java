@@ -20,6 +20,7 @@ import io.github.raftns.namesrv.state.command.StateDigest;
 import io.github.raftns.namesrv.testing.Memberships;
 import io.github.raftns.namesrv.wire.PeerMessages;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -37,7 +38,8 @@ class HelloCodecTest {
                     Optional.empty(),
                     DiskState.empty(Optional.empty()),
                     Optional.empty(),
-                    ""),
+                    "",
+                    Map.of()),
             0);
 
     @Test
@@ -52,7 +54,8 @@ class HelloCodecTest {
                 Optional.of(""),
                 disk,
                 Optional.empty(),
-                "waiting");
+                "waiting",
+                Map.of());
 
         assertThat(HelloCodec.helloOf(HelloCodec.toWire(new Hello(report, 0)))).isEqualTo(new Hello(report, 0));
         HelloReply reply = new HelloReply(report, Optional.empty());
@@ -79,9 +82,20 @@ class HelloCodecTest {
                 new RaftConfiguration(Set.of(peer("a")), Set.of(peer("b")), Set.of(peer("c"))),
                 new LogPosition(4, 50),
                 49,
-                Memberships.VARIED.markedEstablished());
+                Memberships.VARIED.markedEstablished(),
+                new LogPosition(3, 48));
         HelloReply reply = new HelloReply(
-                new NodeReport(cluster, NODE, "1.0", 2, List.of(), Optional.empty(), disk, Optional.of(raft), ""),
+                new NodeReport(
+                        cluster,
+                        NODE,
+                        "1.0",
+                        2,
+                        List.of(),
+                        Optional.empty(),
+                        disk,
+                        Optional.of(raft),
+                        "",
+                        Map.of(peer("d"), new LogPosition(2, 7))),
                 Optional.of(StateDigest.EMPTY));
 
         assertThat(HelloCodec.replyOf(HelloCodec.toWire(reply))).isEqualTo(reply);

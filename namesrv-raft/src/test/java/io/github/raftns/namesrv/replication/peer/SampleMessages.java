@@ -144,7 +144,8 @@ final class SampleMessages {
                 Optional.of("checksum"),
                 disk,
                 Optional.empty(),
-                "waiting");
+                "waiting",
+                Map.of());
     }
 
     private static NodeReport runningNode() {
@@ -162,7 +163,8 @@ final class SampleMessages {
                 "no damage");
         RaftConfiguration configuration = new RaftConfiguration(only("a"), only("b"), only("c"));
         RaftStatus raft = new RaftStatus(true, 4, configuration, new LogPosition(4, 50), 49, Memberships.VARIED);
-        return new NodeReport(cluster, NODE, "0.2.0", 1, List.of(), Optional.empty(), disk, Optional.of(raft), "");
+        return new NodeReport(
+                cluster, NODE, "0.2.0", 1, List.of(), Optional.empty(), disk, Optional.of(raft), "", Map.of());
     }
 
     private static Set<Peer> only(String id) {

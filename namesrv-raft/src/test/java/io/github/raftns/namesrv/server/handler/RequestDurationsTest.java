@@ -23,7 +23,7 @@ class RequestDurationsTest {
     private final NodeMetrics metrics = NodeMetrics.discarding();
     private int clockReads;
     private final RequestContextFactory contexts = new RequestContextFactory(
-            "n1", node.log.window(), node.leadership, () -> 0, this::readClock, new RequestDurations(metrics));
+            "n1", node.log.window()::view, node.leadership, () -> 0, this::readClock, new RequestDurations(metrics));
 
     @Test
     void aRequestIsTimedUntilItsReplyOrUntilItIsDropped() {

@@ -37,6 +37,8 @@ final class Faults {
         offer(2, () -> anyMachine(this::returnOldDirectory));
         offer(1, () -> anyMachine(this::move));
         offer(1, () -> anyMachine(this::diverge));
+        offer(2, () -> anyMachine(this::fillDisk));
+        offer(3, () -> anyMachine(this::takeVolumeSnapshot));
         offer(3, () -> onceRunning(operator::addMember));
         offer(2, () -> onceRunning(operator::removeMember));
         offer(2, () -> onceRunning(operator::promoteMember));
@@ -199,6 +201,48 @@ final class Faults {
                         loseDisk(followers.get(followers.size() - 1));
                     });
                 });
+    }
+
+    private void fillDisk(Machine machine) {
+        cluster.note(Occurrence.FULL_DISK, machine);
+        machine.fillDisk(events.between(1, 8) * EventScheduler.SECOND);
+    }
+
+    /** Later a follower is cut off, and then the volume is restored while the leader is cut off instead. */
+    private void takeVolumeSnapshot(Machine machine) {
+        if (!machine.disk.is(DiskState.Condition.INTACT)
+                || !machine.disk.applied.membership().established()) {
+            return;
+        }
+        SimulatedDisk original = machine.disk;
+        SimulatedDisk copy = original.copy();
+        List<Machine> others = cluster.listedMachines().stream()
+                .filter(other -> !other.equals(machine))
+                .toList();
+        List<Machine> lagging = others.subList(0, others.size() / 2);
+        later(1_500, () -> isolate(lagging));
+        later(2_500, () -> {
+            if (machine.disk == original && mayLose(machine) && isDetectable(machine, copy, others)) {
+                cluster.note(Occurrence.ROLLBACK, machine);
+                isolate(others.subList(lagging.size(), others.size()));
+                machine.swapDisk(copy);
+                machine.start();
+            }
+        });
+    }
+
+    /** A rollback that some member has no means to know of can lose writes, as the manual says. */
+    private boolean isDetectable(Machine machine, SimulatedDisk copy, List<Machine> others) {
+        Peer peer = new Peer(machine.id, copy.incarnation.orElseThrow());
+        return !copy.log.configuration().isQuorum(List.of(peer))
+                && machine.disk.applied.membership().equals(copy.applied.membership())
+                && (cluster.has(PlantedFault.HELD_ENTRIES_NEVER_REPORTED)
+                        || others.stream()
+                                .allMatch(other -> other.disk
+                                                .heldByPeers
+                                                .getOrDefault(peer, LogPosition.NONE)
+                                                .index()
+                                        > copy.log.index()));
     }
 
     private void loseSeveralDisks() {

@@ -31,6 +31,7 @@ final class Machine {
     private final Map<NodeId, Member> addressesInFile = new HashMap<>();
     private Member address;
     private int moves;
+    private long fullUntil;
     private Optional<SimulatedProcess> process = Optional.empty();
 
     Machine(SimulatedCluster cluster, NodeId id) {
@@ -92,6 +93,15 @@ final class Machine {
             disk.applied = disk.applied.upTo(disk.applied.index() - cluster.events.between(0, 3));
         });
         process = Optional.empty();
+    }
+
+    void fillDisk(long nanos) {
+        fullUntil = cluster.events.now() + nanos;
+        process.flatMap(SimulatedProcess::replica).ifPresent(SimulatedReplica::halt);
+    }
+
+    boolean isFull() {
+        return cluster.faulty && cluster.events.now() < fullUntil;
     }
 
     void startLater() {

@@ -40,6 +40,8 @@ final class SafetyInvariants {
      */
     static final String NOTHING_DELETED = "the last copy of a write is never set aside";
 
+    static final String NO_FALSE_ROLLBACK = "a crash never counts as a rollback";
+
     private static final long TIME_TO_END = EventScheduler.SECOND;
 
     /** The content of a backup file. */

@@ -3,7 +3,9 @@ package io.github.raftns.namesrv.simulation.lifecycle;
 import io.github.raftns.namesrv.replication.lifecycle.DiskState;
 import io.github.raftns.namesrv.replication.lifecycle.Promise;
 import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.namesrv.state.cluster.Peer;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -19,6 +21,7 @@ final class SimulatedDisk {
     Optional<Peer> vote = Optional.empty();
     int formatOneVoters;
     String damage = "";
+    Map<Peer, LogPosition> heldByPeers = Map.of();
 
     /** Is added to the state digest; not 0 once the state has diverged from the log. */
     long divergence;
@@ -32,6 +35,17 @@ final class SimulatedDisk {
         disk.applied = log.upTo(0);
         disk.term = log.position().term();
         return disk;
+    }
+
+    /** Returns what a snapshot of the volume would hold. */
+    SimulatedDisk copy() {
+        SimulatedDisk copy = of(condition, history.orElseThrow(), incarnation, log);
+        copy.applied = applied;
+        copy.term = term;
+        copy.vote = vote;
+        copy.heldByPeers = heldByPeers;
+        copy.divergence = divergence;
+        return copy;
     }
 
     boolean is(DiskState.Condition other) {

@@ -3,9 +3,11 @@ package io.github.raftns.namesrv.simulation.lifecycle;
 import io.github.raftns.namesrv.replication.lifecycle.LifecycleStatus;
 import io.github.raftns.namesrv.replication.lifecycle.RaftStatus;
 import io.github.raftns.namesrv.replication.lifecycle.Replica;
+import io.github.raftns.namesrv.replication.lifecycle.StorageState;
 import io.github.raftns.namesrv.simulation.EventScheduler;
 import io.github.raftns.namesrv.state.cluster.ClusterMember;
 import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
@@ -59,6 +61,7 @@ final class SimulatedReplica implements Replica {
         this.self = new Peer(process.machine().id, disk.incarnation.orElseThrow());
         this.startedAsLearner = disk.log.configuration().learners().contains(self);
         this.firstDigestIndex = disk.applied.index();
+        this.stopped = process.machine().isFull();
         if (!disk.log.configuration().isQuorum(Set.of(self))) {
             postponeElection();
         }
@@ -145,7 +148,7 @@ final class SimulatedReplica implements Replica {
 
     @Override
     public void standForElection() {
-        if (leadership.isPresent() || !votes(self)) {
+        if (stopped || leadership.isPresent() || !votes(self)) {
             return;
         }
         observe(disk.term + 1);
@@ -219,7 +222,9 @@ final class SimulatedReplica implements Replica {
                         member.raft(),
                         0,
                         callee -> callee.replica()
-                                .filter(replica -> replica.self.equals(peer) && replica.history.equals(history))
+                                .filter(replica -> !replica.stopped
+                                        && replica.self.equals(peer)
+                                        && replica.history.equals(history))
                                 .ifPresent(handler)));
     }
 
@@ -271,6 +276,22 @@ final class SimulatedReplica implements Replica {
         }
     }
 
+    /** Ends its part in Raft, as a write to a full disk does. */
+    void halt() {
+        stopped = true;
+        stepDown();
+    }
+
+    @Override
+    public StorageState storage() {
+        if (!stopped) {
+            return new StorageState.Writable();
+        }
+        return process.machine().isFull()
+                ? new StorageState.Unwritable("the disk is full")
+                : new StorageState.NeedsRestart("there is room again");
+    }
+
     @Override
     public RaftStatus status() {
         return new RaftStatus(
@@ -279,7 +300,8 @@ final class SimulatedReplica implements Replica {
                 disk.log.configuration(),
                 disk.log.position(),
                 disk.applied.index(),
-                disk.applied.membership());
+                disk.applied.membership(),
+                cluster.has(PlantedFault.HELD_ENTRIES_NEVER_REPORTED) ? LogPosition.NONE : disk.applied.position());
     }
 
     @Override

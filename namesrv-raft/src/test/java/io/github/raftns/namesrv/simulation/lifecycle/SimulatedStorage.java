@@ -11,6 +11,7 @@ import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -107,7 +108,17 @@ final class SimulatedStorage implements NodeStorage, BackupSource {
     @Override
     public void markDamaged(String reason) {
         process.mayCrash();
-        cluster.note(Occurrence.DIVERGENCE_DETECTED, machine);
+        boolean rollback = reason.contains("rolled back");
+        if (rollback && !cluster.safety.isLost(new Peer(machine.id, machine.disk.incarnation.orElseThrow()))) {
+            cluster.violated(SafetyInvariants.NO_FALSE_ROLLBACK, machine + ": " + reason);
+        }
+        cluster.note(
+                rollback
+                        ? Occurrence.ROLLBACK_DETECTED
+                        : reason.contains("replaced")
+                                ? Occurrence.REPLACEMENT_DETECTED
+                                : Occurrence.DIVERGENCE_DETECTED,
+                machine);
         cluster.safety.lost(machine.disk);
         machine.disk.markDamaged(reason);
         state = machine.disk.describe();
@@ -130,5 +141,15 @@ final class SimulatedStorage implements NodeStorage, BackupSource {
         SafetyInvariants.Backup file = backup.orElseThrow();
         return new BackupSummary(
                 file.historyId() + "@" + file.state().index(), file.historyId(), Membership.FIRST_FEATURE_LEVEL);
+    }
+
+    @Override
+    public Map<Peer, LogPosition> heldByPeers() {
+        return machine.disk.heldByPeers;
+    }
+
+    @Override
+    public void rememberHeldByPeers(Map<Peer, LogPosition> held) {
+        machine.disk.heldByPeers = held;
     }
 }

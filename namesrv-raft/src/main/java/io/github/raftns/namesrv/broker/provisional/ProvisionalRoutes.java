@@ -1,0 +1,283 @@
+package io.github.raftns.namesrv.broker.provisional;
+
+import io.github.raftns.namesrv.broker.controller.RegistrationDifference;
+import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.TopicTable;
+import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.time.Timers;
+import io.github.raftns.rpc.time.WallClock;
+import io.github.raftns.store.StoreSnapshot;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives stock clients routes that follow the brokers while this node has no leader. They are the committed state, plus
+ * what brokers have reported here since, minus the brokers that have left. Whenever the committed state moves, the copy
+ * is made again in that way, so a drain or a new broker shows at once when a leader is back.
+ *
+ * <p>Brokers then register with the cluster as usual. A report is forgotten once the cluster has it, and the copy is
+ * dropped with the last one, so that no live broker's route has a gap.
+ *
+ * <p>The thread of {@link Ports#thread} owns the state. The public methods are for any thread.
+ */
+public final class ProvisionalRoutes {
+    public static final String TROUBLE = "routes are provisional: they follow the brokers that have reached this node"
+            + " without a leader, and may differ from those of other nodes";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ProvisionalRoutes.class);
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+
+    /** For one usual registration period, a broker that has left stays out while the new leader finds that out. */
+    private static final Duration USUAL_PERIOD = Duration.ofSeconds(30);
+
+    /** By then every live broker has registered with the cluster, even at its longest period. */
+    private static final Duration LONGEST_PERIOD = Duration.ofSeconds(65);
+
+    /** The chunks of one table are committed within this time. What a report has beyond them is out of date. */
+    private static final Duration PASS_TIME = Duration.ofSeconds(5);
+
+    /**
+     * The dependencies of the provisional routes.
+     *
+     * @param committedRows opens the committed state, which the caller closes
+     * @param changedUnlogged tells watchers that routes have changed without a log entry
+     */
+    public record Ports(
+            RouteViewHolder committed,
+            Supplier<StoreSnapshot> committedRows,
+            Runnable changedUnlogged,
+            Timers thread,
+            MonotonicClock clock,
+            WallClock wallClock) {}
+
+    private final Ports ports;
+    private final Duration defaultLease;
+    private final long tableBytesMax;
+    private final BrokerPresence presence;
+
+    /** All that each broker has reported without a leader, the latest last. */
+    private final Map<BrokerSender, Registration> reports = new LinkedHashMap<>();
+
+    /** When each broker first registered again with a leader. */
+    private final Map<BrokerSender, Long> registeredAgainNanos = new ConcurrentHashMap<>();
+
+    /** The brokers that the copy lacks because they had left. */
+    private final Set<BrokerSender> leftOut = new HashSet<>();
+
+    private volatile StateCopy copy; // null while the routes are the committed ones
+    private volatile boolean withoutLeader;
+    private long withoutLeaderNanos;
+
+    public ProvisionalRoutes(Ports ports, Duration defaultLease, long tableBytesMax) {
+        this.ports = ports;
+        this.defaultLease = defaultLease;
+        this.tableBytesMax = tableBytesMax;
+        this.presence = new BrokerPresence(ports.clock());
+    }
+
+    /** @param isWithoutLeader whether this node serves, and has had no leader for {@code raft.maxStaleness} */
+    public Timers.Timer start(BooleanSupplier isWithoutLeader) {
+        return ports.thread().every(INTERVAL, () -> update(isWithoutLeader.getAsBoolean()));
+    }
+
+    public BrokerPresence presence() {
+        return presence;
+    }
+
+    /** Returns whether stock clients get the copy. */
+    public boolean isInUse() {
+        return copy != null;
+    }
+
+    /** Returns whether the requests of stock brokers go to the copy, and not to a leader. */
+    public boolean takesBrokers() {
+        return withoutLeader;
+    }
+
+    /** Returns the view with all brokers, which is the committed one while there is no copy. */
+    public RouteView view() {
+        StateCopy current = copy;
+        return current == null ? ports.committed().view() : current.view();
+    }
+
+    /** Returns the view without the brokers that have been silent for their lease, if that still has what is asked for. */
+    public RouteView viewThat(Predicate<RouteView> hasAnswer) {
+        StateCopy current = copy;
+        return current != null && hasAnswer.test(current.withoutSilent()) ? current.withoutSilent() : view();
+    }
+
+    /** Notes that a registration goes to a leader. */
+    public void registersWithLeader(BrokerSender broker) {
+        if (isInUse()) {
+            registeredAgainNanos.putIfAbsent(broker, ports.clock().nanoTime());
+        }
+    }
+
+    /** Runs tasks in order on the thread that owns the copy. */
+    public void execute(Runnable task) {
+        ports.thread().after(Duration.ZERO, task);
+    }
+
+    /** Adds a broker's report to the copy. Call it through {@link #execute}. */
+    public Outcome register(Registration report) {
+        if (copy == null) {
+            return new Outcome.NotLeader("");
+        }
+        BrokerIdentity broker = report.broker();
+        if (copy.view().weightBytes() > tableBytesMax
+                && (copy.view().member(broker.key()) == null
+                        || !report.table()
+                                .topics()
+                                .missingFrom(copy.view().topicsOf(broker.name()))
+                                .isEmpty())) {
+            return new Outcome.Refused(Refusal.TABLE_FULL, "the provisional routes have reached raft.tableBytesMax");
+        }
+        Outcome outcome = registerIn(copy, report);
+        if (outcome.isSuccess()) {
+            Registration earlier = reports.remove(BrokerSender.of(broker));
+            reports.values().removeIf(other -> other.broker().key().equals(broker.key()));
+            TopicTable table = report.table();
+            reports.put(
+                    BrokerSender.of(broker),
+                    earlier == null
+                            ? report
+                            : report.withTable(new TopicTable(
+                                    table.version(),
+                                    table.topics().over(earlier.table().topics()),
+                                    table.filterServers())));
+        }
+        return outcome;
+    }
+
+    /** A holder that is gone or silent yields its id, whatever its state version. */
+    private Outcome registerIn(StateCopy target, Registration report) {
+        MemberRecord holder = target.view().member(report.broker().key());
+        if (holder != null && !holder.address().equals(report.broker().address()) && isAbsent(holder)) {
+            target.remove(holder);
+        }
+        return target.register(report, ports.wallClock().millis());
+    }
+
+    private void update(boolean nowWithoutLeader) {
+        RouteView committed = ports.committed().view();
+        presence.keepOnly(broker ->
+                reports.containsKey(broker) || committed.memberByAddress(broker.name(), broker.address()) != null);
+        if (nowWithoutLeader) {
+            withoutLeaderNanos = ports.clock().nanoTime();
+            registeredAgainNanos.clear();
+        } else if (copy == null) {
+            presence.forgetOlderThan(LONGEST_PERIOD);
+            return;
+        }
+        reports.keySet().removeIf(presence::hasLeft);
+        boolean handedOver =
+                !nowWithoutLeader && reports.values().removeIf(report -> !isStillNeeded(report, committed));
+        if (!nowWithoutLeader && reports.isEmpty() && !hidesBrokersOf(committed)) {
+            copy = null;
+            LOG.info("event=provisional-routes state=off");
+            ports.changedUnlogged().run();
+        } else if (copy == null || handedOver || isOutOfDate(committed)) {
+            if (copy == null) {
+                LOG.warn(
+                        "event=provisional-routes state=on index={}",
+                        committed.at().index());
+            }
+            copy = newCopy();
+            ports.changedUnlogged().run();
+        } else {
+            followPresence(copy);
+        }
+        withoutLeader = nowWithoutLeader;
+    }
+
+    private boolean isOutOfDate(RouteView committed) {
+        return copy.copiedAt().compareTo(committed.at().index()) < 0
+                || leftOut.stream()
+                        .anyMatch(broker -> !presence.hasLeft(broker)
+                                && committed.memberByAddress(broker.name(), broker.address()) != null);
+    }
+
+    private StateCopy newCopy() {
+        leftOut.clear();
+        try (StoreSnapshot rows = ports.committedRows().get()) {
+            StateCopy made = new StateCopy(rows);
+            reports.values().forEach(report -> registerIn(made, report));
+            followPresence(made);
+            return made;
+        }
+    }
+
+    private void followPresence(StateCopy target) {
+        for (MemberRecord member : members(target.view())) {
+            if (presence.hasLeft(BrokerSender.of(member.identity()))) {
+                target.remove(member);
+                leftOut.add(BrokerSender.of(member.identity()));
+            } else {
+                target.setSilent(member, isAbsent(member), ports.wallClock().millis());
+            }
+        }
+    }
+
+    /** Returns whether a live broker's route would lack something without this report, now that a leader is back. */
+    private boolean isStillNeeded(Registration report, RouteView committed) {
+        BrokerIdentity broker = report.broker();
+        MemberRecord member = committed.memberByAddress(broker.name(), broker.address());
+        if (member != null
+                && !member.isFenced()
+                && (RegistrationDifference.between(committed, report).isEmpty()
+                        || hasRegisteredAgain(BrokerSender.of(broker)))) {
+            return false;
+        }
+        MemberRecord holder = committed.member(broker.key());
+        boolean hasSuccessor = holder != null
+                && !holder.address().equals(broker.address())
+                && registeredAgainNanos.containsKey(BrokerSender.of(holder.identity()));
+        return !hasSuccessor
+                && sinceLeaderIsBack().compareTo(LONGEST_PERIOD) < 0
+                && presence.silence(BrokerSender.of(broker)).compareTo(LONGEST_PERIOD) < 0;
+    }
+
+    private boolean hasRegisteredAgain(BrokerSender broker) {
+        Long began = registeredAgainNanos.get(broker);
+        return began != null && ports.clock().nanoTime() - began > PASS_TIME.toNanos();
+    }
+
+    private boolean hidesBrokersOf(RouteView committed) {
+        return sinceLeaderIsBack().compareTo(USUAL_PERIOD) < 0
+                && members(committed).stream().anyMatch(member -> !member.isFenced() && isAbsent(member));
+    }
+
+    private boolean isAbsent(MemberRecord member) {
+        BrokerSender broker = BrokerSender.of(member.identity());
+        Duration lease =
+                member.heartbeatTimeoutMillis() > 0 ? Duration.ofMillis(member.heartbeatTimeoutMillis()) : defaultLease;
+        return presence.hasLeft(broker) || presence.silence(broker).compareTo(lease) > 0;
+    }
+
+    private Duration sinceLeaderIsBack() {
+        return Duration.ofNanos(ports.clock().nanoTime() - withoutLeaderNanos);
+    }
+
+    private static List<MemberRecord> members(RouteView view) {
+        return view.groups().stream()
+                .flatMap(group -> group.members().values().stream())
+                .toList();
+    }
+}

@@ -1,0 +1,89 @@
+package io.github.raftns.namesrv.broker.provisional;
+
+import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.command.BrokerProcess;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.FenceCause;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.command.UnregisterBroker;
+import io.github.raftns.namesrv.state.machine.AppliedBatch;
+import io.github.raftns.namesrv.state.machine.Batch;
+import io.github.raftns.namesrv.state.machine.StateMachine;
+import io.github.raftns.namesrv.state.machine.StateRows;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.store.Reads;
+import io.github.raftns.store.WriteBatch;
+import io.github.raftns.store.memory.MemoryStore;
+import java.util.List;
+
+/**
+ * Runs the state machine on a copy of the committed state in memory. It has two views of it: one with all brokers, and
+ * one in which the silent ones are fenced. One thread changes it, and any may read the views.
+ */
+final class StateCopy {
+    private final RouteViewHolder all = new RouteViewHolder();
+    private final RouteViewHolder heard = new RouteViewHolder();
+    private final StateMachine machine;
+    private final LogIndex copiedAt;
+
+    StateCopy(Reads committed) {
+        WriteBatch rows = new WriteBatch();
+        committed.scan(new byte[0], (key, value) -> {
+            rows.put(key, value);
+            return true;
+        });
+        MemoryStore store = new MemoryStore();
+        store.write(rows);
+        machine = new StateMachine(store);
+        copiedAt = machine.applied().index();
+        all.reset(machine.applied(), sink -> StateRows.forEach(store, sink));
+        heard.reset(machine.applied(), all.view()::forEachRow);
+    }
+
+    LogIndex copiedAt() {
+        return copiedAt;
+    }
+
+    RouteView view() {
+        return all.view();
+    }
+
+    RouteView withoutSilent() {
+        return heard.view();
+    }
+
+    /** Any deletion is older than its hold by now, so the broker is the authority. */
+    Outcome register(Registration registration, long nowMillis) {
+        return apply(new RegisterBroker(registration, null, true, nowMillis, BrokerProcess.SAME, copiedAt));
+    }
+
+    void remove(MemberRecord member) {
+        apply(new UnregisterBroker(member.identity(), member.epoch()));
+    }
+
+    /** Hides a member from {@link #withoutSilent}, or shows it again. */
+    void setSilent(MemberRecord member, boolean silent, long nowMillis) {
+        if (!member.isFenced() && heard.view().member(member.key()).isFenced() != silent) {
+            MemberRecord.Fence fence =
+                    new MemberRecord.Fence(machine.applied().index(), nowMillis, FenceCause.CHANNEL_SILENT);
+            heard.publish(
+                    machine.applied(), List.of(new RouteChange.MemberPut(member.withFence(silent ? fence : null))));
+        }
+    }
+
+    private Outcome apply(Command command) {
+        AppliedPoint before = machine.applied();
+        Batch batch = machine.begin();
+        Outcome outcome = batch.apply(new LogIndex(before.index().value() + 1), before.term(), command);
+        AppliedBatch applied = batch.commit();
+        all.publish(applied.applied(), applied.changes());
+        heard.publish(applied.applied(), applied.changes());
+        return outcome;
+    }
+}

@@ -1,0 +1,175 @@
+package io.github.raftns.namesrv.broker.registration;
+
+import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
+import io.github.raftns.namesrv.request.BrokerConnection;
+import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.request.OutcomeReply;
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.admission.GrowingPermit;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.codec.BodyException;
+import io.github.raftns.rpc.codec.RegistrationBody;
+import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
+import io.github.raftns.rpc.message.ClusterInfoRequest;
+import io.github.raftns.rpc.message.ClusterTopicsRequest;
+import io.github.raftns.rpc.message.HeartbeatRequest;
+import io.github.raftns.rpc.message.LookupRouteRequest;
+import io.github.raftns.rpc.message.MemberGroupRequest;
+import io.github.raftns.rpc.message.QueryDataVersionRequest;
+import io.github.raftns.rpc.message.RegisterBrokerRequest;
+import io.github.raftns.rpc.message.Request;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.SystemTopicsRequest;
+import io.github.raftns.rpc.message.TopicListRequest;
+import io.github.raftns.rpc.message.UnitTopicsRequest;
+import io.github.raftns.rpc.message.UnregisterBrokerRequest;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.server.Call;
+import io.github.raftns.rpc.server.Ending;
+import io.github.raftns.rpc.server.Peer;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Connects requests to the {@link ProvisionalRoutes}. While this node has no leader, stock brokers get stock's replies
+ * at once, since a slave learns its master from them. Called on event loops.
+ */
+public final class ProvisionalRequests {
+    private static final Logger LOG = LoggerFactory.getLogger(ProvisionalRequests.class);
+
+    private final ProvisionalRoutes routes;
+    private final AdmissionController admission;
+    private final RegistrationBodyDecoder decoder;
+
+    public ProvisionalRequests(
+            ProvisionalRoutes routes, AdmissionController admission, RegistrationBodyDecoder decoder) {
+        this.routes = routes;
+        this.admission = admission;
+        this.decoder = decoder;
+    }
+
+    /** Returns where a stock client's read of routes finds its view, or empty if a request reads the committed state. */
+    public Optional<Supplier<RouteView>> viewFor(Call call) {
+        if (!routes.isInUse() || call.header().marked()) {
+            return Optional.empty();
+        }
+        Request request = call.request();
+        if (request instanceof LookupRouteRequest lookup) {
+            return Optional.of(() -> routes.viewThat(view -> view.hasRoute(lookup.topic())));
+        }
+        if (request instanceof MemberGroupRequest group) {
+            return Optional.of(() -> routes.viewThat(view ->
+                    view.group(group.name()) != null && view.group(group.name()).hasLiveMember()));
+        }
+        boolean lists = request instanceof ClusterInfoRequest
+                || request instanceof TopicListRequest
+                || request instanceof ClusterTopicsRequest
+                || request instanceof SystemTopicsRequest
+                || request instanceof UnitTopicsRequest;
+        return lists ? Optional.of(routes::view) : Optional.empty();
+    }
+
+    /** Notes a broker's request, and answers it if it is not to go to a leader. Returns whether it did. */
+    public boolean answer(RequestContext context, Request request) {
+        BrokerSender sender = senderOf(request);
+        if (sender == null) {
+            return false;
+        }
+        boolean stock = !context.connection().isNative();
+        if (request instanceof UnregisterBrokerRequest) {
+            routes.presence().unregistered(sender, context.peer().connectionId());
+        } else {
+            routes.presence().heard(sender, context.peer().connectionId());
+        }
+        if (!stock || !routes.takesBrokers()) {
+            if (request instanceof RegisterBrokerRequest) {
+                routes.registersWithLeader(sender);
+            }
+            return false;
+        }
+        if (request instanceof RegisterBrokerRequest register) {
+            TopicReconciler.of(context, sender).nextNumber(); // for the committed topics, this report is a gap
+            queue(context, register);
+        } else if (request instanceof QueryDataVersionRequest) {
+            context.reply(Response.ok(new TreeMap<>(Map.of("changed", "true")), EncodedBody.EMPTY));
+        } else {
+            context.reply(Response.ok());
+        }
+        return true;
+    }
+
+    public void closed(Peer peer, Ending ending) {
+        BrokerConnection connection = BrokerConnection.find(peer);
+        if (connection != null && ending.byPeer() && !connection.isNative()) {
+            routes.presence().disconnected(peer.connectionId());
+        }
+    }
+
+    private void queue(RequestContext context, RegisterBrokerRequest request) {
+        int bytes = request.body().remaining();
+        Optional<GrowingPermit> permit = admission.registration(
+                bytes, routes.view().member(request.broker().key()) != null);
+        if (permit.isEmpty()) {
+            context.reply(OutcomeReply.overloaded());
+            return;
+        }
+        // Copy the body: the receive buffer is reused once this method returns.
+        ByteBuffer body =
+                ByteBuffer.allocate(bytes).put(request.body().duplicate()).flip();
+        CompletionStage<Response> answer =
+                CompletableFuture.supplyAsync(() -> register(context, request, body, permit.get()), routes::execute);
+        answer.whenComplete((response, fault) -> {
+            permit.get().close();
+            if (fault != null) {
+                LOG.error("event=registration-failed broker={}", request.broker(), fault);
+            }
+            context.reply(fault == null ? response : context.failure(new Outcome.Unknown("fault: " + fault)));
+        });
+    }
+
+    private Response register(
+            RequestContext context, RegisterBrokerRequest request, ByteBuffer bytes, GrowingPermit permit) {
+        BrokerIdentity broker = request.broker();
+        try {
+            RegistrationBody body = decoder.decode(
+                    bytes, request.compressed(), context.header().version(), request.bodyCrc32(), permit::grow);
+            Outcome outcome = routes.register(ParsedRegistration.registrationOf(request, body, routes.view()));
+            RouteView view = routes.viewThat(any -> true);
+            return outcome.isSuccess()
+                    ? Response.ok(
+                            RegistrationReplies.masterFields(view, broker),
+                            RegistrationReplies.orderConfiguration(view))
+                    : context.failure(outcome);
+        } catch (BodyException unreadable) {
+            return unreadable.kind() == BodyException.Kind.NO_MEMORY && !permit.isTooLarge()
+                    ? OutcomeReply.overloaded()
+                    : RegistrationReplies.unreadable(unreadable);
+        }
+    }
+
+    /** Returns null unless the request is a broker's. */
+    private static BrokerSender senderOf(Request request) {
+        if (request instanceof RegisterBrokerRequest register) {
+            return BrokerSender.of(register.broker());
+        }
+        if (request instanceof UnregisterBrokerRequest unregister) {
+            return BrokerSender.of(unregister.broker());
+        }
+        if (request instanceof QueryDataVersionRequest query) {
+            return BrokerSender.of(query.broker());
+        }
+        return request instanceof HeartbeatRequest heartbeat
+                ? new BrokerSender(heartbeat.name(), heartbeat.address())
+                : null;
+    }
+}

@@ -1,0 +1,90 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+import io.github.raftns.namesrv.state.cluster.ClusterMember;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.Peer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/**
+ * Finds a directory that looks intact but is an earlier copy of itself, as after a volume was restored from a snapshot.
+ * Only the other nodes can know. Each keeps the last committed entry that every peer has reported as synced. A crash
+ * cannot take such an entry, so a directory that lacks it has forgotten what it acknowledged and voted for.
+ *
+ * <p>Only a member at its recorded address is believed, since a copy of it elsewhere may have gone its own way.
+ */
+final class RollbackRules {
+    private RollbackRules() {}
+
+    /** Returns what this node knows after the round of the entries that the other members hold, also at second hand. */
+    static Map<Peer, LogPosition> heldByPeers(Survey survey) {
+        Map<Peer, LogPosition> held = new HashMap<>(survey.self().heldByPeers());
+        BiConsumer<Peer, LogPosition> learn =
+                (peer, entry) -> held.merge(peer, entry, (known, told) -> lacks(told, known) ? known : told);
+        witnesses(survey).forEach(other -> {
+            other.heldByPeers().forEach(learn);
+            other.raft().ifPresent(raft -> learn.accept(other.peer().orElseThrow(), raft.held()));
+        });
+        held.keySet()
+                .removeIf(peer -> peer.id().equals(survey.self().id())
+                        || !survey.self().membership().admits(peer));
+        return held;
+    }
+
+    /** Returns why this node's directory is known to be rolled back. */
+    static Optional<String> whyRolledBack(Survey survey) {
+        NodeReport self = survey.self();
+        return witnesses(survey)
+                .filter(witness -> isRolledBack(self, witness))
+                .findFirst()
+                .map(witness -> "it was rolled back, as by a restored volume: node " + witness.id()
+                        + " saw it hold entry "
+                        + witness.heldByPeers().get(self.peer().orElseThrow()).index()
+                        + ", but its log now ends at entry " + self.lastLog().index() + " of term "
+                        + self.lastLog().term());
+    }
+
+    /** Returns why another directory is known to have taken the place of this node's. */
+    static Optional<String> whyReplaced(Survey survey) {
+        NodeReport self = survey.self();
+        return witnesses(survey)
+                .filter(witness -> isReplaced(self, witness))
+                .findFirst()
+                .map(witness ->
+                        "it is out of date: node " + witness.id() + " knows that another directory has replaced it");
+    }
+
+    /** Returns whether the witness knows of an entry that the node has held and now lacks. */
+    static boolean isRolledBack(NodeReport node, NodeReport witness) {
+        return node.peer()
+                .map(witness.heldByPeers()::get)
+                .filter(held -> lacks(node.lastLog(), held))
+                .isPresent();
+    }
+
+    private static boolean lacks(LogPosition last, LogPosition entry) {
+        return last.index() < entry.index() || last.term() < entry.term();
+    }
+
+    /** Until Raft's configuration has changed too, the former directory may still be needed for a quorum. */
+    private static boolean isReplaced(NodeReport node, NodeReport witness) {
+        Peer peer = node.peer().orElseThrow();
+        return node.membership().admits(peer)
+                && witness.membership().revision() > node.membership().revision()
+                && !witness.configuration().contains(peer)
+                && witness.membership()
+                        .member(node.id())
+                        .flatMap(ClusterMember::peer)
+                        .filter(witness.configuration()::contains)
+                        .isPresent();
+    }
+
+    private static Stream<NodeReport> witnesses(Survey survey) {
+        NodeReport self = survey.self();
+        return self.disk().history().stream()
+                .flatMap(own -> survey.others().stream().filter(other -> other.isIn(own) && self.hasRecorded(other)));
+    }
+}

@@ -1,0 +1,160 @@
+package io.github.raftns.namesrv.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.raftns.client.NameServerClient;
+import io.github.raftns.rpc.client.RpcException;
+import io.github.raftns.rpc.message.HeaderForm;
+import io.github.raftns.testkit.FreePorts;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the provisional routes of node 1 after the other two nodes are lost. */
+@Timeout(240)
+class FollowBrokersIT {
+    private Cluster cluster;
+    private Operator operator;
+
+    @BeforeEach
+    void start(@TempDir Path directory) {
+        cluster = Cluster.start(
+                directory,
+                Map.of("raft.withoutQuorum", "follow-brokers", "raft.maxStaleness", "2s", "raft.serveStaleFor", "0s"));
+        operator = new Operator(cluster);
+    }
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    @Test
+    void stockLookupsFollowTheBrokersAndTheClusterTakesTheRoutesOverWithoutAGap() throws IOException {
+        Broker old = registered(broker("old").holds("orders"));
+        Broker drained = registered(broker("drained").holds("audit"));
+        operator.run("drain", "drained");
+        loseQuorum();
+        long applied = cluster.applied(1);
+
+        Broker fresh = registered(broker("fresh").holds("orders", "new"));
+        registered(drained.holds("audit", "audit-2"));
+        old.unregister(1);
+
+        awaitRoute("orders", "fresh");
+        assertThat(route("audit-2")).contains("\"perm\":4");
+        assertThatThrownBy(() -> route("unknown")).hasCauseInstanceOf(RpcException.class);
+        assertThat(cluster.applied(1)).isEqualTo(applied);
+        assertThat(operator.fail("status")).contains("routes are provisional");
+        assertThat(CommandLine.nsInThisJvm(operator.arguments("explain", "new")).output())
+                .contains("This route is provisional");
+        try (NameServerClient client = NameServerClient.connect(cluster.addresses())) {
+            assertThat(client.lookup("orders").value().toString())
+                    .contains("old")
+                    .doesNotContain("fresh");
+        }
+
+        cluster.others(1).forEach(cluster::start);
+        cluster.stabilise();
+        assertThat(cluster.knows(1, "new")).isTrue();
+        assertThat(cluster.knows(2, "new")).isFalse();
+        Cluster.await(Cluster.PATIENCE).until(() -> {
+            old.unregister(1);
+            fresh.register(1);
+            drained.register(1);
+            assertThat(cluster.knows(1, "new")).isTrue();
+            return !isProvisional();
+        });
+        cluster.healAndVerify();
+        assertThat(cluster.knows(2, "new")).isTrue();
+    }
+
+    @Test
+    @Tag(Group.SLOW)
+    void aSilentBrokerIsHiddenOnlyWhereAnotherIsHeardAndADisconnectedOneIsRemoved() throws IOException {
+        loseQuorum();
+        registered(broker("silent").holds("orders", "alone").silentAtMost(Duration.ofSeconds(1)));
+        Broker heard = registered(broker("heard").holds("orders"));
+
+        awaitRoute("orders", "heard");
+        awaitRoute("alone", "silent");
+
+        heard.disconnect(1);
+        awaitRoute("orders", "silent");
+    }
+
+    @Test
+    @Tag(Group.SLOW)
+    void aRestartServesTheCommittedStateHoweverOldAndASlaveLearnsItsMaster() throws IOException {
+        registered(broker("old").holds("orders"));
+        loseQuorum();
+        registered(broker("fresh").holds("orders"));
+        assertThat(broker("fresh").withId(1).register(1).extFields()).containsKey("masterAddr");
+
+        cluster.stop(1);
+        cluster.start(1);
+        cluster.awaitServing(1);
+
+        awaitRoute("orders", "old");
+    }
+
+    @Test
+    @Tag(Group.SLOW)
+    void aBrokerThatDisconnectedIsBackWithItsNextHeartbeat() throws IOException {
+        registered(broker("stays").holds("orders"));
+        Broker returns = registered(broker("returns").holds("orders", "own"));
+        loseQuorum();
+        returns.disconnect(1);
+        awaitRoute("orders", "stays");
+
+        returns.heartbeat(1);
+
+        awaitRoute("own", "returns");
+    }
+
+    private Broker broker(String name) {
+        return cluster.broker(name).at("127.0.0.1:" + FreePorts.one());
+    }
+
+    private static Broker registered(Broker broker) throws IOException {
+        assertThat(broker.register(1).code()).isZero();
+        return broker;
+    }
+
+    private void loseQuorum() {
+        cluster.stabilise();
+        cluster.others(1).forEach(cluster::kill);
+        Cluster.await(Cluster.PATIENCE).until(this::isProvisional);
+    }
+
+    private boolean isProvisional() {
+        return cluster.counter(1, "raftns_routes_provisional") == 1;
+    }
+
+    private String route(String topic) {
+        return StandardCharsets.UTF_8
+                .decode(cluster.lookup(1, topic, HeaderForm.JSON).join().body().buffer())
+                .toString();
+    }
+
+    private void awaitRoute(String topic, String broker) {
+        Pattern name = Pattern.compile("\"brokerName\":\"(\\w+)");
+        Cluster.await(Cluster.PATIENCE)
+                .ignoreExceptionsInstanceOf(CompletionException.class)
+                .untilAsserted(
+                        () -> assertThat(name.matcher(route(topic)).results().map(found -> found.group(1)))
+                                .containsOnly(broker));
+    }
+}

@@ -1,0 +1,165 @@
+package io.github.raftns.namesrv.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks directories that pass the checks of a start, but were rolled back, or are lost or damaged later. */
+@Timeout(240)
+class UntrustedDirectoryIT {
+    @TempDir
+    Path directory;
+
+    private Cluster cluster;
+    private Items items;
+
+    @BeforeEach
+    void start() {
+        cluster = Cluster.start(directory, Map.of());
+        items = new Items(cluster, "items");
+        items.put(1, "first");
+    }
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    @Test
+    void aRolledBackNodeElectsNoLaggingOneAndHealsOnceTheLeaderIsBack() throws IOException {
+        int leader = cluster.leader();
+        int restored = cluster.others(leader).get(0);
+        int lagging = cluster.others(leader).get(1);
+        DataOnDisk volume = snapshotVolume(restored);
+        writeUntilAllHaveStoredIt("second");
+        cluster.kill(lagging);
+        items.put(leader, "only on two nodes");
+        cluster.kill(leader);
+        cluster.kill(restored);
+        restore(restored, volume);
+
+        cluster.start(lagging);
+        cluster.start(restored);
+
+        cluster.awaitWaiting(restored, "rolled back", "ns recover");
+        assertThat(cluster.disk(restored).setAside()).isEmpty();
+        cluster.start(leader);
+        items.healAndVerify();
+        assertThat(cluster.disk(restored).setAside()).hasSize(1);
+        assertThat(cluster.disk(leader).setAside()).isEmpty();
+    }
+
+    @Test
+    @Tag(Group.SLOW)
+    void volumesOfDifferentTimesWaitForARecoveryFromTheNewest() throws IOException {
+        String history = cluster.history(1);
+        List<DataOnDisk> volumes = new ArrayList<>();
+        for (int node : cluster.numbers()) {
+            writeUntilAllHaveStoredIt("before volume " + node);
+            volumes.add(snapshotVolume(node));
+        }
+        cluster.numbers().forEach(cluster::kill);
+        for (int node : cluster.numbers()) {
+            restore(node, volumes.get(node - 1));
+        }
+
+        List.of(3, 2, 1).forEach(cluster::start);
+
+        for (int node : List.of(1, 2)) {
+            cluster.awaitWaiting(node, "rolled back", "ns recover");
+            assertThat(cluster.disk(node).setAside()).isEmpty();
+        }
+        new Operator(cluster).run("recover", "--confirm", history);
+        items.healAndVerify();
+    }
+
+    @Test
+    @Tag(Group.SLOW)
+    void aLeaderWhoseDirectoryIsTakenAwayHeals() throws IOException {
+        int leader = cluster.leader();
+
+        Files.move(cluster.dataDirectory(leader), directory.resolve("taken"));
+
+        awaitHealed(leader);
+        assertThat(cluster.dataDirectory(leader).resolve("admin-token")).exists();
+    }
+
+    @Test
+    @Tag(Group.SLOW)
+    void aSnapshotOfDamagedFilesIsNotKeptAndTheNodeHeals() throws IOException {
+        int node = cluster.followers().get(0);
+        cluster.snapshot(node);
+        items.put(node, "second");
+        cluster.disk(node).damageState();
+
+        assertThatThrownBy(() -> cluster.snapshot(node)).hasMessageContaining("takes no snapshot");
+
+        awaitHealed(node);
+    }
+
+    @Test
+    @Tag(Group.SLOW)
+    void aNodeWhoseWriteAheadLogIsDeletedHeals() throws IOException {
+        try (DirectoryStream<Path> logs =
+                Files.newDirectoryStream(cluster.dataDirectory(2).resolve("raft/log"), "*.log")) {
+            for (Path log : logs) {
+                Files.delete(log);
+            }
+        }
+
+        awaitHealed(2);
+    }
+
+    private void awaitHealed(int node) throws IOException {
+        Cluster.await(Cluster.PATIENCE)
+                .until(() -> !cluster.disk(node).setAside().isEmpty());
+        items.put(node, "afterwards");
+        items.healAndVerify();
+        new Operator(cluster).assertAllVote();
+    }
+
+    private DataOnDisk snapshotVolume(int node) throws IOException {
+        cluster.stop(node);
+        DataOnDisk copy = cluster.disk(node).copyTo(directory.resolve("volume-" + node));
+        cluster.start(node);
+        cluster.stabilise();
+        return copy;
+    }
+
+    private void restore(int node, DataOnDisk volume) throws IOException {
+        cluster.wipe(node);
+        volume.copyTo(cluster.dataDirectory(node));
+    }
+
+    /** Writes an item, and waits until every node has stored that both others hold it. */
+    private void writeUntilAllHaveStoredIt(String key) {
+        items.put(1, key);
+        long index = cluster.applied(1);
+        for (int node : cluster.numbers()) {
+            Path file = cluster.dataDirectory(node).resolve("raft/meta/held-by-peers");
+            Cluster.await(Cluster.PATIENCE)
+                    .until(() -> Files.exists(file)
+                            && Pattern.compile(":(\\d+)")
+                                            .matcher(Files.readString(file))
+                                            .results()
+                                            .filter(held -> Long.parseLong(held.group(1)) >= index)
+                                            .count()
+                                    == 2);
+        }
+    }
+}

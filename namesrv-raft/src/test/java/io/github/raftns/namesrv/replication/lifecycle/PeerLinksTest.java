@@ -1,0 +1,62 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+import static io.github.raftns.namesrv.replication.lifecycle.TestNode.follower;
+import static io.github.raftns.namesrv.replication.lifecycle.TestNode.leader;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.testkit.CapturedLog;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class PeerLinksTest {
+    private final ManualTime time = new ManualTime();
+    private final PeerLinks links = new PeerLinks(Duration.ofSeconds(1), time);
+    private final Survey survey = leader(1).hearing(follower(2), follower(3));
+
+    @Test
+    void aLeaderThatNoFollowerCallsHandsOver() {
+        rounds(7);
+
+        assertThat(links.successor(survey)).isPresent();
+        assertThat(links.alarm(survey.self()).orElseThrow()).contains("[n2, n3]", "host-1:9877");
+    }
+
+    @Test
+    void aLeaderThatAQuorumCallsStaysAndNamesTheOthers() {
+        rounds(7, 2);
+
+        assertThat(links.successor(survey)).isEmpty();
+        assertThat(links.alarm(survey.self()).orElseThrow()).contains("[n3]");
+    }
+
+    @Test
+    void aPauseOfThisNodeProvesNothing() {
+        rounds(1);
+        time.advance(Duration.ofMinutes(5));
+        rounds(1);
+
+        assertThat(links.alarm(survey.self())).isEmpty();
+    }
+
+    @Test
+    void aPeerThatIsDownIsLoggedOnceAMinute() {
+        try (CapturedLog log = new CapturedLog(PeerLinks.class)) {
+            for (int second = 0; second < 180; second++) {
+                links.update(leader(1).hearing(follower(2)));
+                time.advance(Duration.ofSeconds(1));
+            }
+
+            assertThat(log.messages()).hasSize(3).allMatch(line -> line.contains("event=peer-down peer=n3"));
+        }
+    }
+
+    private void rounds(int count, int... callers) {
+        for (int round = 0; round < count; round++) {
+            IntStream.of(callers).mapToObj(TestNode::id).forEach(links::greeted);
+            links.update(survey);
+            time.advance(Duration.ofSeconds(1));
+        }
+    }
+}
