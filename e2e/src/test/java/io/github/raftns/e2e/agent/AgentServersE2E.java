@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Jdks;
 import io.github.raftns.it.AgentScenario;
+import io.github.raftns.lab.network.TcpRelay;
 import io.github.raftns.lab.node.NsProxy;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
@@ -122,7 +123,7 @@ final class AgentServersE2E {
             proxy.awaitReady();
             server = proxy.address();
         }
-        try (LoadBalancer balancer = new LoadBalancer(server)) {
+        try (TcpRelay balancer = new TcpRelay(0, server)) {
             // With 4.9.0 the producer and the consumer have a connection each, and neither closes it after a timeout.
             StockApplication application = startReady(
                     lab,

@@ -30,8 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Kills, wipes, damages, adds, removes and moves nodes under key-value writes and a stock broker with a producer. No
- * acknowledged write may be lost, no send may fail, and all nodes must hold the same state at the end.
+ * Kills, wipes, damages, rolls back, adds, removes and moves nodes, fills their disks and drops calls to them, under
+ * key-value writes and a stock broker with a producer. No acknowledged write may be lost, no send may fail, and all
+ * nodes must hold the same state at the end.
  *
  * <p>{@code -Draftns.rounds} sets the number of random rounds. {@code -Draftns.seed} repeats their kinds and nodes; which
  * files a node has, and which node leads, differs from run to run.
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
 @Tag(Group.FAULTS)
 final class LifecycleRoundsE2E {
     private static final Logger LOG = LoggerFactory.getLogger(LifecycleRoundsE2E.class);
-    private static final int ROUNDS = 10;
+    private static final int ROUNDS = 11;
     private static final int VOTERS_MIN = 3;
     private static final int VOTERS_MAX = 5;
 
@@ -50,7 +51,10 @@ final class LifecycleRoundsE2E {
         ADD_VOTER,
         ADD_REPLICA,
         REMOVE,
-        READDRESS
+        READDRESS,
+        ROLLBACK,
+        FULL_DISK,
+        ONE_WAY_LINK
     }
 
     /** Every wait has its own deadline, so that the limit of the whole test need only allow for many rounds. */
@@ -103,7 +107,7 @@ final class LifecycleRoundsE2E {
         }
     }
 
-    /** Every eight rounds hold each kind once, and a second removal that brings the cluster back to its first size. */
+    /** Every eleven rounds hold each kind once, and a second removal that brings the cluster back to its first size. */
     private static List<Kind> kinds(int rounds, Random random) {
         List<Kind> kinds = new ArrayList<>();
         while (kinds.size() < rounds) {
@@ -135,12 +139,23 @@ final class LifecycleRoundsE2E {
         List<RaftnsNode> nodes = new ArrayList<>(cluster.members().nodes());
         Collections.shuffle(nodes, random);
         List<RaftnsNode> minority = nodes.subList(0, 1 + random.nextInt((nodes.size() - 1) / 2));
+        RaftnsNode node = nodes.get(0);
+        DiskAndLinkFaults faults = new DiskAndLinkFaults(cluster.members(), traffic.writes());
         return switch (kind) {
+            case ROLLBACK -> {
+                faults.rollBack(node);
+                yield "node " + node.id();
+            }
+            case FULL_DISK -> {
+                faults.fillDisk(node, random.nextBoolean(), random.nextBoolean());
+                yield "node " + node.id();
+            }
+            case ONE_WAY_LINK -> "node " + node.id() + ", which handed over after " + faults.dropCallsTo(node);
             case ADD_VOTER -> "node " + cluster.addVoter().id();
             case ADD_REPLICA -> "node " + cluster.addReplicaAndPromote().id();
             case REMOVE -> {
-                cluster.remove(nodes.get(0));
-                yield "node " + nodes.get(0).id();
+                cluster.remove(node);
+                yield "node " + node.id();
             }
             case KILL, WIPE, DAMAGE, READDRESS -> restart(minority, kind, cluster, traffic, random);
         };
