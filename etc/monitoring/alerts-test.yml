@@ -456,6 +456,17 @@ tests:
         exp_samples:
           - {labels: '{alertname="RaftnsOldWipe",cluster="a"}', value: 1}
 
+  - name: a node follows its brokers without a leader
+    interval: 1m
+    input_series:
+      - {series: 'raftns_routes_provisional{cluster="a",instance="n1"}', values: '1+0x30'}
+      - {series: 'raftns_routes_provisional{cluster="b",instance="n1"}', values: '1 0+0x29'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="RaftnsRoutesProvisional",cluster="a"}', value: 1}
+
   - name: most brokers are silent
     interval: 1m
     input_series:

@@ -233,7 +233,8 @@ groups:
         annotations:
           summary: The data directory of {{ $labels.instance }} has less than raft.minFreeBytes free.
           description: >-
-            The node is not ready, and exits when a write fails. Make room. See "A full disk" in the recovery guide.
+            The node is not ready, and only answers lookups once a write fails. Make room.
+            See "A full disk" in the recovery guide.
 
       - alert: RaftnsHeapNearlyFull
         expr: jvm_gc_live_data_size_bytes / (jvm_gc_max_data_size_bytes > 0) > 0.85 and raftns_live
@@ -350,6 +351,17 @@ groups:
           description: >-
             They take no messages. `ns brokers` names them. Run `ns undrain NAME` to end the wipe, or `ns drain NAME` if
             it is meant to last.
+
+      - alert: RaftnsRoutesProvisional
+        expr: max by (cluster, namespace, job) (raftns_routes_provisional) == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: A node of {{ $labels.job }} gives provisional routes.
+          description: >-
+            It has no leader and follows the brokers that reach it, so nodes may give different routes. `ns status`
+            names it. See "A lost majority" in the recovery guide.
 
       - alert: RaftnsSelfPreservation
         expr: max by (cluster, namespace, job) (raftns_self_preservation) == 1
