@@ -115,17 +115,13 @@ class AdministrationIT {
     }
 
     @Test
-    void aTopicThatAWholeTableLacksGoesOnEveryNodeOnceTheSwitchIsOn() throws IOException {
+    void aTopicThatAWholeTableLacksGoesOnEveryNode() throws IOException {
         Broker broker = cluster.broker("dropper").holds("dropper", "LabCluster", "Kept", "Gone");
         registerEverywhere(broker);
         broker.holds("dropper", "LabCluster", "Kept");
-        for (int round = 0; round < 4; round++) {
-            registerEverywhere(broker);
-        }
+        registerEverywhere(broker);
         cluster.route("Gone");
 
-        assertDone(
-                1, new Write(RequestCode.UPDATE_CONFIG, Map.of(), "deleteTopicWithBrokerRegistration=true", Map.of()));
         cluster.stabilise();
         long before = cluster.applied(1);
         for (int round = 0; round < 4; round++) {

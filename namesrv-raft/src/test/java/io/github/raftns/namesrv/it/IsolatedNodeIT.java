@@ -87,6 +87,7 @@ class IsolatedNodeIT {
             assertThat(lookup(back, "Known").code())
                     .as("on the same connection")
                     .isZero();
+            assertThat(broker.register(node).code()).isZero();
             assertThat(broker.queryVersion(node).extFields()).containsEntry("changed", "false");
             assertThat(broker.connects(node)).isEqualTo(1);
         }

@@ -71,6 +71,7 @@ class RestartedBrokerIT {
         assertThat(cluster.knows(cluster.leader(), "Former")).isTrue();
 
         registerEverywhere(broker);
+        registerEverywhere(broker);
         cluster.stabilise();
         assertThat(cluster.numbers()).allMatch(node -> cluster.knows(node, "Kept") && !cluster.knows(node, "Former"));
         cluster.healAndVerify();

@@ -115,7 +115,7 @@ final class SimulatedBroker {
         this.truth = truth;
         this.number = number;
         this.group = group;
-        this.id = number - group;
+        this.id = (long) number - group;
         this.manner = manner;
         this.dialable = dialable;
         this.everDialable = dialable;

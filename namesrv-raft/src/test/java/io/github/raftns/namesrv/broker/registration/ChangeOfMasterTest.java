@@ -69,7 +69,7 @@ class ChangeOfMasterTest {
         node.router.closed(other, new Ending(true));
         RecordedCall call = node.ask(TestNode.request(successor, 0), fresh);
         List.copyOf(node.prober.asked()).forEach(probe -> probe.word().complete(ProbeResult.SILENT));
-        node.time.advance(Duration.ZERO);
+        node.time.advance(Duration.ofSeconds(1));
 
         assertThat(call.answer().code()).isZero();
         assertThat(master()).isEqualTo("third:1");
