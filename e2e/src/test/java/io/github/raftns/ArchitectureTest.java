@@ -486,7 +486,7 @@ class ArchitectureTest {
                 with(product, "bench.cluster", "lab.rocketmq", "bench.load", "bench.scenario", "testkit"));
         allow("testkit");
         allow("lab.process", "testkit");
-        allow("lab.network", "lab.process");
+        allow("lab.network", "lab.process", "rpc.model");
         allow(
                 "lab.traffic",
                 "lab.process",

@@ -11,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -62,10 +61,7 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
                 Optional.of(trust),
                 files.chain() + " and " + files.key());
         try {
-            X509Certificate[] chain = certificates(files.chain(), contents.chain());
-            if (!mayHaveExpired || chain[0].getNotAfter().toInstant().isAfter(Instant.now())) {
-                trust.check(chain);
-            }
+            trust.checkOwn(certificates(files.chain(), contents.chain()), mayHaveExpired);
             return new LoadedTls(
                     tried.context(), client.trustManager(trust).build(), tried.certificate(), tried.trust());
         } catch (CertificateException | SSLException refused) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Supplier;
@@ -52,6 +53,16 @@ final class MemberTrust implements X509TrustManager {
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return new X509Certificate[0]; // so that a peer shows a foreign certificate too, and the log can name it
+    }
+
+    void checkOwn(X509Certificate[] chain, boolean mayHaveExpired) throws CertificateException {
+        try {
+            check(chain);
+        } catch (CertificateException refused) {
+            if (!mayHaveExpired || !(refused.getCause() instanceof CertificateExpiredException)) {
+                throw refused;
+            }
+        }
     }
 
     /** Every member both dials and accepts, so its certificate must be good for both. */
