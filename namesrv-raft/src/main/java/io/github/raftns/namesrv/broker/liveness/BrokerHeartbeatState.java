@@ -31,6 +31,9 @@ final class BrokerHeartbeatState {
     /** A new process registers within this time after its address has begun to answer. */
     private static final Duration RESTART_MAX = Duration.ofSeconds(60);
 
+    /** Reported ages are rounded and clocks drift, so a broker's last request may seem to follow its close. */
+    private static final Duration AGE_ERROR = Duration.ofMillis(500);
+
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     private final Duration defaultTimeout;
@@ -134,7 +137,7 @@ final class BrokerHeartbeatState {
     void onContact(long atNanos, long earliestNanos) {
         lease = lease.renewed(atNanos);
         onHeard(atNanos);
-        connectedNanos = Math.max(connectedNanos, earliestNanos);
+        connectedNanos = Math.max(connectedNanos, earliestNanos - AGE_ERROR.toNanos());
         contacted = true;
         unreportedRemoval = null;
         if (atNanos > contactNanos) {

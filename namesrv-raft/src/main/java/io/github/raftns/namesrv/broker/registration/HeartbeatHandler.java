@@ -54,7 +54,7 @@ public final class HeartbeatHandler {
             return;
         }
         boolean needsConfirmation = waited || renewals.needsConfirmation(context.connection(), member);
-        liveness.recordHeartbeat(member.key(), member.epoch());
+        liveness.recordHeartbeatAt(member.key(), member.epoch(), context.receivedNanos());
         if (!needsConfirmation) {
             context.reply(success(context, member));
             return;

@@ -57,7 +57,8 @@ public final class QueryDataVersionHandler {
         }
         boolean needsConfirmation =
                 member.isPresent() && (waited || renewals.needsConfirmation(context.connection(), member.get()));
-        member.ifPresent(found -> liveness.recordHeartbeat(found.key(), found.epoch()));
+        // As of its arrival: it may have waited behind a registration, and must not cancel a close since.
+        member.ifPresent(found -> liveness.recordHeartbeatAt(found.key(), found.epoch(), context.receivedNanos()));
         Optional<MemberRecord> live = member.filter(found -> !found.isFenced());
         boolean changed = live.isEmpty() || isChanged(context, live.get(), request);
         if (!needsConfirmation || changed) {

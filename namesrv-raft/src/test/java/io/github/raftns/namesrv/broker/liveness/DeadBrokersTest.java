@@ -66,6 +66,18 @@ class DeadBrokersTest {
     }
 
     @Test
+    void aLastRequestThatSeemsToFollowTheCloseDoesNotCancelIt() {
+        Epoch epoch = world.proven("a");
+        world.connect("a", epoch).close();
+        world.pass(10);
+        world.heartbeat("a", epoch);
+
+        world.pass(42_000);
+
+        assertThat(world.isFenced("a")).isTrue();
+    }
+
+    @Test
     void aChannelAtAnotherNodeKeepsIt() {
         world.membersReply(1, false, -1);
         world.connect("a", world.proven("a")).close();
