@@ -31,6 +31,7 @@ final class RandomSequence {
     private final String prefix;
     private final boolean wide;
     private final Map<Member, Table> reported = new LinkedHashMap<>();
+    private final Map<String, List<String>> holders = new LinkedHashMap<>();
     private long version = 1_000;
 
     private RandomSequence(long seed, String prefix) {
@@ -43,9 +44,25 @@ final class RandomSequence {
         RandomSequence sequence = new RandomSequence(seed, prefix);
         List<Ask> asks = new ArrayList<>();
         for (int step = 0; step < length; step++) {
-            asks.add(sequence.next());
+            Ask next = sequence.next();
+            if (!sequence.takesItsIdBack(next)) {
+                asks.add(next);
+            }
         }
         return asks;
+    }
+
+    /** Whether a broker gets its id back from another address depends on the time, which ChangeOfMasterTest covers. */
+    private boolean takesItsIdBack(Ask ask) {
+        if (ask.code() != Codes.REGISTER_BROKER) {
+            return false;
+        }
+        String id = ask.field("brokerName") + "/" + ask.field("brokerId");
+        List<String> addresses = holders.computeIfAbsent(id, first -> new ArrayList<>());
+        if (!addresses.contains(ask.field("brokerAddr"))) {
+            addresses.add(ask.field("brokerAddr"));
+        }
+        return addresses.indexOf(ask.field("brokerAddr")) < addresses.size() - 1;
     }
 
     /** Every table, read by one client of each dialect. */
