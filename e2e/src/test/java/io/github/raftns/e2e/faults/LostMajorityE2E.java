@@ -91,6 +91,7 @@ final class LostMajorityE2E {
                         producer.sends().stream()
                                 .filter(send -> send.failed() && send.startMillis() > recovered)
                                 .count());
+                figures.round(name, 1, producer.sends().size() + " sends");
             });
         }
     }
