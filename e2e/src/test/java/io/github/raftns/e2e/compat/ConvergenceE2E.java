@@ -75,7 +75,9 @@ final class ConvergenceE2E {
             broker.process().kill();
         }
 
-        await().atMost(Routes.TIMEOUT).until(() -> inStock("pair").isEmpty());
+        await().atMost(Routes.TIMEOUT)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> inStock("pair").isEmpty());
         figures.time("pair behind HAProxy", "stock", Duration.ofNanos(System.nanoTime() - killed));
         Routes.awaitOnAllNodes(cluster, "pair", "gone", String::isEmpty);
         figures.time("pair behind HAProxy", "raftns", Duration.ofNanos(System.nanoTime() - killed));
@@ -146,6 +148,7 @@ final class ConvergenceE2E {
 
     private StockBroker awaitMasterInStock(List<StockBroker> candidates) {
         return await().atMost(Routes.TIMEOUT)
+                .ignoreExceptionsInstanceOf(IOException.class)
                 .until(
                         () -> {
                             String route = inStock(TOPIC);

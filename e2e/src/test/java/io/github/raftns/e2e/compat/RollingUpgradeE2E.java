@@ -124,6 +124,7 @@ final class RollingUpgradeE2E {
                 lab,
                 BrokerSpec.master(STOCK, "fresh", cluster.nameServers())
                         .with("registerNameServerPeriod", "10000")
+                        .with("timerWheelEnable", "true") // without it, 5.5.0 fails to delete a topic
                         .with("forceRegister", "false")
                         .with("brokerTopicEnable", "false"),
                 List.of("Dropped", "Kept"));
