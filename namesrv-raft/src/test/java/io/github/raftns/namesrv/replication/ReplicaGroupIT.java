@@ -46,7 +46,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -535,11 +534,14 @@ class ReplicaGroupIT {
         }
     }
 
-    private long snapshots() throws IOException {
-        try (Stream<Path> all = Files.walk(directory)) {
-            return all.filter(path -> path.getFileName().toString().matches("snapshot_[0-9]+"))
-                    .count();
-        }
+    /** Only lists names: a walk would fail on a snapshot that JRaft renames meanwhile. */
+    private long snapshots() {
+        return Disk.list(directory).stream()
+                .map(node -> node.resolve("raft/snapshot"))
+                .filter(Files::isDirectory)
+                .flatMap(snapshots -> Disk.list(snapshots).stream())
+                .filter(path -> path.getFileName().toString().matches("snapshot_[0-9]+"))
+                .count();
     }
 
     @Test
