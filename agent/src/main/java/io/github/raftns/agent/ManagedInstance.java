@@ -37,7 +37,6 @@ final class ManagedInstance {
     private final Deadline nextRoutePoll;
 
     private Set<String> topics = Collections.emptySet();
-    private Set<String> routedTopics = Collections.emptySet();
 
     ManagedInstance(Agent agent, ClientInstance instance, ExecutorService workers) {
         this.agent = agent;
@@ -79,8 +78,6 @@ final class ManagedInstance {
         all.remove(DEFAULT_TOPIC);
         all.addAll(subscribed);
         topics = all;
-        routedTopics = new HashSet<>(all);
-        routedTopics.removeIf(topic -> !instance.route(topic).isPresent() || instance.hasDefaultRoute(topic));
         rebalancer.poll(subscribed);
     }
 
@@ -97,8 +94,14 @@ final class ManagedInstance {
         if (state.isGood() || (state == ServerState.NO_LEADER && pushed)) {
             refresher.poll(connection, topics);
         } else if (state == ServerState.NO_LEADER) {
-            refresher.poll(connection, routedTopics); // its routes may follow the brokers
+            refresher.poll(connection, routedTopics()); // the node may have provisional routes
         }
+    }
+
+    private Set<String> routedTopics() {
+        Set<String> routed = new HashSet<>(topics);
+        routed.removeIf(topic -> !instance.route(topic).isPresent() || instance.hasDefaultRoute(topic));
+        return routed;
     }
 
     private ServerState stateOf(String address) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Figures;
 import io.github.raftns.e2e.Lifecycle;
+import io.github.raftns.it.AgentScenario;
 import io.github.raftns.it.BrokerScenario;
 import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.node.RaftnsCluster;
@@ -105,8 +106,7 @@ final class LostMajorityE2E {
     }
 
     private static StockApplication startProducer(Lab lab, ApplicationSpec spec) throws InterruptedException {
-        StockApplication producer = StockApplication.start(lab, spec.sending(SendMode.SYNC, TOPIC, 5));
-        producer.awaitReady();
+        StockApplication producer = AgentScenario.startReady(lab, spec.sending(SendMode.SYNC, TOPIC, 5));
         awaitSend(producer, "broker-a");
         return producer;
     }

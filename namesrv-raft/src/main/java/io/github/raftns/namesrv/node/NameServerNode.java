@@ -102,7 +102,7 @@ public final class NameServerNode implements AutoCloseable {
             NodeSecurity security = new NodeSecurity(config, () -> knownMembers.get(), securityTime);
             DataDirectory directory = openDirectory(options);
             toClose.push(directory::close);
-            if (config.dataDirectory().toFile().getUsableSpace() > 0) { // otherwise once there is room
+            if (config.dataDirectory().toFile().getUsableSpace() > 0) { // otherwise once there is space
                 recordOwner();
             }
             token = loadToken();
@@ -380,7 +380,7 @@ public final class NameServerNode implements AutoCloseable {
         @Override
         public Replica start(DiskState disk) throws CannotRun {
             DirectoryInUse directory = new DirectoryInUse(config.dataDirectory());
-            Optional<String> full = directory.whyNoRoomFor(0);
+            Optional<String> full = directory.whyNoSpaceFor(0);
             if (full.isEmpty()) {
                 try {
                     restoreOwnFiles();

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Watches the data directory of one replica, and decides what a fault of replication means. If the directory explains
- * the fault, the node goes on: it serves lookups until there is room again, or verifies the directory and heals. Any
+ * the fault, the node goes on: it serves lookups until there is space again, or verifies the directory and heals. Any
  * other fault ends the process. Thread-safe; the disk is touched only on the disk thread.
  */
 final class StorageWatch {
@@ -25,18 +25,18 @@ final class StorageWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(StorageWatch.class);
 
-    /** A restart interrupts lookups, so the room must have been there for this many checks in a row. */
-    private static final int CHECKS_WITH_ROOM = 3;
+    /** A restart interrupts lookups, so the space must have been there for this many checks in a row. */
+    private static final int CHECKS_WITH_FREE_SPACE = 3;
 
-    /** If a write failed although there seems to be room, the next attempt may fail too, and comes after a minute. */
-    private static final int CHECKS_WITH_DOUBTFUL_ROOM = 30;
+    /** If a write failed although there seems to be space, the next attempt may fail too, and comes after a minute. */
+    private static final int CHECKS_IF_NEVER_SEEN_FULL = 30;
 
     private final NodeContext node;
     private final DirectoryInUse directory;
     private final Timers diskThread;
     private final Consumer<String> haltRaft;
     private volatile StorageState state = new StorageState.Writable();
-    private int checksLeft = CHECKS_WITH_DOUBTFUL_ROOM; // disk thread
+    private int checksLeft = CHECKS_IF_NEVER_SEEN_FULL; // disk thread
     private boolean failureLogged; // disk thread
 
     StorageWatch(NodeContext node, Timers diskThread, Consumer<String> haltRaft) {
@@ -50,7 +50,7 @@ final class StorageWatch {
         return state;
     }
 
-    /** Returns why the node takes no part in Raft, if that is for want of room. */
+    /** Returns why the node takes no part in Raft, if that is because its disk is full. */
     Optional<String> whyUnwritable() {
         return state instanceof StorageState.Unwritable unwritable ? Optional.of(unwritable.why()) : Optional.empty();
     }
@@ -58,7 +58,7 @@ final class StorageWatch {
     void markUnwritable(String cause) {
         String why =
                 "the data directory takes no writes (" + cause + "), so this node only answers lookups; it takes part"
-                        + " again by itself once " + (DirectoryInUse.ROOM_BYTES >> 20) + " MiB are free";
+                        + " again by itself once " + (DirectoryInUse.FREE_BYTES_MIN >> 20) + " MiB are free";
         LOG.error("event=unwritable reason={}", Printable.quoted(why));
         change(new StorageState.Unwritable(why));
     }
@@ -69,10 +69,11 @@ final class StorageWatch {
         if (state instanceof StorageState.Writable) {
             storeHeldByPeers();
         } else if (state instanceof StorageState.Unwritable) {
-            checksLeft =
-                    directory.whyNoRoomFor(DirectoryInUse.ROOM_BYTES).isEmpty() ? checksLeft - 1 : CHECKS_WITH_ROOM;
+            checksLeft = directory.whyNoSpaceFor(DirectoryInUse.FREE_BYTES_MIN).isEmpty()
+                    ? checksLeft - 1
+                    : CHECKS_WITH_FREE_SPACE;
             if (checksLeft == 0) {
-                change(new StorageState.NeedsRestart("the data directory has room again"));
+                change(new StorageState.NeedsRestart("the data directory has space again"));
             }
         }
     }
@@ -96,17 +97,17 @@ final class StorageWatch {
         } else if (cause instanceof DamagedCheckpoint) {
             change(new StorageState.NeedsRestart(reason));
         } else {
-            if (directory.whyNoRoomFor(DirectoryInUse.ROOM_BYTES).isPresent()) {
-                checksLeft = CHECKS_WITH_ROOM;
+            if (directory.whyNoSpaceFor(DirectoryInUse.FREE_BYTES_MIN).isPresent()) {
+                checksLeft = CHECKS_WITH_FREE_SPACE;
             }
             whyFull(directory, reason + ": " + cause).ifPresent(this::markUnwritable);
         }
     }
 
-    /** Returns why a write that failed with this message lacked room. Its own files may have been deleted since. */
+    /** Returns why a write that failed with this message lacked space. Its own files may have been deleted since. */
     static Optional<String> whyFull(DirectoryInUse directory, String failure) {
         return directory
-                .whyNoRoomFor(DirectoryInUse.ROOM_BYTES)
+                .whyNoSpaceFor(DirectoryInUse.FREE_BYTES_MIN)
                 .or(() -> Stream.of("No space left on device", "quota exceeded")
                         .filter(failure::contains)
                         .findFirst());

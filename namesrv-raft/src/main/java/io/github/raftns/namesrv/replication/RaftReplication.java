@@ -260,8 +260,8 @@ public final class RaftReplication implements AutoCloseable {
         watchForStalls();
         keepConnections();
         watch.onChange(changed -> confirmLeadership());
-        toClose.push(timers.every(config.timing().electionTimeout().dividedBy(2), this::confirmLeadership)::cancel);
         Duration timeout = config.timing().electionTimeout();
+        toClose.push(timers.every(timeout.dividedBy(2), this::confirmLeadership)::cancel);
         toClose.push(timers.every(
                 timeout.dividedBy(2),
                 () -> leadership.leaderSilent(JRaftFields.millisSinceLeaderCalled(node) > timeout.toMillis()))::cancel);

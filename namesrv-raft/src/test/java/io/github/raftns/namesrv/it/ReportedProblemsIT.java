@@ -45,6 +45,7 @@ class ReportedProblemsIT {
             assertThat(status.output()).contains("large.example:10911", "raft.tableBytesMax");
             assertThat(cluster.statuses()).allMatch(node -> node.getReady());
 
+            assertThat(large.holds("large", "Few").register(follower).code()).isZero();
             assertThat(large.unregister(cluster.leader()).code()).isZero();
             assertThat(ns(cluster, "status").code()).isZero();
         }

@@ -11,8 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Implements {@link KeyValueStore} on a sorted map in memory, for tests and simulation; only what was checkpointed
- * survives a close.
+ * Implements {@link KeyValueStore} on a sorted map in memory, for provisional routes, tests and simulation; only what
+ * was checkpointed survives a close.
  *
  * <p>One writer thread replaces an immutable map; readers take the map as it is and never wait. Held to the same
  * contract test as the durable store.

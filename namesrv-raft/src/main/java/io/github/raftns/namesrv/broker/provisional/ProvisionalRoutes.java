@@ -51,18 +51,18 @@ public final class ProvisionalRoutes {
     private static final Duration LONGEST_PERIOD = Duration.ofSeconds(65);
 
     /** The chunks of one table are committed within this time. What a report has beyond them is out of date. */
-    private static final Duration PASS_TIME = Duration.ofSeconds(5);
+    private static final Duration SPLIT_REGISTRATION_TIME = Duration.ofSeconds(5);
 
     /**
      * The dependencies of the provisional routes.
      *
      * @param committedRows opens the committed state, which the caller closes
-     * @param changedUnlogged tells watchers that routes have changed without a log entry
+     * @param notifyWatchers tells watchers that routes have changed without a log entry
      */
     public record Ports(
             RouteViewHolder committed,
             Supplier<StoreSnapshot> committedRows,
-            Runnable changedUnlogged,
+            Runnable notifyWatchers,
             Timers thread,
             MonotonicClock clock,
             WallClock wallClock) {}
@@ -192,7 +192,7 @@ public final class ProvisionalRoutes {
         if (!nowWithoutLeader && reports.isEmpty() && !hidesBrokersOf(committed)) {
             copy = null;
             LOG.info("event=provisional-routes state=off");
-            ports.changedUnlogged().run();
+            ports.notifyWatchers().run();
         } else if (copy == null || handedOver || isOutOfDate(committed)) {
             if (copy == null) {
                 LOG.warn(
@@ -200,7 +200,7 @@ public final class ProvisionalRoutes {
                         committed.at().index());
             }
             copy = newCopy();
-            ports.changedUnlogged().run();
+            ports.notifyWatchers().run();
         } else {
             followPresence(copy);
         }
@@ -256,7 +256,7 @@ public final class ProvisionalRoutes {
 
     private boolean hasRegisteredAgain(BrokerSender broker) {
         Long began = registeredAgainNanos.get(broker);
-        return began != null && ports.clock().nanoTime() - began > PASS_TIME.toNanos();
+        return began != null && ports.clock().nanoTime() - began > SPLIT_REGISTRATION_TIME.toNanos();
     }
 
     private boolean hidesBrokersOf(RouteView committed) {

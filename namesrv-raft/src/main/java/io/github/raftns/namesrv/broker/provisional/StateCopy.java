@@ -11,6 +11,7 @@ import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.machine.AppliedBatch;
 import io.github.raftns.namesrv.state.machine.Batch;
+import io.github.raftns.namesrv.state.machine.FirstState;
 import io.github.raftns.namesrv.state.machine.StateMachine;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -18,7 +19,6 @@ import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.store.Reads;
-import io.github.raftns.store.WriteBatch;
 import io.github.raftns.store.memory.MemoryStore;
 import java.util.List;
 
@@ -33,14 +33,10 @@ final class StateCopy {
     private final LogIndex copiedAt;
 
     StateCopy(Reads committed) {
-        WriteBatch rows = new WriteBatch();
-        committed.scan(new byte[0], (key, value) -> {
-            rows.put(key, value);
-            return true;
-        });
         MemoryStore store = new MemoryStore();
-        store.write(rows);
-        machine = new StateMachine(store);
+        FirstState rows = new FirstState(store);
+        rows.putAll(committed);
+        machine = rows.machine();
         copiedAt = machine.applied().index();
         all.reset(machine.applied(), sink -> StateRows.forEach(store, sink));
         heard.reset(machine.applied(), all.view()::forEachRow);

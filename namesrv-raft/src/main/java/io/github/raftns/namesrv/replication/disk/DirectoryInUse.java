@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public final class DirectoryInUse {
     /** What RocksDB may need to open the log and the state, and to go on for a while. */
-    public static final long ROOM_BYTES = 32L << 20;
+    public static final long FREE_BYTES_MIN = 32L << 20;
 
     private final Layout layout;
 
@@ -46,8 +46,8 @@ public final class DirectoryInUse {
         return names != null && names.length == 0;
     }
 
-    /** Returns why the directory has no room for so many bytes. It tries a write, as a quota shows in no number. */
-    public Optional<String> whyNoRoomFor(long bytes) {
+    /** Returns why the directory has no space for so many bytes. It tries a write, as a quota shows in no number. */
+    public Optional<String> whyNoSpaceFor(long bytes) {
         Path trial = layout.meta().resolve("write-trial");
         try {
             long free = Files.getFileStore(layout.root()).getUsableSpace();

@@ -24,10 +24,11 @@ final class CopyRules {
 
     /** Returns why this node must take itself for a copy: it is away, and it or a node that it lists has an original. */
     static Optional<String> whySelfIsCopy(NodeReport self, List<NodeReport> all, List<Member> listed) {
+        if (!isAway(self, self)) {
+            return Optional.empty();
+        }
         return all.stream()
-                .filter(report -> isAway(self, self)
-                        && isAway(report, self)
-                        && (report.equals(self) || listed.contains(report.node())))
+                .filter(report -> isAway(report, self) && (report.equals(self) || listed.contains(report.node())))
                 .flatMap(copy -> originalOf(copy, self, all).stream())
                 .findFirst()
                 .map(original -> "the data directory is a copy from a running cluster, whose node " + original.id()

@@ -74,11 +74,11 @@ final class LifecycleRules {
         }
         Optional<String> rolledBack = RollbackRules.whyRolledBack(survey);
         if (rolledBack.isPresent()) {
-            return new Step.Distrust(rolledBack.get());
+            return new Step.MarkDamaged(rolledBack.get());
         }
         return leader.filter(found -> found.membership().revision() == newest.revision())
                 .map(found -> underLeader(survey, found))
-                .or(() -> RollbackRules.whyReplaced(survey).map(Step.Distrust::new))
+                .or(() -> RollbackRules.whyReplaced(survey).map(Step.MarkDamaged::new))
                 .orElseGet(Step.Run::new);
     }
 

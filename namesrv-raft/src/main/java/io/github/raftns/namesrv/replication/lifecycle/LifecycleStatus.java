@@ -41,6 +41,11 @@ public record LifecycleStatus(
         return waitingFor.isEmpty();
     }
 
+    /** Returns the status of a node that takes no part in Raft, for this reason. */
+    static LifecycleStatus waiting(String why, Survey survey) {
+        return new LifecycleStatus(why, !survey.leaders().isEmpty(), true, List.of(), List.of());
+    }
+
     /** Returns the status of a node whose replica runs. */
     static LifecycleStatus running(Survey survey, List<Member> listed, List<String> otherAlarms) {
         History own = survey.self().disk().history().orElseThrow();

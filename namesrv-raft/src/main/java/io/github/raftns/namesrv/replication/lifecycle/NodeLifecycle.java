@@ -233,11 +233,11 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         if (surveyor.whyCopy().isPresent()) {
             take(new Step.Wait(surveyor.whyCopy().get()), survey);
         } else if (storage instanceof StorageState.Lost lost) {
-            take(new Step.Distrust(lost.why()), survey);
+            take(new Step.MarkDamaged(lost.why()), survey);
         } else if (recovery.isPresent()) {
             take(new Step.Found(recovery.get()), survey);
         } else if (diverged.isPresent()) {
-            take(new Step.Distrust(diverged.get()), survey);
+            take(new Step.MarkDamaged(diverged.get()), survey);
         } else if (storage instanceof StorageState.NeedsRestart restart) {
             LOG.info("event=restarting node={} reason=\"{}\"", settings.self().id(), quotable(restart.why()));
             stopReplica();
@@ -258,13 +258,13 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
             run(survey);
             return;
         }
-        if (step instanceof Step.Distrust distrust) {
-            distrust(distrust.why());
+        if (step instanceof Step.MarkDamaged mark) {
+            markDamaged(mark.why());
             return;
         }
         stopReplica();
         if (step instanceof Step.Wait wait) {
-            publish(new LifecycleStatus(wait.why(), !survey.leaders().isEmpty(), true, List.of(), List.of()));
+            publish(LifecycleStatus.waiting(wait.why(), survey));
         } else if (step instanceof Step.StorePromise store) {
             ports.storage().promise(store.promise());
         } else if (step instanceof Step.Found found) {
@@ -289,7 +289,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     }
 
     /** The mark comes first, so that a crash during the stop does not undo it. */
-    private void distrust(String why) {
+    private void markDamaged(String why) {
         ports.storage().markDamaged(why);
         if (running.isPresent()) {
             stopReplica();
@@ -323,7 +323,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         }
         Running now = running.orElseThrow();
         if (storage() instanceof StorageState.Unwritable unwritable) {
-            publish(new LifecycleStatus(unwritable.why(), !survey.leaders().isEmpty(), true, List.of(), List.of()));
+            publish(LifecycleStatus.waiting(unwritable.why(), survey));
             now.replica().update(status);
             return;
         }

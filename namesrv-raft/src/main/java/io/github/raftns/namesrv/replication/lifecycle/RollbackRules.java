@@ -24,7 +24,7 @@ final class RollbackRules {
         Map<Peer, LogPosition> held = new HashMap<>(survey.self().heldByPeers());
         BiConsumer<Peer, LogPosition> learn =
                 (peer, entry) -> held.merge(peer, entry, (known, told) -> lacks(told, known) ? known : told);
-        witnesses(survey).forEach(other -> {
+        trustedMembers(survey).forEach(other -> {
             other.heldByPeers().forEach(learn);
             other.raft().ifPresent(raft -> learn.accept(other.peer().orElseThrow(), raft.held()));
         });
@@ -37,12 +37,12 @@ final class RollbackRules {
     /** Returns why this node's directory is known to be rolled back. */
     static Optional<String> whyRolledBack(Survey survey) {
         NodeReport self = survey.self();
-        return witnesses(survey)
-                .filter(witness -> isRolledBack(self, witness))
+        return trustedMembers(survey)
+                .filter(member -> isRolledBack(self, member))
                 .findFirst()
-                .map(witness -> "it was rolled back, as by a restored volume: node " + witness.id()
+                .map(member -> "it was rolled back, as by a restored volume: node " + member.id()
                         + " saw it hold entry "
-                        + witness.heldByPeers().get(self.peer().orElseThrow()).index()
+                        + member.heldByPeers().get(self.peer().orElseThrow()).index()
                         + ", but its log now ends at entry " + self.lastLog().index() + " of term "
                         + self.lastLog().term());
     }
@@ -50,17 +50,17 @@ final class RollbackRules {
     /** Returns why another directory is known to have taken the place of this node's. */
     static Optional<String> whyReplaced(Survey survey) {
         NodeReport self = survey.self();
-        return witnesses(survey)
-                .filter(witness -> isReplaced(self, witness))
+        return trustedMembers(survey)
+                .filter(member -> isReplaced(self, member))
                 .findFirst()
-                .map(witness ->
-                        "it is out of date: node " + witness.id() + " knows that another directory has replaced it");
+                .map(member ->
+                        "it is out of date: node " + member.id() + " knows that another directory has replaced it");
     }
 
-    /** Returns whether the witness knows of an entry that the node has held and now lacks. */
-    static boolean isRolledBack(NodeReport node, NodeReport witness) {
+    /** Returns whether the member knows of an entry that the node has held and now lacks. */
+    static boolean isRolledBack(NodeReport node, NodeReport member) {
         return node.peer()
-                .map(witness.heldByPeers()::get)
+                .map(member.heldByPeers()::get)
                 .filter(held -> lacks(node.lastLog(), held))
                 .isPresent();
     }
@@ -70,19 +70,19 @@ final class RollbackRules {
     }
 
     /** Until Raft's configuration has changed too, the former directory may still be needed for a quorum. */
-    private static boolean isReplaced(NodeReport node, NodeReport witness) {
+    private static boolean isReplaced(NodeReport node, NodeReport member) {
         Peer peer = node.peer().orElseThrow();
         return node.membership().admits(peer)
-                && witness.membership().revision() > node.membership().revision()
-                && !witness.configuration().contains(peer)
-                && witness.membership()
+                && member.membership().revision() > node.membership().revision()
+                && !member.configuration().contains(peer)
+                && member.membership()
                         .member(node.id())
                         .flatMap(ClusterMember::peer)
-                        .filter(witness.configuration()::contains)
+                        .filter(member.configuration()::contains)
                         .isPresent();
     }
 
-    private static Stream<NodeReport> witnesses(Survey survey) {
+    private static Stream<NodeReport> trustedMembers(Survey survey) {
         NodeReport self = survey.self();
         return self.disk().history().stream()
                 .flatMap(own -> survey.others().stream().filter(other -> other.isIn(own) && self.hasRecorded(other)));

@@ -22,7 +22,7 @@ sealed interface Step {
     record RenewIncarnation() implements Step {}
 
     /** Marks the directory as damaged, so that it neither votes nor serves until it has healed. */
-    record Distrust(String why) implements Step {}
+    record MarkDamaged(String why) implements Step {}
 
     /** Ends the node, which must not serve its state again. */
     record Refuse(String why) implements Step {}
