@@ -467,6 +467,39 @@ tests:
         exp_samples:
           - {labels: '{alertname="RaftnsRoutesProvisional",cluster="a"}', value: 1}
 
+  - name: a failover group stays held
+    interval: 1m
+    input_series:
+      - {series: 'raftns_failover_groups_held{cluster="a",instance="n1"}', values: '1+0x30'}
+      - {series: 'raftns_failover_groups_held{cluster="b",instance="n1"}', values: '1 0+0x29'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="RaftnsFailoverGroupHeld",cluster="a"}', value: 1}
+
+  - name: no slave is in sync
+    interval: 1m
+    input_series:
+      - {series: 'raftns_failover_groups_without_successor{cluster="a",instance="n1"}', values: '1+0x30'}
+      - {series: 'raftns_failover_groups_without_successor{cluster="b",instance="n1"}', values: '1 0+0x29'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="RaftnsNoSlaveInSync",cluster="a"}', value: 1}
+
+  - name: a master is elected
+    interval: 1m
+    input_series:
+      - {series: 'raftns_failover_elections_total{cluster="a",instance="n1"}', values: '0 1+0x29'}
+      - {series: 'raftns_failover_elections_total{cluster="b",instance="n1"}', values: '3+0x30'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="RaftnsMasterElected",cluster="a"}', value: 1}
+
   - name: most brokers are silent
     interval: 1m
     input_series:

@@ -293,8 +293,8 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has enableControllerInNamesrv=true, but runs no controller."
           description: >-
-            Brokers that rely on it get no new master when theirs fails. Run RocketMQ's mqcontroller as the migration
-            guide describes, then remove the key and restart the node.
+            Brokers that rely on it get no new master when theirs fails. Set raft.controllerPort as the failover guide
+            describes, or run RocketMQ's mqcontroller and remove the key.
 
   - name: raftns-brokers
     rules:
@@ -362,6 +362,33 @@ groups:
           description: >-
             It has no leader and follows the brokers that reach it, so nodes may give different routes. `ns status`
             names it. See "A lost majority" in the recovery guide.
+
+      - alert: RaftnsFailoverGroupHeld
+        expr: max by (cluster, namespace, job) (raftns_failover_groups_held) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} broker groups of {{ $labels.job }} are held."
+          description: They get no new master. `ns failover status` says why. See "Held groups" in the failover guide.
+
+      - alert: RaftnsNoSlaveInSync
+        expr: max by (cluster, namespace, job) (raftns_failover_groups_without_successor) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} broker groups of {{ $labels.job }} have no slave in sync."
+          description: Their masters cannot be replaced. Start the slaves that `ns failover status` shows.
+
+      - alert: RaftnsMasterElected
+        expr: sum by (cluster, namespace, job) (increase(raftns_failover_elections_total[15m])) > 0
+        for: 1m
+        labels:
+          severity: info
+        annotations:
+          summary: "A broker group of {{ $labels.job }} had an election."
+          description: If that was not planned, `ns events` gives the cause.
 
       - alert: RaftnsSelfPreservation
         expr: max by (cluster, namespace, job) (raftns_self_preservation) == 1

@@ -56,7 +56,7 @@ class ArchitectureTest {
         allow("rpc.wire");
         allow("rpc.inspect", "rpc.wire");
         allow("rpc.message", "rpc.model");
-        allow("rpc.codec", "rpc.message", "rpc.model");
+        allow("rpc.codec", "rpc.message", "rpc.model", "rpc.wire");
         allow("rpc.transport", "rpc.codec", "rpc.message");
         allow("rpc.tls");
         allow("rpc.auth", "rpc.message", "rpc.model", "rpc.time");
@@ -96,7 +96,8 @@ class ArchitectureTest {
                 "rpc.message",
                 "rpc.model",
                 "rpc.server",
-                "rpc.time");
+                "rpc.time",
+                "rpc.wire");
         allow(
                 "namesrv.server.admin",
                 "namesrv.replication.lifecycle",
@@ -134,7 +135,8 @@ class ArchitectureTest {
                 "namesrv.metrics",
                 "namesrv.state.cluster",
                 "namesrv.state.command",
-                "rpc.model");
+                "rpc.model",
+                "rpc.wire");
         allow("namesrv.broker.probe", "rpc.client", "rpc.message", "rpc.model", "rpc.time");
         allow(
                 "namesrv.broker.liveness",
@@ -222,7 +224,8 @@ class ArchitectureTest {
                 "rpc.message",
                 "rpc.model",
                 "rpc.server",
-                "rpc.time");
+                "rpc.time",
+                "rpc.wire");
         allow(
                 "namesrv.request.health",
                 "namesrv.metrics",
@@ -250,6 +253,21 @@ class ArchitectureTest {
                 "namesrv.state.view",
                 "rpc.model",
                 "rpc.time");
+        allow(
+                "namesrv.broker.failover",
+                "namesrv.broker.probe",
+                "namesrv.metrics",
+                "namesrv.replication.leadership",
+                "namesrv.request",
+                "namesrv.request.health",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "namesrv.state.view",
+                "rpc.codec",
+                "rpc.message",
+                "rpc.model",
+                "rpc.time",
+                "rpc.wire");
         allow(
                 "namesrv.broker.provisional",
                 "namesrv.broker.controller",
@@ -305,7 +323,8 @@ class ArchitectureTest {
                 "rpc.server",
                 "rpc.time",
                 "rpc.transport",
-                "rpc.wire");
+                "rpc.wire",
+                "namesrv.broker.failover");
         allow(
                 "namesrv.server.watch",
                 "namesrv.metrics",
@@ -500,7 +519,16 @@ class ArchitectureTest {
                 "rpc.wire",
                 "testkit");
         allow("lab.node", "lab.network", "lab.process", "lab.traffic", "rpc.model");
-        allow("lab.rocketmq", "lab.network", "lab.process", "lab.traffic", "rpc.auth", "rpc.model");
+        allow(
+                "lab.rocketmq",
+                "lab.network",
+                "lab.process",
+                "lab.traffic",
+                "rpc.auth",
+                "rpc.model",
+                "rpc.codec",
+                "rpc.message",
+                "rpc.wire");
         allow(
                 "bench.cluster",
                 "rpc.auth",
@@ -514,7 +542,14 @@ class ArchitectureTest {
                 "rpc.wire",
                 "store");
         allow("bench.scenario", "rpc.auth", "rpc.tls", "bench.cluster", "bench.load", "rpc.message", "rpc.model");
-        allow("bench.outage", "bench.cluster", "lab.process", "lab.rocketmq", "bench.scenario", "rpc.model");
+        allow(
+                "bench.outage",
+                "bench.cluster",
+                "lab.process",
+                "lab.rocketmq",
+                "bench.scenario",
+                "rpc.model",
+                "lab.node");
         allow("bench.report", "bench.scenario");
         allow(
                 "bench",

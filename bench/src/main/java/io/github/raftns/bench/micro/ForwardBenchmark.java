@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
 import io.github.raftns.namesrv.replication.leadership.ControllerApi;
+import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
@@ -170,7 +171,7 @@ public class ForwardBenchmark {
         }
 
         void start(Map<Peer, Member> peers) throws ReplicationNotStarted {
-            replication.start(this, this, this);
+            replication.start(this, this, this, FailoverPeers.Handler.NONE);
             replication.announce(peers);
         }
 

@@ -64,6 +64,7 @@ import picocli.CommandLine.Spec;
             KvCommand.class,
             DrainCommand.Drain.class,
             DrainCommand.Undrain.class,
+            FailoverCommand.class,
             VerifyCommand.class,
             MemberCommand.class,
             LeaderCommand.class,

@@ -29,6 +29,8 @@ import io.github.raftns.rpc.wire.DrainRequest;
 import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.ExplainRequest;
+import io.github.raftns.rpc.wire.FailoverReply;
+import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.KvNamespaces;
 import io.github.raftns.rpc.wire.MarkReply;
 import io.github.raftns.rpc.wire.NodeStatus;
@@ -101,6 +103,22 @@ public final class NodeConnection implements AutoCloseable {
     /** Takes the write permission of a broker name, or gives it back. It may be repeated at any node. */
     public CompletableFuture<DrainReply> drain(DrainRequest request) {
         return ask(RequestCode.DRAIN_BROKER, body(request), timeout, DrainReply.parser());
+    }
+
+    /** Lists failover groups or changes one. The reply's own code says whether the cluster agreed. */
+    public CompletableFuture<FailoverReply> failover(FailoverRequest request) {
+        boolean administers =
+                request.getKind() == FailoverRequest.Kind.ADOPT || request.getKind() == FailoverRequest.Kind.IMPORT;
+        return ask(
+                administers ? RequestCode.ADMINISTER_FAILOVER : RequestCode.OPERATE_FAILOVER,
+                body(request),
+                timeout,
+                FailoverReply.parser());
+    }
+
+    /** Sends a request of the controller protocol, for a connection to a stock controller. */
+    public CompletableFuture<IncomingResponse> askController(int code, EncodedBody body) {
+        return send(code, new TreeMap<>(), body, timeout, CompletableFuture::completedFuture);
     }
 
     /** Writes a mark into the log; each node keeps its state at that index for a while. */

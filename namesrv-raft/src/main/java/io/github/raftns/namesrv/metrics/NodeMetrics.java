@@ -35,6 +35,7 @@ public final class NodeMetrics {
     private final Counter tableFull;
     private final Counter sessionsEvicted;
     private final Counter isolations;
+    private final Counter mastersReplaced;
     private final Counter isolationClosed;
 
     public NodeMetrics(MeterRegistry registry) {
@@ -85,6 +86,9 @@ public final class NodeMetrics {
         sessionsEvicted = Counter.builder("raftns.sessions.evicted")
                 .description("Idle write sessions that this leader ended")
                 .register(registry);
+        mastersReplaced = Counter.builder("raftns.failover.elections")
+                .description("elections of a broker group's master by this node as leader, without a group's first")
+                .register(registry);
         isolations = Counter.builder("raftns.isolations")
                 .description("Times this node disconnected its clients because it had no leader")
                 .register(registry);
@@ -133,6 +137,10 @@ public final class NodeMetrics {
     /** Counts that this node has lost the leader and disconnects its clients. */
     public void isolated() {
         isolations.increment();
+    }
+
+    public void masterReplaced() {
+        mastersReplaced.increment();
     }
 
     /** Counts one connection closed because this node has no leader. */

@@ -82,8 +82,11 @@ final class InitialSettings {
         }
         ClusterSettings settings = ports.views().view().configuration().settings();
         pending.entrySet().removeIf(entry -> isSettled(entry, settings));
-        if (leads && !pending.isEmpty() && !proposing) {
-            propose(new ChangeSettings(pending, true));
+        int level = ports.views().view().configuration().membership().featureLevelOrFirst();
+        SortedMap<ClusterSetting, Boolean> storable = new TreeMap<>(pending);
+        storable.keySet().removeIf(setting -> setting.level() > level);
+        if (leads && !storable.isEmpty() && !proposing) {
+            propose(new ChangeSettings(storable, true));
         }
     }
 

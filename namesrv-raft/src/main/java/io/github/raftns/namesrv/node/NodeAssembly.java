@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.node;
 import io.github.raftns.namesrv.broker.controller.Controller;
 import io.github.raftns.namesrv.broker.controller.ControllerLimits;
 import io.github.raftns.namesrv.broker.controller.PendingTables;
+import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.liveness.LivenessService;
 import io.github.raftns.namesrv.broker.notify.BrokerNotifier;
 import io.github.raftns.namesrv.broker.notify.NoticeLimits;
@@ -38,7 +39,6 @@ import io.github.raftns.namesrv.server.addresses.AddressList;
 import io.github.raftns.namesrv.server.addresses.StatusProbe;
 import io.github.raftns.namesrv.server.handler.HandlerDependencies;
 import io.github.raftns.namesrv.server.handler.HandlerWiring;
-import io.github.raftns.namesrv.server.handler.RequestRouter;
 import io.github.raftns.namesrv.server.handler.WorkerPool;
 import io.github.raftns.namesrv.server.watch.WatchLimits;
 import io.github.raftns.namesrv.server.watch.WatchManager;
@@ -52,6 +52,7 @@ import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.codec.FrameLimits;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
+import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.server.RpcServer;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.transport.EventLoops;
@@ -110,6 +111,9 @@ final class NodeAssembly {
     /** Separate, because it parses tables and copies the state. It gets a thread only if it is used. */
     private final SystemTime provisionalTime = new SystemTime("raftns-provisional");
 
+    /** Separate, so that no election waits for registrations. */
+    private final SystemTime failoverTime = new SystemTime("raftns-failover");
+
     final EventLoops loops;
     final WorkerPool workers;
     final MetricsRegistry registry;
@@ -131,6 +135,7 @@ final class NodeAssembly {
     final AddressList addresses;
     private final BrokerProbe probe;
     final LivenessService liveness;
+    final FailoverService failover;
     private final PendingTables pendingTables;
     final Controller controller;
     private final WriteSubmitter submitter;
@@ -205,6 +210,7 @@ final class NodeAssembly {
         marked = new MarkedStates(replication.digests(), time);
         loopLag = new EventLoopLagMonitor(loops.threads(), time);
         liveness = newLivenessService();
+        failover = newFailoverService();
         pendingTables = new PendingTables(time);
         controller = newController();
         submitter = newWriteSubmitter();
@@ -246,6 +252,26 @@ final class NodeAssembly {
                         livenessTime,
                         metrics),
                 ConfiguredLimits.liveness(config));
+    }
+
+    private FailoverService newFailoverService() {
+        return new FailoverService(
+                new FailoverService.Ports(
+                        config.self().id(),
+                        members::joined,
+                        views,
+                        leadership,
+                        replication.failoverPeers(),
+                        replication.proposer(),
+                        replication.barrier(),
+                        new BrokerProbe(probeClient, time, time, PROBE_REDIAL),
+                        notifier::ask,
+                        loopLag,
+                        failoverTime,
+                        time,
+                        time,
+                        metrics),
+                config.tableBytesMax());
     }
 
     private Controller newController() {
@@ -324,47 +350,65 @@ final class NodeAssembly {
     RpcServer bindServer(InetSocketAddress address, NodeMetrics requestMetrics, AccessControl access)
             throws IOException {
         return RpcServer.bind(
-                address, newRouter(requestMetrics, access), ConfiguredLimits.server(config), loops, security.remoting);
+                address,
+                HandlerWiring.createRouter(dependencies(requestMetrics, access), handlerLimits()),
+                ConfiguredLimits.server(config),
+                loops,
+                security.remoting);
     }
 
-    private RequestRouter newRouter(NodeMetrics requestMetrics, AccessControl access) {
-        return HandlerWiring.createRouter(
-                new HandlerDependencies(
-                        new NodeInfo(
-                                disk.clusterId().orElseThrow().toString(),
-                                disk.history().orElseThrow(),
-                                config.self(),
-                                ProcessHandle.current().pid(),
-                                version(),
-                                config.members()),
-                        new ConfiguredNode(config),
-                        views,
-                        leadership,
-                        leaderAge,
-                        this::condition,
-                        access,
-                        context.admin(),
-                        submitter,
-                        pendingTables,
-                        replication.barrier(),
-                        liveness,
-                        isolation,
-                        pauses,
-                        loopLag,
-                        marked,
-                        this::events,
-                        controller::refusedReportsOf,
-                        watches,
-                        deletions,
-                        new RegistrationBodyDecoder(ConfiguredLimits.bodies(config)),
-                        new AdmissionController(
-                                AdmissionLimits.forHeap(Runtime.getRuntime().maxMemory()), requestMetrics),
-                        time,
-                        time,
-                        workers,
-                        requestMetrics,
-                        provisional),
-                HandlerLimits.of(config.maxStaleness(), config.security().hostSharePercent()));
+    RpcServer bindController(int port) throws IOException {
+        HostPort announced = new HostPort(config.self().remoting().host(), port);
+        return RpcServer.bind(
+                new InetSocketAddress(config.bindAddress(), port),
+                HandlerWiring.createControllerRouter(
+                        dependencies(metrics, security.access), handlerLimits(), failover, announced),
+                ConfiguredLimits.server(config),
+                loops,
+                security.remoting);
+    }
+
+    private HandlerLimits handlerLimits() {
+        return HandlerLimits.of(config.maxStaleness(), config.security().hostSharePercent());
+    }
+
+    private HandlerDependencies dependencies(NodeMetrics requestMetrics, AccessControl access) {
+        return new HandlerDependencies(
+                new NodeInfo(
+                        disk.clusterId().orElseThrow().toString(),
+                        disk.history().orElseThrow(),
+                        config.self(),
+                        ProcessHandle.current().pid(),
+                        version(),
+                        config.members()),
+                new ConfiguredNode(config),
+                views,
+                leadership,
+                leaderAge,
+                this::condition,
+                access,
+                context.admin(),
+                submitter,
+                pendingTables,
+                replication.barrier(),
+                liveness,
+                isolation,
+                pauses,
+                loopLag,
+                marked,
+                this::events,
+                controller::refusedReportsOf,
+                watches,
+                deletions,
+                new RegistrationBodyDecoder(ConfiguredLimits.bodies(config)),
+                new AdmissionController(
+                        AdmissionLimits.forHeap(Runtime.getRuntime().maxMemory()), requestMetrics),
+                time,
+                time,
+                workers,
+                requestMetrics,
+                provisional,
+                failover);
     }
 
     private EventHistory events() {
@@ -380,6 +424,10 @@ final class NodeAssembly {
             troubles.add("so many brokers would go at once that none is fenced, and leases run once more");
         }
         troubles.addAll(controller.troubles());
+        troubles.addAll(failover.troubles());
+        if (config.failover().isOn() && !failover.isLevelReached()) {
+            troubles.add(FailoverService.NEEDS_FINALIZE);
+        }
         security.expiredRaftCertificate().ifPresent(troubles::add);
         if (hasProvisionalRoutes()) {
             troubles.add(ProvisionalRoutes.TROUBLE);
@@ -432,6 +480,7 @@ final class NodeAssembly {
                 watchTime::close,
                 controllerTime::close,
                 provisionalTime::close,
+                failoverTime::close,
                 registry::close,
                 loops::close,
                 workers::close,

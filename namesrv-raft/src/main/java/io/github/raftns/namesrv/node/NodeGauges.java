@@ -9,6 +9,7 @@ import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.request.access.AccessMode;
 import io.github.raftns.namesrv.request.access.RefusalLog;
 import io.github.raftns.namesrv.server.http.Readiness;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
@@ -154,6 +155,26 @@ final class NodeGauges {
                         .filter(GroupView::lacksMaster)
                         .count());
         metrics.gauge(
+                "raftns.failover.groups",
+                "broker names whose master is elected",
+                () -> parts.views.view().failoverGroups().count());
+        metrics.gauge(
+                "raftns.failover.groups.held",
+                "those that get no election until they are adopted",
+                () -> parts.views
+                        .view()
+                        .failoverGroups()
+                        .filter(FailoverGroup::isHeld)
+                        .count());
+        metrics.gauge(
+                "raftns.failover.groups.without.successor",
+                "those that have slaves, of which none is in sync",
+                () -> parts.views
+                        .view()
+                        .failoverGroups()
+                        .filter(FailoverGroup::lacksSuccessor)
+                        .count());
+        metrics.gauge(
                 "raftns.routes.provisional",
                 "1 while this node routes by what brokers have told it without a quorum",
                 () -> parts.hasProvisionalRoutes() ? 1 : 0);
@@ -178,7 +199,7 @@ final class NodeGauges {
                 () -> parts.liveness.selfPreservationOn() ? 1 : 0);
         metrics.gauge(
                 "raftns.controller.missing",
-                "1 if the configuration sets enableControllerInNamesrv=true, although a node runs no controller",
+                "1 if the configuration sets enableControllerInNamesrv=true, but no raft.controllerPort",
                 () -> parts.config.missingController().isPresent() ? 1 : 0);
         metrics.gauge("raftns.addresses.listed", "Nodes on this node's address list", parts.addresses::size);
         metrics.gauge(

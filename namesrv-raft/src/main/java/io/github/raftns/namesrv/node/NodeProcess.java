@@ -58,6 +58,12 @@ final class NodeProcess {
         if (config.httpPort() != 0) {
             Ports.probe("raft.httpPort", config.bindAddress(), config.httpPort());
         }
+        if (config.failover().isOn()) {
+            Ports.probe(
+                    "raft.controllerPort",
+                    config.bindAddress(),
+                    config.failover().port());
+        }
         LOG.info(
                 "event=starting version={} node={} java={} dataDir=\"{}\"",
                 NodeAssembly.version(),

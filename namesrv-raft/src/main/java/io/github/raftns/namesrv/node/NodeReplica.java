@@ -131,7 +131,7 @@ final class NodeReplica implements Replica {
             if (readOnly) {
                 parts.replication.startReadOnly(publisher);
             } else {
-                parts.replication.start(publisher, parts.controller, parts.liveness);
+                parts.replication.start(publisher, parts.controller, parts.liveness, parts.failover);
             }
         } catch (ReplicationNotStarted refused) {
             throw new CannotRun(refused.getMessage(), refused);

@@ -4,6 +4,8 @@ import io.github.raftns.rpc.server.RpcServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -14,7 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens and closes the port on which a node serves brokers and clients. The port opens at most once, and never after
+ * Opens and closes the port on which a node serves brokers and clients, and with it the controller port.
+ * The port opens at most once, and never after
  * it has been closed. Thread-safe; the socket is bound on a worker thread.
  */
 final class RemotingPort {
@@ -25,7 +28,7 @@ final class RemotingPort {
     private final NameServerNode.FatalErrorHandler fatal;
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private final Object lock = new Object();
-    private RpcServer server; // guarded by lock
+    private final List<RpcServer> servers = new ArrayList<>(); // guarded by lock
     private volatile boolean closed; // written under lock
 
     RemotingPort(NodeAssembly parts, NameServerNode.FatalErrorHandler fatal) {
@@ -63,7 +66,10 @@ final class RemotingPort {
             }
         } catch (IOException taken) {
             // Reported outside the lock, which the thread that closes the node needs.
-            fatal.fault("listenPort: " + taken.getMessage(), taken);
+            fatal.fault(
+                    (parts.config.failover().isOn() ? "listenPort or raft.controllerPort: " : "listenPort: ")
+                            + taken.getMessage(),
+                    taken);
             return;
         }
         opened.complete(null);
@@ -72,12 +78,16 @@ final class RemotingPort {
     /** Returns false when the port is already open or has been closed. */
     private boolean listen(String reason) throws IOException {
         synchronized (lock) {
-            if (closed || server != null) {
+            if (closed || !servers.isEmpty()) {
                 return false;
             }
             InetSocketAddress address = new InetSocketAddress(
                     parts.config.bindAddress(), parts.config.self().remoting().port());
-            server = parts.bindServer(address, parts.metrics, parts.security.access);
+            servers.add(parts.bindServer(address, parts.metrics, parts.security.access));
+            if (parts.config.failover().isOn()) {
+                servers.add(parts.bindController(parts.config.failover().port()));
+            }
+            parts.failover.start();
             LOG.info(
                     "event=serving node={} address={} index={} reason=\"{}\"",
                     parts.config.self().id(),
@@ -94,18 +104,16 @@ final class RemotingPort {
      * @return false when it had been closed before
      */
     boolean close(Consumer<RpcServer> closeServer) {
-        RpcServer open;
+        List<RpcServer> open;
         synchronized (lock) {
             if (closed) {
                 return false;
             }
             closed = true;
-            open = server;
+            open = List.copyOf(servers);
         }
         opened.completeExceptionally(new IllegalStateException("the node is closed"));
-        if (open != null) {
-            closeServer.accept(open);
-        }
+        open.forEach(closeServer);
         return true;
     }
 

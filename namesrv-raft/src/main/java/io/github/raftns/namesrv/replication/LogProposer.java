@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.entity.Task;
 import io.github.raftns.namesrv.replication.apply.Proposal;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.state.cluster.FeatureGate;
+import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.CommandCodec;
 import io.github.raftns.namesrv.state.command.Origin;
@@ -99,15 +100,17 @@ final class LogProposer implements Proposer {
         int counted = Math.max(entry.length, chunksOf(command) * chunkBytesMin);
         Proposal proposal = new Proposal(completion, () -> window.leave(counted), leader);
         Task task = new Task(ByteBuffer.wrap(entry), proposal, expectedTerm);
-        boolean entered = window.enter(counted, () -> {
+        Runnable apply = () -> {
             // A proposal that timed out while it waited must not take effect after its caller's later writes.
             if (proposal.outcome().isDone() || !node.call(open -> open.apply(task))) {
                 proposal.reject();
             } else if (command instanceof RegisterBroker) {
                 expireAfter(deadline, proposal); // only the wait in the window may take longer
             }
-        });
-        if (!entered) {
+        };
+        if (command instanceof ChangeFailoverGroup) {
+            window.enterFirst(counted, apply); // an election must not wait behind a flood of registrations
+        } else if (!window.enter(counted, apply)) {
             return CompletableFuture.completedFuture(new Outcome.Overloaded("proposals in flight"));
         }
         return expireAfter(command instanceof RegisterBroker ? REGISTRATION_TIMEOUT : deadline, proposal);

@@ -37,7 +37,7 @@ final class ProposalWindow {
      */
     boolean enter(int commandBytes, Runnable propose) {
         synchronized (this) {
-            if (proposals == proposalsMax) {
+            if (proposals >= proposalsMax) {
                 return false;
             }
             proposals++;
@@ -45,6 +45,15 @@ final class ProposalWindow {
         }
         release();
         return true;
+    }
+
+    /** Proposes at once, whatever waits. That is only for a small command whose row no waiting one touches. */
+    void enterFirst(int commandBytes, Runnable propose) {
+        synchronized (this) {
+            proposals++;
+            bytes += commandBytes;
+        }
+        propose.run();
     }
 
     /** The command was applied, or will not be. */

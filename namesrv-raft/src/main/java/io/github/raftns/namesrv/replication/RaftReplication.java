@@ -25,6 +25,7 @@ import io.github.raftns.namesrv.replication.config.PeerAddresses;
 import io.github.raftns.namesrv.replication.config.PeerIds;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.leadership.ControllerApi;
+import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
@@ -162,11 +163,15 @@ public final class RaftReplication implements AutoCloseable {
      * @param queryHandler answers what a leader asks
      * @throws ReplicationNotStarted with the reason; nothing is left running then
      */
-    public void start(StateListener listener, ControllerApi controller, LivenessQueryHandler queryHandler)
+    public void start(
+            StateListener listener,
+            ControllerApi controller,
+            LivenessQueryHandler queryHandler,
+            FailoverPeers.Handler failover)
             throws ReplicationNotStarted {
         boolean started = false;
         try {
-            begin(listener, controller, queryHandler);
+            begin(listener, controller, queryHandler, failover);
             started = true;
         } catch (IOException | StoreFault | StateFault | IllegalStateException failure) {
             throw new ReplicationNotStarted(
@@ -195,7 +200,11 @@ public final class RaftReplication implements AutoCloseable {
         live.close();
     }
 
-    private void begin(StateListener listener, ControllerApi controller, LivenessQueryHandler queryHandler)
+    private void begin(
+            StateListener listener,
+            ControllerApi controller,
+            LivenessQueryHandler queryHandler,
+            FailoverPeers.Handler failover)
             throws IOException, ReplicationNotStarted {
         toClose.push(this::stopCompletion);
         toClose.push(commitWorker::shutdown);
@@ -224,7 +233,7 @@ public final class RaftReplication implements AutoCloseable {
                 work.applying());
         appliedBytes = loop::appliedBytes;
         toClose.push(snapshotWorker::shutdown);
-        startNode(loop, controller, queryHandler);
+        startNode(loop, controller, queryHandler, failover);
         ReplayBound replay = new ReplayBound(
                 indexes::applied,
                 loop::appliedBytes,
@@ -234,7 +243,8 @@ public final class RaftReplication implements AutoCloseable {
         toClose.push(replay.watch(timers)::cancel);
     }
 
-    private void startNode(ApplyLoop loop, ControllerApi controller, LivenessQueryHandler queryHandler)
+    private void startNode(
+            ApplyLoop loop, ControllerApi controller, LivenessQueryHandler queryHandler, FailoverPeers.Handler failover)
             throws ReplicationNotStarted {
         PeerNodeOptions options = NodeOptionsWriter.write(
                 config, new WatchedApply(loop, work.applying()), network.newPeerClient(addresses, commits));
@@ -254,7 +264,7 @@ public final class RaftReplication implements AutoCloseable {
                 && group.configuration().voters().size() == 1) {
             JRaftFields.forgetCommitIndex(node);
         }
-        network.attach(config.historyId(), gate, controller, queryHandler);
+        network.attach(config.historyId(), gate, controller, queryHandler, failover);
         live.open();
         toClose.push(live::close);
         watchForStalls();
@@ -339,6 +349,10 @@ public final class RaftReplication implements AutoCloseable {
 
     public ReadBarrier barrier() {
         return barrier;
+    }
+
+    public FailoverPeers failoverPeers() {
+        return forwarder;
     }
 
     public Forwarder forwarder() {

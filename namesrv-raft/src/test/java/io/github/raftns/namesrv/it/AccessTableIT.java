@@ -66,9 +66,9 @@ class AccessTableIT {
         allow(
                 "PUT_KV DELETE_KV WIPE_WRITE_PERMISSION ADD_WRITE_PERMISSION DELETE_TOPIC READ_CONFIG DIGEST_AT"
                         + " BROKER_TABLE MARK_STATE RECOUNT RECOUNT_BUCKET OPEN_SESSION CLOSE_SESSION EXPLAIN_TOPIC"
-                        + " LIST_EVENTS LIST_CLIENTS DRAIN_BROKER",
+                        + " LIST_EVENTS LIST_CLIENTS DRAIN_BROKER OPERATE_FAILOVER",
                 Role.OPERATOR);
-        allow("UPDATE_CONFIG ADMINISTER_CLUSTER");
+        allow("UPDATE_CONFIG ADMINISTER_CLUSTER ADMINISTER_FAILOVER");
     }
 
     /** Enough for most requests to be valid. */

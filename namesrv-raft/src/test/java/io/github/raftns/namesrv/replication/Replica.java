@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.leadership.ControllerApi;
+import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
@@ -64,7 +65,7 @@ public final class Replica implements AutoCloseable, ControllerApi, LivenessQuer
     void start() throws ReplicationNotStarted {
         network.listen(
                 new InetSocketAddress(member().raft().host(), member().raft().port()), this);
-        replication.start(listener, this, this);
+        replication.start(listener, this, this, FailoverPeers.Handler.NONE);
     }
 
     @Override

@@ -71,6 +71,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -365,7 +366,8 @@ final class SimulatedNode {
                         time,
                         here,
                         metrics,
-                        Optional.empty()),
+                        Optional.empty(),
+                        (request, requester) -> CompletableFuture.failedStage(new AssertionError("no failover here"))),
                 overrides.door(handlerLimits()));
         liveness.start();
         time.every(PauseDetector.BEAT, pauses::beat);

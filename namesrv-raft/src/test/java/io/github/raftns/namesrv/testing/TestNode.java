@@ -43,6 +43,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Runs node n1 as the leader, with the real handlers, controller, state machine, view and liveness, on manual time and
@@ -172,7 +173,8 @@ public final class TestNode {
                 time,
                 workers,
                 metrics,
-                Optional.empty());
+                Optional.empty(),
+                (request, requester) -> CompletableFuture.failedStage(new AssertionError("no failover here")));
         router = HandlerWiring.createRouter(dependencies, HandlerLimits.DEFAULT);
     }
 

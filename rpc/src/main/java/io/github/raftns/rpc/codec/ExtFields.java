@@ -1,8 +1,10 @@
 package io.github.raftns.rpc.codec;
 
 import java.util.Arrays;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The ext-fields of one received header. An array and no map: a header has a handful of fields and each is asked for
@@ -17,6 +19,13 @@ public final class ExtFields {
     private ExtFields(String[] texts, int used) {
         this.texts = texts;
         this.used = used;
+    }
+
+    static ExtFields of(Map<String, String> fields) {
+        String[] texts = fields.entrySet().stream()
+                .flatMap(field -> Stream.of(field.getKey(), field.getValue()))
+                .toArray(String[]::new);
+        return new ExtFields(texts, texts.length);
     }
 
     /** The value, or null when the field was not sent. */

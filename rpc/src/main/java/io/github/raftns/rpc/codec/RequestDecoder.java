@@ -154,6 +154,8 @@ public final class RequestDecoder {
                     RequestCode.EXPLAIN_TOPIC,
                     RequestCode.LIST_EVENTS,
                     RequestCode.DRAIN_BROKER,
+                    RequestCode.OPERATE_FAILOVER,
+                    RequestCode.ADMINISTER_FAILOVER,
                     RequestCode.LIST_CLIENTS,
                     RequestCode.WATCH,
                     RequestCode.END_WATCH,

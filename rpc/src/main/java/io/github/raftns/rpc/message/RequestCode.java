@@ -104,5 +104,8 @@ public final class RequestCode {
     /** Native: who is connected to this node. */
     public static final int LIST_CLIENTS = 29053;
 
+    public static final int OPERATE_FAILOVER = 29060;
+    public static final int ADMINISTER_FAILOVER = 29061;
+
     private RequestCode() {}
 }

@@ -29,8 +29,8 @@ public final class RequestText {
             case RequestCode.DELETE_TOPIC -> "delete a topic";
             case RequestCode.REGISTER_TOPIC -> "register a topic";
             case RequestCode.LIST_KV -> "list key-value items";
-            case RequestCode.UPDATE_CONFIG -> "change the configuration";
-            case RequestCode.READ_CONFIG -> "read the configuration";
+            case RequestCode.UPDATE_CONFIG, ControllerCode.UPDATE_CONFIG -> "change the configuration";
+            case RequestCode.READ_CONFIG, ControllerCode.READ_CONFIG -> "read the configuration";
             case RequestCode.QUERY_DATA_VERSION -> "compare a broker's data version";
             case RequestCode.ADD_WRITE_PERMISSION -> "restore a write permission";
             case RequestCode.MEMBER_GROUP -> "list a broker's group";
@@ -53,6 +53,14 @@ public final class RequestText {
             case RequestCode.LIST_EVENTS -> "list events";
             case RequestCode.DRAIN_BROKER -> "drain or undrain a broker";
             case RequestCode.LIST_CLIENTS -> "list clients";
+            case RequestCode.OPERATE_FAILOVER -> "list failover groups or elect a master";
+            case RequestCode.ADMINISTER_FAILOVER -> "adopt or import a failover group";
+            case ControllerCode.CHANGE_SET -> "change the in-sync replicas";
+            case ControllerCode.ELECT -> "elect a master";
+            case ControllerCode.REGISTER, ControllerCode.NEXT_ID, ControllerCode.CLAIM_ID -> "join a failover group";
+            case ControllerCode.READ_GROUP, ControllerCode.LIST_GROUPS -> "read a failover group";
+            case ControllerCode.FIND_LEADER -> "find the controller";
+            case ControllerCode.CLEAN -> "clean a failover group";
             default -> "";
         };
     }

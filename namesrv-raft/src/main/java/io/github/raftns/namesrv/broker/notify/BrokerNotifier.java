@@ -6,11 +6,17 @@ import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.client.RpcClient;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.DaemonThreads;
 import io.github.raftns.rpc.time.MonotonicClock;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +37,7 @@ public final class BrokerNotifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerNotifier.class);
 
     private final LeadershipWatch leadership;
+    private final RpcClient client;
     private final MonotonicClock clock;
     private final NodeMetrics metrics;
     private final NoticeLimits limits;
@@ -46,6 +53,7 @@ public final class BrokerNotifier implements AutoCloseable {
             NodeMetrics metrics,
             NoticeLimits limits) {
         this.leadership = leadership;
+        this.client = client;
         this.clock = clock;
         this.metrics = metrics;
         this.limits = limits;
@@ -114,6 +122,14 @@ public final class BrokerNotifier implements AutoCloseable {
                 }
             });
         }
+    }
+
+    /** Sends another notice, which the broker answers, on a connection of its own. Any thread. */
+    public CompletionStage<IncomingResponse> ask(BrokerAddress address, OutgoingRequest notice, Duration timeout) {
+        return CompletableFuture.completedStage(address.value())
+                .thenCompose(text -> client.connect(HostPort.parse(text), timeout))
+                .thenCompose(connection ->
+                        connection.send(notice, timeout).whenComplete((reply, fault) -> connection.close()));
     }
 
     /** Stops sending; returns at once. */

@@ -10,15 +10,14 @@ import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.view.Configuration;
+import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
-import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerIdentity;
-import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.KvNamespace;
@@ -147,8 +146,11 @@ public final class RegistrationReplies {
     static SortedMap<String, String> masterFields(RouteView view, BrokerIdentity broker) {
         SortedMap<String, String> fields = new TreeMap<>();
         if (!broker.id().isMaster()) {
-            MemberRecord master = view.member(new BrokerKey(broker.name(), BrokerId.MASTER));
-            if (master != null && !master.isFenced() && master.cluster().equals(broker.cluster())) {
+            GroupView group = view.group(broker.name());
+            MemberRecord master = group == null ? null : group.routedMaster();
+            if (master != null
+                    && !master.address().equals(broker.address())
+                    && master.cluster().equals(broker.cluster())) {
                 fields.put("masterAddr", master.address().value());
                 if (master.haServerAddress() != null) {
                     fields.put("haServerAddr", master.haServerAddress());

@@ -104,6 +104,7 @@ public final class ConfigReader {
         SocketConfig sockets = sockets();
         TlsSettings tls = TlsProperties.read(values, inputs.defaultTlsFile(), misplacedTls);
         SecurityConfig security = SecurityConfig.read(values, tls);
+        FailoverConfig failover = FailoverConfig.read(values, self, httpPort);
         EffectiveValues effective = values.effective();
         return new NodeConfig(
                 clusterId,
@@ -127,6 +128,7 @@ public final class ConfigReader {
                 sockets,
                 new HealthConfig(values.value(Settings.STUCK_AFTER), values.value(Settings.MIN_FREE_BYTES)),
                 liveness(),
+                failover,
                 tls,
                 security,
                 log(dataDirectory),
@@ -165,9 +167,8 @@ public final class ConfigReader {
     private void checkEveryKey() throws ConfigFault {
         for (Setting<?> setting : Settings.all().values()) {
             values.optional(setting);
-            if (setting.scope() == Scope.NONE
-                    && !setting.key().equals(Settings.ENABLE_CONTROLLER)
-                    && values.explicit(setting).isPresent()) {
+            if (setting.scope() == Scope.NONE && values.explicit(setting).isPresent()) {
+
                 values.warn(values.located(
                         setting.key() + " is a key of the stock server that has no effect here: " + setting.why(),
                         setting));

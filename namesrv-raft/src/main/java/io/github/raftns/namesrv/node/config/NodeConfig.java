@@ -56,6 +56,7 @@ public record NodeConfig(
         SocketConfig sockets,
         HealthConfig health,
         LivenessConfig liveness,
+        FailoverConfig failover,
         TlsSettings tls,
         SecurityConfig security,
         Optional<LogConfig> log,
@@ -75,15 +76,9 @@ public record NodeConfig(
         return values.withoutTls();
     }
 
-    /** If the configuration asks for stock's embedded controller, returns one line that says what is lost and what to do. */
+    /** If the configuration asks for a controller and names no port, returns what is lost and what to do. */
     public Optional<String> missingController() {
-        if (!Boolean.parseBoolean(effective().get(Settings.ENABLE_CONTROLLER))) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                Settings.ENABLE_CONTROLLER + "=true, but raftns runs no controller, so brokers that rely on it"
-                        + " get no new master when theirs fails; run RocketMQ's mqcontroller as described in"
-                        + " docs/operations/migration.md, then remove the key and restart this node");
+        return failover.whyMissing();
     }
 
     /** Returns where a stock server with this configuration keeps its key-value items, if that can be a file here. */

@@ -20,9 +20,6 @@ import java.util.UUID;
  * docs/reference/configuration.md against it.
  */
 final class Settings {
-    /** A key without effect that gets no warning: it is an error if true, and harmless if false. */
-    static final String ENABLE_CONTROLLER = "enableControllerInNamesrv";
-
     private static final Map<String, Setting<?>> ALL = new TreeMap<>();
 
     private static final int WATER_MARK_MAX = 1 << 30;
@@ -81,6 +78,10 @@ final class Settings {
     static final Setting<Path> DATA_DIR = add(Setting.path("raft.dataDir", "", "a directory"));
     static final Setting<Integer> HTTP_PORT = add(Setting.of(
             "raft.httpPort", "", Values.OPTIONAL_PORT + "; default listenPort + 20000", Values::optionalPort));
+    static final Setting<Boolean> ENABLE_CONTROLLER =
+            add(Setting.of("enableControllerInNamesrv", "false", Values.FLAG, Values::flag));
+    static final Setting<Integer> CONTROLLER_PORT =
+            add(Setting.of("raft.controllerPort", "0", Values.OPTIONAL_PORT, Values::optionalPort));
     static final Setting<ElectionProfile> PROFILE =
             add(Setting.of("raft.profile", "steady", ElectionProfile.FORM, ElectionProfile::of));
     static final Setting<Duration> ELECTION_TIMEOUT = add(Setting.of(
@@ -154,7 +155,8 @@ final class Settings {
         noEffect("rocketmqHome", "", "nothing is read from there");
         noEffect("productEnvName", "center", "there is no cluster test mode");
         noEffectFlag("clusterTest", false, "unknown topics are never looked up elsewhere");
-        noEffectFlag(ENABLE_CONTROLLER, false, "a node runs no controller for brokers");
+        FailoverConfig.STOCK_KEYS.forEach(
+                key -> noEffect(key, "", "the controller uses the log and the members of this cluster"));
         String pools = "thread pools are sized by the number of processors";
         noEffectNumber("clientRequestThreadPoolNums", 8, pools);
         noEffectNumber("clientRequestThreadPoolQueueCapacity", 50_000, pools);

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Lists the only classes that may travel between nodes as Hessian: four requests and their replies, matched by exact
+ * Lists the only classes that may travel between nodes as Hessian: five requests and their replies, matched by exact
  * name. The names are sent on the wire, so nodes cannot talk to each other across a rename or a move of one of these
  * classes. Any thread.
  */
@@ -16,6 +16,8 @@ final class Envelopes {
             HeartbeatReportReply.class,
             LivenessQueryRequest.class,
             LivenessQueryReply.class,
+            FailoverCallRequest.class,
+            FailoverCallReply.class,
             LifecycleRequest.class,
             LifecycleReply.class);
 

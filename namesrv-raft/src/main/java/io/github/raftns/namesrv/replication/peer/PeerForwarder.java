@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.replication.peer;
 
 import com.alipay.remoting.rpc.exception.InvokeServerBusyException;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
+import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
@@ -16,6 +17,8 @@ import io.github.raftns.namesrv.state.command.ControllerRequestCodec;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.OutcomeCodec;
 import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.rpc.wire.FailoverAnswer;
+import io.github.raftns.rpc.wire.FailoverCall;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
@@ -32,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * Sends forwarded writes and heartbeat reports to the leader, and liveness queries to other nodes, through a
  * {@link PeerSender}. Results complete on the completion thread. Thread-safe.
  */
-public final class PeerForwarder implements Forwarder {
+public final class PeerForwarder implements Forwarder, FailoverPeers {
     private static final Logger LOG = LoggerFactory.getLogger(PeerForwarder.class);
 
     private static final int ENVELOPE_BYTES_MAX = 64 << 10; // its fields, the class names and bolt's header
@@ -105,6 +108,16 @@ public final class PeerForwarder implements Forwarder {
                         reply -> reply.flatMap(
                                 given -> read(given, LivenessQueryReply.class, content -> replyOf(member, content))),
                         completion);
+    }
+
+    @Override
+    public CompletionStage<Optional<FailoverAnswer>> callFailover(Member member, FailoverCall call, Duration timeout) {
+        FailoverCallRequest request = new FailoverCallRequest(historyId, call.toByteArray());
+        return call(member, request, request, timeout)
+                .thenApply(reply -> reply.flatMap(given -> read(
+                        given,
+                        FailoverCallReply.class,
+                        content -> FailoverCallProcessor.parse(FailoverAnswer.parser(), content))));
     }
 
     private CompletionStage<Optional<Object>> call(

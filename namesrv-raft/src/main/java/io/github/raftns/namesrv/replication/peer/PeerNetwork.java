@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.replication.config.PeerAddresses;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
 import io.github.raftns.namesrv.replication.leadership.ControllerApi;
+import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.replication.lifecycle.PeerCallHandler;
 import io.github.raftns.namesrv.replication.lifecycle.PeerCalls;
@@ -62,8 +63,13 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     /** Passes the forwarded writes and liveness messages of this history to a replica, until {@link #detach}. */
-    public void attach(UUID historyId, FeatureGate gate, ControllerApi controller, LivenessQueryHandler queries) {
-        replica = Optional.of(new ReplicaHandlers(historyId.toString(), gate, controller, queries));
+    public void attach(
+            UUID historyId,
+            FeatureGate gate,
+            ControllerApi controller,
+            LivenessQueryHandler queries,
+            FailoverPeers.Handler failover) {
+        replica = Optional.of(new ReplicaHandlers(historyId.toString(), gate, controller, queries, failover));
     }
 
     public void detach() {

@@ -48,6 +48,7 @@ final class PeerServer implements AutoCloseable {
         server.registerProcessor(new ForwardProcessor(replica, forwards));
         server.registerProcessor(new HeartbeatReportProcessor(replica, liveness));
         server.registerProcessor(new LivenessQueryProcessor(replica, liveness));
+        server.registerProcessor(new FailoverCallProcessor(replica, liveness));
         server.registerProcessor(new LifecycleProcessor(lifecycle, liveness));
     }
 

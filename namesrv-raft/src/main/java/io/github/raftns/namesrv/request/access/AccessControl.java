@@ -102,6 +102,23 @@ public final class AccessControl {
                         call.request() instanceof UnsupportedRequest ? "an unknown request" : RequestText.of(code));
     }
 
+    /** Decides on a request to the controller port, which names this cluster and broker, or else empty texts. */
+    public Decision decideAtController(
+            Call call, Privilege needed, String cluster, String broker, BrokerScope.Registered registered) {
+        PolicyRules present = rules;
+        if (present.policy().mode() == AccessMode.OFF) {
+            return Decision.UNCHECKED;
+        }
+        Decision decision = present.decide(proofOf(call), needed, scope -> scope.excess(cluster, broker, registered));
+        return decision.refusal().isEmpty()
+                ? decision
+                : refuseOrAudit(
+                        present,
+                        decision,
+                        call.peer().host(),
+                        RequestText.of(call.header().code()));
+    }
+
     private static Privilege neededFor(Call call) {
         if (call.request() instanceof UnsupportedRequest) {
             return Privilege.READ; // it is only ever told that it is unknown

@@ -52,6 +52,16 @@ public record BrokerScope(List<String> clusters, List<String> prefixes) {
         return Optional.empty();
     }
 
+    /** The same for a request to the controller port, which may lack either name. */
+    Optional<String> excess(String cluster, String broker, Registered registered) {
+        if (broker.isEmpty()) {
+            return Optional.empty();
+        }
+        return cluster.isEmpty()
+                ? excess(new BrokerName(broker), registered)
+                : excess(new ClusterName(cluster), new BrokerName(broker), registered);
+    }
+
     private Optional<String> excess(ClusterName claimed, BrokerName name, Registered registered) {
         return excess(name, claimed).or(() -> excess(name, registered));
     }

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.request.access;
 
 import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.wire.FailoverRequest;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -75,8 +76,18 @@ public enum Privilege {
                     RequestCode.EXPLAIN_TOPIC,
                     RequestCode.LIST_EVENTS,
                     RequestCode.LIST_CLIENTS,
+                    RequestCode.OPERATE_FAILOVER,
                     RequestCode.DRAIN_BROKER -> OPERATE;
             default -> ADMINISTER;
+        };
+    }
+
+    /** Returns what a request about broker failover needs. */
+    public static Privilege of(FailoverRequest.Kind kind) {
+        return switch (kind) {
+            case READ, NEXT_ID, CLAIM_ID, REGISTER, ASK_FOR_ELECTION, CHANGE_SET -> REGISTER;
+            case LIST_ALL, LIST, DESIGNATE, CLEAN -> OPERATE;
+            case ADOPT, IMPORT, UNRECOGNIZED -> ADMINISTER;
         };
     }
 }

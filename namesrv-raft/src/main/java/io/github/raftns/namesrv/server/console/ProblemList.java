@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.server.console;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -10,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Answers {@code /api/problems} with the names that lack a master, the lost brokers and the old wipes, in that order. */
+/** Answers {@code /api/problems} with the names that lack a master or are held, the lost brokers and the old wipes. */
 final class ProblemList {
     private final List<Problem> problems = new ArrayList<>();
 
@@ -20,6 +21,10 @@ final class ProblemList {
         add(view.groups().stream()
                 .filter(GroupView::lacksMaster)
                 .map(group -> new Problem("no-master", group.name().value(), "", 0)));
+        add(view.failoverGroups()
+                .filter(FailoverGroup::isHeld)
+                .map(group -> new Problem(
+                        "held", group.name().value(), "", group.status().sinceMillis())));
         add(lost.stream()
                 .map(left -> new Problem(
                         "lost", left.name().value(), left.member().address().value(), left.timeMillis())));

@@ -11,6 +11,7 @@ import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
 import io.github.raftns.namesrv.replication.leadership.StateAudit;
 import io.github.raftns.namesrv.request.ClusterAdministration;
+import io.github.raftns.namesrv.request.FailoverRequests;
 import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.request.access.AccessControl;
 import io.github.raftns.namesrv.request.admission.AdmissionController;
@@ -62,4 +63,5 @@ public record HandlerDependencies(
         Timers timers,
         Executor workers,
         NodeMetrics metrics,
-        Optional<ProvisionalRoutes> provisional) {}
+        Optional<ProvisionalRoutes> provisional,
+        FailoverRequests failover) {}

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.server.handler;
 
+import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
 import io.github.raftns.namesrv.broker.registration.BrokerRequestQueues;
 import io.github.raftns.namesrv.broker.registration.HeartbeatHandler;
@@ -18,6 +19,8 @@ import io.github.raftns.namesrv.broker.registration.TopicRemover;
 import io.github.raftns.namesrv.broker.registration.UnregisterBrokerHandler;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.RequestContextFactory;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.server.RequestHandler;
 
 /**
  * Builds the request handlers of a node and the {@link RequestRouter} in front of them. It is the only class that reads
@@ -63,6 +66,19 @@ public final class HandlerWiring {
     /** Returns a router with its own set of handlers and empty caches. */
     public static RequestRouter createRouter(HandlerDependencies dependencies, HandlerLimits limits) {
         return new HandlerWiring(dependencies, limits).router();
+    }
+
+    /** Returns the handler of the controller port, which brokers dial at this address. */
+    public static RequestHandler createControllerRouter(
+            HandlerDependencies node, HandlerLimits limits, FailoverService failover, HostPort address) {
+        HandlerWiring wiring = new HandlerWiring(node, limits);
+        return new ControllerRouter(
+                node.nodeInfo().self().id().value(),
+                address,
+                node.access(),
+                wiring.contexts,
+                failover,
+                wiring.handlers().config());
     }
 
     private RequestRouter router() {
@@ -162,7 +178,8 @@ public final class HandlerWiring {
                         clients,
                         node.provisional(),
                         workerReplies),
-                new DrainHandler(adminWrites));
+                new DrainHandler(adminWrites),
+                node.failover());
     }
 
     private ConnectionTracker connectionTracker() {

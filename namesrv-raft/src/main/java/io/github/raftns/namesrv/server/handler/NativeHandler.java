@@ -5,8 +5,10 @@ import com.google.protobuf.MessageLite;
 import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.request.ClusterAdministration;
+import io.github.raftns.namesrv.request.FailoverRequests;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.request.access.Privilege;
 import io.github.raftns.namesrv.request.admission.AdmissionController;
 import io.github.raftns.namesrv.request.admission.Permit;
 import io.github.raftns.namesrv.state.command.CloseSession;
@@ -25,6 +27,7 @@ import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.WriteNumber;
 import io.github.raftns.rpc.wire.BucketRequest;
 import io.github.raftns.rpc.wire.DigestRequest;
+import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.MarkReply;
 import io.github.raftns.rpc.wire.RecountRequest;
 import io.github.raftns.rpc.wire.SessionClose;
@@ -51,6 +54,7 @@ final class NativeHandler {
     private final WatchHandler watches;
     private final InspectionHandler inspection;
     private final DrainHandler drains;
+    private final FailoverRequests failover;
 
     /** @param sessionIdle how long a session may stay unused before it can be evicted */
     NativeHandler(
@@ -64,7 +68,8 @@ final class NativeHandler {
             WorkerReplies workerReplies,
             WatchHandler watches,
             InspectionHandler inspection,
-            DrainHandler drains) {
+            DrainHandler drains,
+            FailoverRequests failover) {
         this.admin = admin;
         this.leadership = leadership;
         this.submitter = submitter;
@@ -76,6 +81,7 @@ final class NativeHandler {
         this.watches = watches;
         this.inspection = inspection;
         this.drains = drains;
+        this.failover = failover;
     }
 
     void handle(RequestContext context, NativeRequest request) {
@@ -150,6 +156,7 @@ final class NativeHandler {
                 drains.handle(context, request);
             }
             case RequestCode.ADMINISTER_CLUSTER -> administer(context, permit, request);
+            case RequestCode.OPERATE_FAILOVER, RequestCode.ADMINISTER_FAILOVER -> failover(context, permit, request);
             case RequestCode.END_WATCH -> watches.end(context, permit, request);
             case RequestCode.MARK_STATE -> submit(context, permit, new MarkState(), NativeHandler::markReply);
             case RequestCode.OPEN_SESSION -> openSession(context, permit);
@@ -163,6 +170,18 @@ final class NativeHandler {
                 context.reply(RequestRouter.notSupported(request.code()));
             }
         }
+    }
+
+    /** Access control has seen only the code, so the kind in the body must need the same role. */
+    private void failover(RequestContext context, Permit permit, NativeRequest request)
+            throws InvalidProtocolBufferException {
+        FailoverRequest asked = FailoverRequest.parseFrom(request.body().buffer());
+        if (Privilege.of(asked.getKind()) != Privilege.of(request.code())) {
+            throw new InvalidProtocolBufferException(
+                    "it has the kind " + asked.getKind() + ", which needs another code");
+        }
+        context.releaseView();
+        failover.handle(asked, context.requester()).thenAccept(reply -> inline(context, permit, reply));
     }
 
     private void openSession(RequestContext context, Permit permit) {

@@ -25,6 +25,6 @@ public record ChangeSettings(SortedMap<ClusterSetting, Boolean> values, boolean 
 
     @Override
     public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
+        return values.keySet().stream().mapToInt(ClusterSetting::level).max().orElse(Membership.FIRST_FEATURE_LEVEL);
     }
 }

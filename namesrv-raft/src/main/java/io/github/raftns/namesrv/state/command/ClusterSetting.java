@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.command;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
 import java.util.Optional;
 
 /**
@@ -23,7 +24,11 @@ public enum ClusterSetting {
     /** A topic that a complete registration does not hold any more leaves its broker name. */
     DELETE_TOPIC_WITH_BROKER_REGISTRATION(7, "deleteTopicWithBrokerRegistration", false),
     /** Ours: a broker name and id held by a live broker is not taken over by another address or cluster. */
-    STRICT_BROKER_NAMES(8, "raft.strictBrokerNames", false);
+    STRICT_BROKER_NAMES(8, "raft.strictBrokerNames", false),
+    /** A replica that is not in sync may be elected if no other is alive. */
+    ELECT_UNCLEAN_MASTER(9, "enableElectUncleanMaster", false),
+    /** Brokers get {@code NOTIFY_BROKER_ROLE_CHANGED} (code 1008) after an election. */
+    NOTIFY_BROKER_ROLE_CHANGED(10, "notifyBrokerRoleChanged", true);
 
     private final int number;
     private final String key;
@@ -41,6 +46,11 @@ public enum ClusterSetting {
 
     public String key() {
         return key;
+    }
+
+    /** Returns the lowest feature level at which it can be stored. */
+    public int level() {
+        return number > STRICT_BROKER_NAMES.number ? FailoverGroup.FEATURE_LEVEL : Membership.FIRST_FEATURE_LEVEL;
     }
 
     /** What holds until it is set. */

@@ -18,6 +18,7 @@ public sealed interface Command extends FeatureGated
                 DropTopics,
                 ChangeSettings,
                 ChangeMembership,
+                ChangeFailoverGroup,
                 OpenSession,
                 CloseSession,
                 EvictSession {

@@ -85,6 +85,7 @@ public final class CommandCodec {
             case DROP_TOPICS -> fromWire(envelope.getDropTopics());
             case CHANGE_SETTINGS -> fromWire(envelope.getChangeSettings());
             case CHANGE_MEMBERSHIP -> new ChangeMembership(MembershipCodec.fromWire(envelope.getChangeMembership()));
+            case CHANGE_FAILOVER_GROUP -> fromWire(envelope.getChangeFailoverGroup());
             case OPEN_SESSION -> fromWire(envelope.getOpenSession());
             case CLOSE_SESSION -> fromWire(envelope.getCloseSession());
             case EVICT_SESSION -> fromWire(envelope.getEvictSession());
@@ -272,6 +273,12 @@ public final class CommandCodec {
         return new ChangeSettings(values, wire.getInitial());
     }
 
+    private static ChangeFailoverGroup fromWire(CommandWire.ChangeFailoverGroup wire) {
+        StrictWire.known(wire);
+        return new ChangeFailoverGroup(
+                FailoverGroupCodec.fromWire(wire.getNext()), EventKind.of(wire.getEvent()), new Term(wire.getTerm()));
+    }
+
     private static OpenSession fromWire(CommandWire.OpenSession wire) {
         StrictWire.known(wire);
         return new OpenSession();
@@ -408,6 +415,16 @@ public final class CommandCodec {
                 wire.setDrain(true);
             }
             return envelope().setChangePermission(wire).build();
+        }
+
+        @Override
+        public CommandWire.CommandEnvelope on(ChangeFailoverGroup command) {
+            return envelope()
+                    .setChangeFailoverGroup(CommandWire.ChangeFailoverGroup.newBuilder()
+                            .setNext(FailoverGroupCodec.toWire(command.next()))
+                            .setEvent(command.event().number())
+                            .setTerm(command.term().number()))
+                    .build();
         }
 
         @Override

@@ -30,6 +30,8 @@ public interface CommandHandler<R> {
 
     R on(ChangeMembership command);
 
+    R on(ChangeFailoverGroup command);
+
     R on(OpenSession command);
 
     R on(CloseSession command);

@@ -39,7 +39,8 @@ public record Event(long sequence, LogIndex index, Origin origin, Change change)
      * @param member the broker that came, went or changed; null if it is about none
      * @param former the registration that {@code member} replaced; null if there was none
      * @param topics those that were added, changed or removed
-     * @param names the namespace and the key of an item, or {@code key=value} for each setting
+     * @param names the namespace and the key of an item, or {@code key=value} for each setting; of a failover
+     *     group, its master's id, address and epoch, the ids in sync, and all ids
      */
     public record Change(
             EventKind kind, List<BrokerName> brokers, Member member, Member former, Topics topics, List<String> names) {

@@ -25,7 +25,13 @@ public enum EventKind {
     KV_PUT(14),
     KV_DELETED(15),
     SETTINGS_CHANGED(16),
-    MEMBERSHIP_CHANGED(17);
+    MEMBERSHIP_CHANGED(17),
+    MASTER_ELECTED(18),
+    IN_SYNC_CHANGED(19),
+    /** A failover group gained or lost an id, or one has another address. */
+    REPLICAS_CHANGED(20),
+    GROUP_HELD(21),
+    GROUP_ADOPTED(22);
 
     private final int number;
 
@@ -50,6 +56,10 @@ public enum EventKind {
     /** Returns whether such an event leaves the other topics of its broker names as they were. */
     public boolean isAboutTopicsOnly() {
         return this == TOPICS_CHANGED || this == TOPICS_DROPPED || this == TOPIC_DELETED;
+    }
+
+    public boolean isOfFailover() {
+        return number >= MASTER_ELECTED.number && number <= GROUP_ADOPTED.number;
     }
 
     /** @throws IllegalArgumentException for a number that no release has used */

@@ -95,6 +95,22 @@ public record MemberRecord(
                 changed);
     }
 
+    public MemberRecord withoutDataVersion() {
+        return new MemberRecord(
+                key,
+                cluster,
+                address,
+                epoch,
+                DataVersion.INITIAL,
+                haServerAddress,
+                heartbeatTimeoutMillis,
+                actingMaster,
+                zone,
+                filterServers,
+                registeredAtMillis,
+                fence);
+    }
+
     public BrokerIdentity identity() {
         return new BrokerIdentity(cluster, key.name(), key.id(), address);
     }

@@ -25,6 +25,7 @@ public sealed interface RouteChange
                 RouteChange.NamespacePut,
                 RouteChange.SettingPut,
                 RouteChange.MembershipPut,
+                RouteChange.FailoverGroupPut,
                 RouteChange.UnregisterPut,
                 RouteChange.SessionPut,
                 RouteChange.SessionRemoved {
@@ -55,6 +56,8 @@ public sealed interface RouteChange
         void on(SettingPut change);
 
         void on(MembershipPut change);
+
+        void on(FailoverGroupPut change);
 
         void on(UnregisterPut change);
 
@@ -229,6 +232,13 @@ public sealed interface RouteChange
             Objects.requireNonNull(record, "record");
         }
 
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.on(this);
+        }
+    }
+
+    record FailoverGroupPut(FailoverGroup group) implements RouteChange {
         @Override
         public void accept(Visitor visitor) {
             visitor.on(this);

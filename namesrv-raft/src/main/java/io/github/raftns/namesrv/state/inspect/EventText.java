@@ -72,6 +72,14 @@ public final class EventText {
             case KV_DELETED -> "Deleted " + item(change) + ".";
             case SETTINGS_CHANGED -> "Set " + String.join(", ", change.names()) + because + ".";
             case MEMBERSHIP_CHANGED -> "The membership changed: " + reason + ".";
+            case MASTER_ELECTED -> "Elected " + electedMaster(change) + " as the master of " + brokers + because + ".";
+            case IN_SYNC_CHANGED ->
+                "The replicas of " + brokers + " that are in sync are "
+                        + change.names().get(3) + ".";
+            case REPLICAS_CHANGED ->
+                "The replicas of " + brokers + " are " + change.names().get(4) + because + ".";
+            case GROUP_HELD -> "Elections for " + brokers + " are held" + because + ".";
+            case GROUP_ADOPTED -> "Adopted " + brokers + " with the master " + electedMaster(change) + because + ".";
         };
     }
 
@@ -82,6 +90,11 @@ public final class EventText {
     static String member(BrokerName name, Event.Member member) {
         return (member.id().isMaster() ? "The master" : "Slave " + member.id()) + " of " + name + " at "
                 + member.address();
+    }
+
+    private static String electedMaster(Event.Change change) {
+        List<String> facts = change.names();
+        return facts.get(1) + " (id " + facts.get(0) + ", epoch " + facts.get(2) + ")";
     }
 
     private static String replaced(Event.Change change) {

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.state.inspect;
 
 import io.github.raftns.namesrv.state.command.Event;
 import io.github.raftns.namesrv.state.command.EventKind;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.GroupRecord;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Origin;
@@ -50,6 +51,28 @@ final class Findings {
             return all == 1 ? "it" : "all";
         }
         return some == 0 ? "none" : Long.toString(some);
+    }
+
+    Finding held(FailoverGroup group) {
+        return finding(
+                "held",
+                List.of(group.name()),
+                new Origin(group.status().sinceMillis(), "", ""),
+                group.name() + " gets no new master if its own fails, because "
+                        + group.status().reason() + ".",
+                "If that lasts, run: "
+                        + ShellText.command("ns failover adopt", group.name().value()));
+    }
+
+    Finding elected(FailoverGroup group) {
+        return finding(
+                "elected",
+                List.of(group.name()),
+                new Origin(group.status().sinceMillis(), "", ""),
+                "The master of " + group.name() + " in epoch " + group.roles().masterEpoch() + " is "
+                        + group.masterAddress().orElseThrow() + ", because "
+                        + group.status().reason() + ".",
+                "To see its replicas, run: ns failover status");
     }
 
     Finding provisional() {

@@ -73,6 +73,12 @@ public final class TopicExplainer {
         examineLosses();
         facts.refused.forEach(broker -> findings.add(words.tableFull(broker)));
         view.groups().forEach(this::examineOther);
+        view.brokersOf(topic).stream()
+                .map(view::failoverGroup)
+                .filter(group ->
+                        group.routedMaster().isPresent() && group.roles().masterEpoch() > 1)
+                .max(Comparator.comparingLong(group -> group.status().sinceMillis()))
+                .ifPresent(latest -> findings.add(words.elected(latest)));
 
         TopicExplanation.Builder explanation = TopicExplanation.newBuilder();
         if (route.isEmpty() && findings.isEmpty()) {
@@ -130,8 +136,11 @@ public final class TopicExplainer {
         MemberRecord master = group.members().get(BrokerId.MASTER);
         if (!group.hasLiveMember()) {
             findings.add(words.fenced(group.members().get(group.members().firstKey())));
-        } else if (master == null || master.isFenced()) {
-            findings.add(words.noMaster(group.name(), master));
+        } else if (group.lacksMaster()) {
+            findings.add(words.noMaster(group.name(), master != null && master.isFenced() ? master : null));
+        }
+        if (view.failoverGroup(group.name()).isHeld()) {
+            findings.add(words.held(view.failoverGroup(group.name())));
         }
         if (group.hasLiveMember() && !routed) {
             findings.add(words.zoneFiltered(group));

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.machine;
 
+import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
@@ -118,5 +119,10 @@ final class CommandApplier implements CommandHandler<Outcome> {
     @Override
     public Outcome on(SequencedWrite command) {
         return SessionTable.write(entry, command, this);
+    }
+
+    @Override
+    public Outcome on(ChangeFailoverGroup command) {
+        return FailoverTable.change(entry, command);
     }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.machine;
 
+import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
@@ -40,6 +41,9 @@ final class EventRules {
     static List<Event.Change> of(Command command, List<GroupChange> groups, List<RouteChange> rows) {
         if (command instanceof SequencedWrite sequenced) {
             return of(sequenced.write(), groups, rows);
+        }
+        if (command instanceof ChangeFailoverGroup change) {
+            return rows.isEmpty() ? List.of() : List.of(FailoverTable.event(change));
         }
         if (command instanceof DeleteTopic deletion) {
             return ofTopic(EventKind.TOPIC_DELETED, deletion.topic(), groups, GroupChange::topicsRemoved);

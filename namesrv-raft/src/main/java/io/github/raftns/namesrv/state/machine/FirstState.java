@@ -90,7 +90,7 @@ public final class FirstState {
 
     /**
      * Drops the write sessions and the records of unregistrations, whose indexes belong to the old history. Then
-     * replaces the membership, recounts the digest and moves the state to this entry.
+     * holds the failover groups, replaces the membership, recounts the digest and moves the state to this entry.
      *
      * <p>The feature level never falls below that of the rows. A recovery may have replayed an entry that raises it, of
      * which the recovery plan knew nothing.
@@ -104,6 +104,12 @@ public final class FirstState {
                 RowKeys.membership(),
                 RowValues.of(
                         new Membership(membership.revision(), level, membership.established(), membership.members())));
+        FailoverTable.holdAll(store, batch);
+        for (ClusterSetting setting : ClusterSetting.values()) {
+            if (setting.level() > level) {
+                batch.delete(RowKeys.setting(setting)); // a leader stores it after the finalize
+            }
+        }
         for (Table table : List.of(Table.SESSION, Table.UNREGISTER)) {
             store.scan(RowKeys.table(table), (key, value) -> {
                 batch.delete(key);

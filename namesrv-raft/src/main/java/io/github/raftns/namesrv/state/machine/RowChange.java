@@ -20,6 +20,7 @@ final class RowChange {
     static RouteChange put(Table table, byte[] key, byte[] value) {
         return switch (table) {
             case MEMBERSHIP -> new RouteChange.MembershipPut(RowValues.membership(key, value));
+            case FAILOVER_GROUP -> new RouteChange.FailoverGroupPut(RowValues.failoverGroup(key, value));
             case GROUP -> new RouteChange.GroupPut(RowValues.group(key, value));
             case MEMBER -> new RouteChange.MemberPut(RowValues.member(key, value));
             case TOPICS -> {
@@ -98,6 +99,11 @@ final class RowChange {
         @Override
         public void on(RouteChange.SettingPut change) {
             row = new Row(RowKeys.setting(change.setting()), RowValues.ofSetting(change.on()));
+        }
+
+        @Override
+        public void on(RouteChange.FailoverGroupPut change) {
+            row = new Row(RowKeys.failoverGroup(change.group().name()), RowValues.ofFailoverGroup(change.group()));
         }
 
         @Override

@@ -20,6 +20,7 @@ import java.util.function.Function;
  * c                              the cluster's membership
  * e number                       event
  * r                              the range of the stored events
+ * f broker-name                  failover group
  * g broker-name                  group
  * m broker-name. id              member
  * p broker-name. bucket          topics
@@ -59,6 +60,10 @@ final class RowKeys {
 
     static byte[] group(BrokerName name) {
         return KeyBytes.of(Table.GROUP).open(name.value()).toByteArray();
+    }
+
+    static byte[] failoverGroup(BrokerName name) {
+        return KeyBytes.of(Table.FAILOVER_GROUP).open(name.value()).toByteArray();
     }
 
     static byte[] member(BrokerKey key) {
@@ -193,7 +198,7 @@ final class RowKeys {
         return switch (table) {
             case APPLIED, MEMBERSHIP, EVENT_RANGE -> table.title();
             case EVENT -> table.title() + "/" + read(key, KeyBytes.Reader::number);
-            case GROUP -> table.title() + "/" + groupName(key);
+            case GROUP, FAILOVER_GROUP -> table.title() + "/" + groupName(key);
             case MEMBER -> table.title() + "/" + memberKey(key);
             case TOPICS -> table.title() + "/" + brokerBucket(key);
             case FORMAT_ONE_TOPIC, TOMBSTONE -> table.title() + "/" + brokerTopic(key);

@@ -5,6 +5,8 @@ import com.google.protobuf.Parser;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.AppliedPoint;
 import io.github.raftns.namesrv.state.command.CommandFormatException;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.command.FailoverGroupCodec;
 import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.GroupRecord;
 import io.github.raftns.namesrv.state.command.MemberRecord;
@@ -261,6 +263,14 @@ final class RowValues {
 
     static Membership membership(byte[] key, byte[] value) {
         return read(key, value, ValueWire.Membership.parser(), MembershipCodec::fromWire);
+    }
+
+    static FailoverGroup failoverGroup(byte[] key, byte[] value) {
+        return read(key, value, ValueWire.FailoverGroup.parser(), FailoverGroupCodec::fromWire);
+    }
+
+    static byte[] ofFailoverGroup(FailoverGroup group) {
+        return FailoverGroupCodec.toWire(group).toByteArray();
     }
 
     static RouteChange.SettingPut setting(byte[] key, byte[] value) {

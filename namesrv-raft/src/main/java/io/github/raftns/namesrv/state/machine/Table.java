@@ -6,6 +6,7 @@ enum Table {
     MEMBERSHIP('c', "membership"),
     EVENT('e', "event"),
     EVENT_RANGE('r', "event-range"),
+    FAILOVER_GROUP('f', "failover-group"),
     GROUP('g', "group"),
     MEMBER('m', "member"),
     TOPICS('p', "topics"),

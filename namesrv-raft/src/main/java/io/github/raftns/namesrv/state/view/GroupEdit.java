@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.view;
 
+import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.GroupRecord;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Tombstone;
@@ -12,6 +13,7 @@ import io.github.raftns.rpc.model.TopicSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -107,7 +109,7 @@ final class GroupEdit {
      * @throws IllegalStateException when rows of the name are left without the row of the group: the changes are not
      *     those of a whole number of entries
      */
-    GroupView freeze() {
+    GroupView freeze(Optional<FailoverGroup.Master> elected) {
         TopicSet topics = replacedChunks.isEmpty()
                 ? topicsBefore
                 : TopicSet.ofChunks(Stream.concat(
@@ -127,16 +129,34 @@ final class GroupEdit {
             tombstones.values().forEach(this::noteAge);
         }
         SortedMap<BrokerId, MemberRecord> frozen = Collections.unmodifiableSortedMap(members);
-        return new GroupView(row, frozen, topics, tombstones, oldestTombstone, summary());
+        return new GroupView(row, frozen, topics, tombstones, oldestTombstone, summary(elected));
     }
 
-    private BrokerGroupSummary summary() {
+    private BrokerGroupSummary summary(Optional<FailoverGroup.Master> elected) {
         TreeMap<BrokerId, MemberRecord> live = new TreeMap<>(members);
         live.values().removeIf(MemberRecord::isFenced);
         if (live.isEmpty()) {
             return null;
         }
+        elected.ifPresent(master -> showAsMaster(master, live));
         BrokerGroupSummary fresh = BrokerGroupSummary.of(row, live);
         return before != null && fresh.equals(before.summary()) ? before.summary() : fresh;
+    }
+
+    /**
+     * Routes follow an election without waiting for the brokers to register their new ids. Another broker that still
+     * claims id 0 is hidden. If it is the only one, it shows as a slave, so that its topics keep a route.
+     */
+    private static void showAsMaster(FailoverGroup.Master elected, SortedMap<BrokerId, MemberRecord> live) {
+        Optional<MemberRecord> master =
+                live.values().stream().filter(elected::isRegisteredAs).findFirst();
+        MemberRecord claimant = live.remove(BrokerId.MASTER);
+        master.ifPresent(member -> {
+            live.remove(member.key().id());
+            live.put(BrokerId.MASTER, member);
+        });
+        if (live.isEmpty()) {
+            live.put(new BrokerId(1), claimant);
+        }
     }
 }

@@ -111,6 +111,13 @@ public final class GroupView {
         return summary != null;
     }
 
+    /** Returns the member that routes show as the master, which after an election may have another id yet; or null. */
+    public MemberRecord routedMaster() {
+        return summary == null
+                ? null
+                : memberByAddress(summary.group().addresses().get(BrokerId.MASTER));
+    }
+
     /** Whether routes show only slaves of the name. */
     public boolean lacksMaster() {
         return summary != null && !summary.group().hasMaster();

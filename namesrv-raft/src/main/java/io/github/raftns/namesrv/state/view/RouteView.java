@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.SessionRecord;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -47,6 +49,7 @@ public final class RouteView {
             TopicIndex.EMPTY,
             TreePMap.empty(),
             TreePMap.empty(),
+            TreePMap.empty(),
             0,
             0,
             new RouteBasis(),
@@ -59,6 +62,7 @@ public final class RouteView {
     private final TopicIndex topics;
     private final PSortedMap<SessionId, SessionRecord> sessions;
     private final PSortedMap<Integer, UnregisterRecord> unregisters;
+    private final PSortedMap<BrokerName, FailoverGroup> failoverGroups;
     private final int brokerCount;
     private final long weightBytes;
     private final RouteBasis routeBasis;
@@ -72,6 +76,7 @@ public final class RouteView {
             TopicIndex topics,
             PSortedMap<SessionId, SessionRecord> sessions,
             PSortedMap<Integer, UnregisterRecord> unregisters,
+            PSortedMap<BrokerName, FailoverGroup> failoverGroups,
             int brokerCount,
             long weightBytes,
             RouteBasis routeBasis,
@@ -83,6 +88,7 @@ public final class RouteView {
         this.topics = topics;
         this.sessions = sessions;
         this.unregisters = unregisters;
+        this.failoverGroups = failoverGroups;
         this.brokerCount = brokerCount;
         this.weightBytes = weightBytes;
         this.routeBasis = routeBasis;
@@ -216,6 +222,17 @@ public final class RouteView {
         return new ArrayList<>(groups.values());
     }
 
+    /** Returns the stored row, or one that does not {@linkplain FailoverGroup#exists exist}. */
+    public FailoverGroup failoverGroup(BrokerName name) {
+        FailoverGroup group = failoverGroups.get(name);
+        return group == null ? FailoverGroup.absent(name) : group;
+    }
+
+    /** Returns those that have replicas, sorted by name. */
+    public Stream<FailoverGroup> failoverGroups() {
+        return failoverGroups.values().stream().filter(FailoverGroup::exists);
+    }
+
     /** What the broker name reports of the topic, before any mask; null when it does not have it. */
     public ReportedTopic topic(BrokerName broker, TopicName topic) {
         return topicsOf(broker).get(topic);
@@ -324,6 +341,7 @@ public final class RouteView {
         });
         sessions.forEach((id, session) -> sink.accept(new RouteChange.SessionPut(session)));
         unregisters.forEach((slot, record) -> sink.accept(new RouteChange.UnregisterPut(record)));
+        failoverGroups.values().forEach(group -> sink.accept(new RouteChange.FailoverGroupPut(group)));
         configuration.forEachRow(sink);
     }
 
@@ -369,5 +387,9 @@ public final class RouteView {
 
     LazyBody topicListBody() {
         return topicList;
+    }
+
+    PSortedMap<BrokerName, FailoverGroup> failoverMap() {
+        return failoverGroups;
     }
 }

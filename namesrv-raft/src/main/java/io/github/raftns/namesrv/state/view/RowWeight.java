@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.view;
 
+import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.GroupRecord;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Tombstone;
@@ -52,6 +53,15 @@ public final class RowWeight {
 
     public static long of(BrokerName broker, TopicSet topics) {
         return topics.chunks().size() * (ROW + CHUNK + text(broker.value())) + TOPIC * topics.size() + topics.bytes();
+    }
+
+    static long of(FailoverGroup group) {
+        long weight =
+                ROW + MEMBER + text(group.name().value()) + text(group.cluster().value());
+        for (FailoverGroup.Replica replica : group.replicas().values()) {
+            weight += ROW + text(replica.address().value()) + text(replica.checkCode());
+        }
+        return weight;
     }
 
     static long of(Tombstone tombstone) {

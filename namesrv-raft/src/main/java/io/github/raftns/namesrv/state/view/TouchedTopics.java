@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.GroupRecord;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
@@ -161,6 +162,14 @@ public final class TouchedTopics implements RouteChange.Visitor {
     @Override
     public void on(RouteChange.TombstoneRemoved change) {
         // likewise
+    }
+
+    @Override
+    public void on(RouteChange.FailoverGroupPut change) {
+        FailoverGroup row = change.group();
+        if (!before.failoverGroup(row.name()).routedMaster().equals(row.routedMaster())) {
+            groups.add(row.name());
+        }
     }
 
     @Override

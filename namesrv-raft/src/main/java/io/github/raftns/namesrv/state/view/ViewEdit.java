@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.SessionRecord;
 import io.github.raftns.namesrv.state.command.Tombstone;
@@ -12,6 +13,7 @@ import io.github.raftns.rpc.model.TopicName;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.pcollections.PSortedMap;
 
 /**
@@ -28,7 +30,8 @@ final class ViewEdit implements RouteChange.Visitor {
     private final ConfigurationEdit configuration;
     private PSortedMap<SessionId, SessionRecord> sessions;
     private PSortedMap<Integer, UnregisterRecord> unregisters;
-    private long tombstoneWeightChange;
+    private PSortedMap<BrokerName, FailoverGroup> failoverGroups;
+    private long otherWeightChange; // of tombstones and failover groups
     private boolean topicNamesChanged;
 
     ViewEdit(RouteView before) {
@@ -37,6 +40,7 @@ final class ViewEdit implements RouteChange.Visitor {
         this.topics = before.topicIndex().edit();
         this.sessions = before.sessions();
         this.unregisters = before.unregisters();
+        this.failoverGroups = before.failoverMap();
     }
 
     @Override
@@ -75,7 +79,7 @@ final class ViewEdit implements RouteChange.Visitor {
         Tombstone tombstone = change.tombstone();
         removeTombstone(tombstone.broker(), tombstone.topic());
         group(tombstone.broker()).addTombstone(tombstone);
-        tombstoneWeightChange += RowWeight.of(tombstone);
+        otherWeightChange += RowWeight.of(tombstone);
     }
 
     @Override
@@ -86,7 +90,7 @@ final class ViewEdit implements RouteChange.Visitor {
     private void removeTombstone(BrokerName broker, TopicName topic) {
         Tombstone removed = group(broker).removeTombstone(topic);
         if (removed != null) {
-            tombstoneWeightChange -= RowWeight.of(removed);
+            otherWeightChange -= RowWeight.of(removed);
         }
     }
 
@@ -108,6 +112,15 @@ final class ViewEdit implements RouteChange.Visitor {
     @Override
     public void on(RouteChange.SettingPut change) {
         configuration.set(change.setting(), change.on());
+    }
+
+    @Override
+    public void on(RouteChange.FailoverGroupPut change) {
+        FailoverGroup row = change.group();
+        FailoverGroup former = failoverGroups.get(row.name());
+        otherWeightChange += RowWeight.of(row) - (former == null ? 0 : RowWeight.of(former));
+        failoverGroups = failoverGroups.plus(row.name(), row);
+        group(row.name()); // its routes are built again
     }
 
     @Override
@@ -136,14 +149,15 @@ final class ViewEdit implements RouteChange.Visitor {
         int brokerCount = before.brokerCount();
         Configuration nextConfiguration = configuration.freeze();
         long weight = before.weightBytes()
-                + tombstoneWeightChange
+                + otherWeightChange
                 + nextConfiguration.weightBytes()
                 - before.configuration().weightBytes();
         boolean summariesChanged = false;
         boolean presenceChanged = topicNamesChanged;
         for (GroupEdit edit : groups.values()) {
             GroupView old = edit.before();
-            GroupView fresh = edit.freeze();
+            GroupView fresh = edit.freeze(
+                    Optional.ofNullable(failoverGroups.get(edit.name())).flatMap(FailoverGroup::routedMaster));
             nextGroups = fresh == null ? nextGroups.minus(edit.name()) : nextGroups.plus(edit.name(), fresh);
             BrokerGroupSummary oldSummary = old == null ? null : old.summary();
             BrokerGroupSummary freshSummary = fresh == null ? null : fresh.summary();
@@ -159,6 +173,7 @@ final class ViewEdit implements RouteChange.Visitor {
                 topics.freeze(),
                 sessions,
                 unregisters,
+                failoverGroups,
                 brokerCount,
                 weight,
                 !summariesChanged && nextConfiguration.sameRouteOptions(before.configuration())

@@ -1,5 +1,5 @@
 // @ts-check
-// Shows lost brokers, names without a master and old wipes.
+// Shows lost brokers, names without a master, held failover groups and old wipes.
 
 import { html } from "./dom.js";
 import { ago, badge, brokerLink, counted, listFooter, name, number, table } from "./widgets.js";
@@ -32,6 +32,8 @@ function sentence({ kind, address, sinceMillis }) {
       return [name(address), " left ", ago(sinceMillis), " without unregistering, and has not come back."];
     case "no-master":
       return "Only slaves are in the routes, and they take no messages.";
+    case "held":
+      return 'It gets no new master until it is adopted. "ns failover status" says why.';
     case "old-wipe":
       return ["Its write permission was wiped ", ago(sinceMillis), '. "ns undrain" gives it back.'];
   }

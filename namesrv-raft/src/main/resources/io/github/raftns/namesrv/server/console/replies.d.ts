@@ -96,7 +96,7 @@ export interface ItemsReply {
 }
 
 export interface Problem {
-  kind: "lost" | "no-master" | "old-wipe";
+  kind: "lost" | "no-master" | "held" | "old-wipe";
   name: string;
   address: string;
   sinceMillis: number;

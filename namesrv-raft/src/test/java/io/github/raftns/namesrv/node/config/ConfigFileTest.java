@@ -97,7 +97,9 @@ class ConfigFileTest {
         assertThat(pinned).isEqualTo("""
                         cluster: deleteTopicWithBrokerRegistration=false
                         cluster: enableAllTopicList=true
+                        cluster: enableElectUncleanMaster=false
                         cluster: enableTopicList=true
+                        cluster: notifyBrokerRoleChanged=true
                         cluster: notifyMinBrokerIdChanged=false
                         cluster: orderMessageEnable=false
                         cluster: raft.strictBrokerNames=false
@@ -107,14 +109,31 @@ class ConfigFileTest {
                         no effect: clientRequestThreadPoolQueueCapacity=50000
                         no effect: clusterTest=false
                         no effect: configStorePath=
+                        no effect: controllerDLegerGroup=
+                        no effect: controllerDLegerPeers=
+                        no effect: controllerDLegerSelfId=
+                        no effect: controllerRequestThreadPoolQueueCapacity=
+                        no effect: controllerStorePath=
+                        no effect: controllerThreadPoolNums=
+                        no effect: controllerType=
                         no effect: defaultThreadPoolNums=16
                         no effect: defaultThreadPoolQueueCapacity=10000
-                        no effect: enableControllerInNamesrv=false
+                        no effect: electMasterMaxRetryCount=
                         no effect: enableShutdownGracefully=false
+                        no effect: isProcessReadEvent=
+                        no effect: jRaftControllerRPCAddr=
+                        no effect: jRaftElectionTimeoutMs=
+                        no effect: jRaftGroupId=
+                        no effect: jRaftInitConf=
+                        no effect: jRaftScanWaitTimeoutMs=
+                        no effect: jRaftServerId=
+                        no effect: jRaftSnapshotIntervalSecs=
                         no effect: kvConfigPath=
+                        no effect: mappedFileSize=
                         no effect: needWaitForService=false
                         no effect: productEnvName=center
                         no effect: rocketmqHome=
+                        no effect: scanInactiveMasterInterval=
                         no effect: scanNotActiveBrokerInterval=5000
                         no effect: serverAsyncSemaphoreValue=64
                         no effect: serverCallbackExecutorThreads=0
@@ -131,12 +150,14 @@ class ConfigFileTest {
                         no effect: waitSecondsForService=45
                         node: bindAddress=0.0.0.0
                         node: configBlackList=configBlackList;configStorePath;kvConfigPath
+                        node: enableControllerInNamesrv=false
                         node: listenPort=9876
                         node: raft.accessPolicy=
                         node: raft.bindAddress=
                         node: raft.bootstrap=all
                         node: raft.brokerTls=false
                         node: raft.clusterId=
+                        node: raft.controllerPort=0
                         node: raft.dataDir=
                         node: raft.disconnectGrace=2s
                         node: raft.electionTimeout=
@@ -261,7 +282,7 @@ class ConfigFileTest {
         NodeConfig config = new Invocation(directory).read();
 
         assertThat(Settings.all().keySet())
-                .filteredOn(key -> !config.effective().containsKey(key))
+                .filteredOn(key -> !config.effective().containsKey(key) && !FailoverConfig.STOCK_KEYS.contains(key))
                 .containsExactlyInAnyOrder(
                         "raft.accessPolicy",
                         "raft.clusterId",
@@ -498,5 +519,18 @@ class ConfigFileTest {
         assertThat(ConfigFile.read(file("raft.frameBytesMax=351m\n"), directory, system)
                         .warnings())
                 .isEmpty();
+    }
+
+    @Test
+    void aMissingControllerPortIsSuggestedFromStocksKeys() throws Exception {
+        for (String keys : List.of(
+                "controllerDLegerSelfId=n1\ncontrollerDLegerPeers=n0-a:9001;n1-b:9002",
+                "controllerType=jRaft\njRaftServerId=b:2\njRaftInitConf=a:1,b:2\njRaftControllerRPCAddr=a:9001,b:9002")) {
+            NodeConfig config = ConfigFile.read(
+                    file(THREE_NODES + "enableControllerInNamesrv=true\n" + keys), directory, new Properties());
+
+            assertThat(config.failover().isOn()).isFalse();
+            assertThat(config.missingController().orElseThrow()).contains("add raft.controllerPort=9002 ");
+        }
     }
 }

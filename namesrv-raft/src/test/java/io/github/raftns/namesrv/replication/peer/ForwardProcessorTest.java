@@ -27,7 +27,7 @@ class ForwardProcessorTest implements ControllerApi {
     }
 
     private Outcome answerAt(int level) {
-        ReplicaHandlers handlers = new ReplicaHandlers("history", new FeatureGate(() -> level), this, null);
+        ReplicaHandlers handlers = new ReplicaHandlers("history", new FeatureGate(() -> level), this, null, null);
         byte[] reply = new ForwardProcessor(() -> Optional.of(handlers), Runnable::run)
                 .answer(new ForwardRequest("history", ControllerRequestCodec.encode(SampleMessages.WRITE)))
                 .toCompletableFuture()

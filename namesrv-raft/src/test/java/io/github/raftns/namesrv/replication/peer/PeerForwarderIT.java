@@ -82,7 +82,11 @@ class PeerForwarderIT implements ControllerApi {
                         InetAddress.getLoopbackAddress(), other.raft().port()),
                 null);
         network.attach(
-                config.historyId(), FeatureGate.FIRST_LEVEL, this, query -> CompletableFuture.completedStage(reply));
+                config.historyId(),
+                FeatureGate.FIRST_LEVEL,
+                this,
+                query -> CompletableFuture.completedStage(reply),
+                null);
         sender = network.newSender(TIMEOUT);
         forwarder = new PeerForwarder(
                 sender,

@@ -189,8 +189,9 @@ class RandomGamesTest {
         // the games change routes; the membership is one row that no other command reads
         assertThat(changes)
                 .containsExactlyInAnyOrderElementsOf(Stream.of(RouteChange.class.getPermittedSubclasses())
-                        .filter(kind ->
-                                kind != RouteChange.MembershipPut.class && kind != RouteChange.UnregisterPut.class)
+                        .filter(kind -> kind != RouteChange.FailoverGroupPut.class
+                                && kind != RouteChange.MembershipPut.class
+                                && kind != RouteChange.UnregisterPut.class)
                         .map(Class::getSimpleName)
                         .toList());
         assertThat(covered[0]).as("a report ignored for its tombstone").isTrue();

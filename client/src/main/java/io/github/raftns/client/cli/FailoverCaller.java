@@ -1,0 +1,115 @@
+package io.github.raftns.client.cli;
+
+import io.github.raftns.client.node.NodeConnection;
+import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.message.ControllerCode;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.wire.FailoverReply;
+import io.github.raftns.rpc.wire.FailoverRequest;
+import io.github.raftns.rpc.wire.FailoverStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Sends the requests of one {@code ns failover} command, and collects the groups and problems to print. */
+final class FailoverCaller {
+    private final NsMain ns;
+    private final Nodes nodes;
+    private final List<HostPort> leaderFirst;
+    private final List<FailoverStatus> groups = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
+    private String ifEmpty = "no broker in controller mode has joined";
+
+    FailoverCaller(NsMain ns, Nodes nodes) throws CliFailure {
+        this.ns = ns;
+        this.nodes = nodes;
+        this.leaderFirst = Survey.take(nodes, ns.addresses()).leaderFirst();
+    }
+
+    Nodes nodes() {
+        return nodes;
+    }
+
+    <T> T read(Function<NodeConnection, CompletableFuture<T>> request) throws CliFailure {
+        return FirstAnswer.of(ns, nodes, leaderFirst, request).value();
+    }
+
+    List<FailoverStatus> list() throws CliFailure {
+        FailoverReply reply = read(node -> node.failover(FailoverRequest.newBuilder()
+                .setKind(FailoverRequest.Kind.LIST_ALL)
+                .build()));
+        if (reply.getCode() != ResponseCode.SUCCESS) {
+            throw new CliFailure(reply.getRemark());
+        }
+        return reply.getGroupsList();
+    }
+
+    /** A refusal does not keep the command from going on with other groups. */
+    void change(FailoverRequest.Builder request) throws CliFailure {
+        FailoverReply reply = FirstAnswer.toChange(ns, nodes, leaderFirst, node -> node.failover(request.build()))
+                .value();
+        groups.addAll(reply.getGroupsList());
+        if (reply.getCode() != ResponseCode.SUCCESS && reply.getCode() != ControllerCode.MASTER_EXISTS) {
+            fail(reply.getRemark());
+        }
+    }
+
+    void show(FailoverStatus group) {
+        groups.add(group);
+    }
+
+    void fail(String problem) {
+        problems.add(problem);
+    }
+
+    void sayIfEmpty(String text) {
+        ifEmpty = text;
+    }
+
+    /** Returns the exit code. */
+    int print() {
+        if (ns.json()) {
+            Json.print(ns.out(), json -> {
+                json.writeStartObject();
+                json.writeArrayFieldStart("groups");
+                for (FailoverStatus group : groups) {
+                    MessageJson.write(json, group);
+                }
+                json.writeEndArray();
+                Json.texts(json, "problems", problems);
+                json.writeEndObject();
+            });
+        } else if (!groups.isEmpty()) {
+            printTable();
+        } else if (problems.isEmpty()) {
+            ns.print(ifEmpty);
+        }
+        problems.forEach(ns::note);
+        return problems.isEmpty() ? 0 : 1;
+    }
+
+    private void printTable() {
+        Table table = new Table("CLUSTER", "BROKER", "STATE", "EPOCH", "ID", "ADDRESS", "ROLE", "ALIVE");
+        for (FailoverStatus group : groups) {
+            for (FailoverStatus.Replica replica : group.getReplicasList()) {
+                String asSlave = replica.getInSync() ? "in-sync" : "not-in-sync";
+                table.row(
+                        group.getCluster(),
+                        group.getName(),
+                        group.getHeld() ? "held" : "active",
+                        group.getMasterEpoch(),
+                        replica.getId(),
+                        replica.getAddress(),
+                        replica.getId() == group.getMasterId() ? "master" : asSlave,
+                        replica.getAlive() ? "yes" : "no");
+            }
+        }
+        table.printTo(ns.out());
+        groups.stream()
+                .filter(group -> !group.getReason().isEmpty())
+                .forEach(group -> ns.print(group.getName() + (group.getHeld() ? " is held" : " has its master")
+                        + " because " + group.getReason()));
+    }
+}

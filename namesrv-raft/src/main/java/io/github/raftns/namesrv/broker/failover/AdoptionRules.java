@@ -1,0 +1,200 @@
+package io.github.raftns.namesrv.broker.failover;
+
+import static io.github.raftns.namesrv.broker.failover.RequestResult.changed;
+import static io.github.raftns.namesrv.broker.failover.RequestResult.refused;
+
+import io.github.raftns.namesrv.state.command.EventKind;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.command.FailoverGroup.Roles;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.rpc.message.ControllerCode;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.ShellText;
+import io.github.raftns.rpc.wire.FailoverStatus;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Decides when a group is held, and takes a held one over from its running brokers. A row from a backup or from another
+ * controller may be out of date, and could then elect a replica that lacks messages. Stateless.
+ */
+final class AdoptionRules {
+    private static final long START_OF_2020_MILLIS = 1_577_836_800_000L;
+
+    private AdoptionRules() {}
+
+    static String whyHeld(FailoverGroup row) {
+        return row.name() + " is held and gets no election, because "
+                + row.status().reason() + "; if that lasts, run: "
+                + ShellText.command("ns failover adopt", row.name().value());
+    }
+
+    /** Returns whether a name without a group may have a master that some other controller has elected. */
+    static boolean mayRunAlready(GroupFacts facts) {
+        return !facts.listenedLongEnough()
+                || facts.registeredEpoch() > 0
+                || facts.heard().values().stream().anyMatch(Contact::isAlive);
+    }
+
+    /** Returns the hold or the adoption that is due without an operator. */
+    static Optional<GroupChange> due(GroupFacts facts) {
+        FailoverGroup row = facts.row();
+        if (!row.isHeld()) {
+            return whyNotOurs(facts)
+                    .map(why -> new GroupChange(EventKind.GROUP_HELD, row.held(why, facts.nowMillis())));
+        }
+        // Without known roles there may be replicas that nobody has heard, and one of them may be the real master.
+        boolean allAgree = !row.roles().inSync().isEmpty()
+                && withHeard(facts).replicas().keySet().stream().allMatch(id -> hasRegisteredNewestEpoch(facts, id));
+        return runningMaster(facts)
+                .filter(master -> allAgree)
+                .map(master -> adoptRunning(facts, master, "all its brokers agreed on it"));
+    }
+
+    private static Optional<String> whyNotOurs(GroupFacts facts) {
+        if (facts.registeredEpoch() > facts.row().roles().masterEpoch()) {
+            return Optional.of("a broker has the epoch " + facts.registeredEpoch() + " from another controller");
+        }
+        return facts.registeredMaster()
+                .filter(master -> master.dataVersion().stateVersion() == 0
+                        && !master.dataVersion().equals(DataVersion.INITIAL))
+                .map(MemberRecord::address)
+                .filter(address -> !facts.row().masterAddress().orElse(address).equals(address))
+                .map(address -> address + " runs as its master without a controller");
+    }
+
+    /** @param chosen the replica to elect, or {@code NO_MASTER} to keep the running master */
+    static RequestResult adopt(GroupFacts facts, long chosen) {
+        FailoverGroup row = facts.row();
+        if (!row.exists()) {
+            return RequestRules.unknown(ControllerCode.UNKNOWN_GROUP, facts);
+        }
+        Optional<Long> running =
+                row.isHeld() ? runningMaster(facts) : Optional.of(row.roles().master());
+        if (running.isPresent()) {
+            if (chosen != FailoverGroup.NO_MASTER && chosen != running.get()) {
+                return refused(
+                        ControllerCode.ELECTION_FAILED,
+                        "replica " + running.get() + " is the master of " + row.name()
+                                + (row.isHeld()
+                                        ? "; leave --master out, or stop it first if it was deposed"
+                                        : "; to change that, use \"ns failover elect\""));
+            }
+            return row.isHeld()
+                    ? changed(facts, adoptRunning(facts, running.get(), "an operator adopted it"))
+                    : RequestResult.unchanged(facts);
+        }
+        if (chosen == FailoverGroup.NO_MASTER) {
+            return refused(
+                    ControllerCode.ELECTION_FAILED,
+                    "no master of " + row.name()
+                            + " sends heartbeats here and has registered the newest epoch. Check its"
+                            + " controllerAddr and wait for 30 s. If no master runs, name the replica with the newest"
+                            + " messages by --master");
+        }
+        FailoverGroup known = withHeard(facts);
+        if (!known.replicas().containsKey(chosen)) {
+            return refused(ControllerCode.ELECTION_FAILED, RequestRules.noSuchId(known, chosen));
+        }
+        int epoch = aboveAnyEarlier(facts, Math.max(row.roles().masterEpoch(), facts.registeredEpoch()));
+        return changed(
+                facts,
+                new GroupChange(
+                        EventKind.MASTER_ELECTED,
+                        adopted(facts, chosen, epoch, "an operator chose it for the held group")));
+    }
+
+    static RequestResult importGroup(GroupFacts facts, ClusterName cluster, FailoverStatus stock) {
+        FailoverGroup row = facts.row();
+        if (row.exists() && !row.isHeld()) {
+            return refused(
+                    ControllerCode.INVALID_REQUEST, "this cluster elects the master of " + row.name() + " already");
+        }
+        if (stock.getMasterEpoch() < row.roles().masterEpoch()) {
+            return refused(
+                    ControllerCode.WRONG_MASTER_EPOCH,
+                    row.name() + " has had the epoch " + row.roles().masterEpoch()
+                            + " here, and that controller knows only " + stock.getMasterEpoch());
+        }
+        FailoverGroup next = row.in(cluster);
+        SortedSet<Long> inSync = new TreeSet<>();
+        for (FailoverStatus.Replica replica : stock.getReplicasList()) {
+            next = next.withAddress(replica.getId(), new BrokerAddress(replica.getAddress()));
+            if (replica.getInSync()) {
+                inSync.add(replica.getId());
+            }
+        }
+        next = next.with(new Roles(
+                stock.getMasterId(),
+                stock.getMasterEpoch(),
+                inSync,
+                Math.max(stock.getSyncStateSetEpoch(), row.roles().inSyncEpoch())));
+        return next.equals(row)
+                ? RequestResult.unchanged(facts)
+                : changed(
+                        facts,
+                        new GroupChange(
+                                EventKind.GROUP_HELD,
+                                next.held("it was imported from another controller", facts.nowMillis())));
+    }
+
+    /** Returns the id of the broker that sends heartbeats and has registered as the master of the newest known epoch. */
+    private static Optional<Long> runningMaster(GroupFacts facts) {
+        Roles roles = facts.row().roles();
+        long epoch = facts.registeredEpoch();
+        if (epoch < Math.max(1, roles.masterEpoch()) || epoch > Integer.MAX_VALUE) {
+            return Optional.empty();
+        }
+        return facts.registeredMaster()
+                .flatMap(master -> withHeard(facts).replicas().keySet().stream()
+                        .filter(id -> hasRegisteredNewestEpoch(facts, id)
+                                && facts.heard().get(id).address().equals(master.address()))
+                        .filter(id -> epoch > roles.masterEpoch()
+                                || roles.master() == FailoverGroup.NO_MASTER
+                                || roles.master() == id)
+                        .findFirst());
+    }
+
+    private static boolean hasRegisteredNewestEpoch(GroupFacts facts, long id) {
+        Contact contact = facts.heard().get(id);
+        return contact != null
+                && contact.isCurrent()
+                && contact.heartbeat().getEpoch() <= facts.registeredEpoch()
+                && facts.registered().stream()
+                        .anyMatch(member -> member.address().equals(contact.address())
+                                && member.dataVersion().stateVersion() == facts.registeredEpoch());
+    }
+
+    private static GroupChange adoptRunning(GroupFacts facts, long master, String why) {
+        return new GroupChange(EventKind.GROUP_ADOPTED, adopted(facts, master, (int) facts.registeredEpoch(), why));
+    }
+
+    /** Nobody knows which slaves are in sync, so the master is left to add them again. */
+    private static FailoverGroup adopted(GroupFacts facts, long master, int epoch, String why) {
+        return withHeard(facts)
+                .with(Roles.alone(
+                        master,
+                        epoch,
+                        aboveAnyEarlier(facts, facts.row().roles().inSyncEpoch())))
+                .with(new FailoverGroup.Status(false, true, why, facts.nowMillis()));
+    }
+
+    /** Brokers ignore an epoch that is not above theirs, and no heartbeat tells it. Epochs rise slower than seconds. */
+    private static int aboveAnyEarlier(GroupFacts facts, long known) {
+        return (int) Math.max(known + 1, (facts.nowMillis() - START_OF_2020_MILLIS) / 1_000);
+    }
+
+    /** Returns the row with the ids and addresses of all brokers that send heartbeats. */
+    private static FailoverGroup withHeard(GroupFacts facts) {
+        FailoverGroup row = facts.row();
+        for (Contact contact : facts.heard().values()) {
+            if (contact.isCurrent()) {
+                row = row.withAddress(contact.heartbeat().getId(), contact.address());
+            }
+        }
+        return row;
+    }
+}

@@ -1,0 +1,224 @@
+package io.github.raftns.namesrv.broker.failover;
+
+import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
+import io.github.raftns.namesrv.request.OutcomeReply;
+import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.EventKind;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.codec.ControllerReplies;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.time.Futures;
+import io.github.raftns.rpc.wire.FailoverCall;
+import io.github.raftns.rpc.wire.FailoverReply;
+import io.github.raftns.rpc.wire.FailoverRequest;
+import io.github.raftns.rpc.wire.FailoverRequest.Kind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides requests on the leader and commits the changes. It keeps nothing between them: each decision starts from the
+ * stored row, and the state machine refuses it if that row or the term has changed. Failover thread only.
+ */
+final class FailoverLeader {
+    private static final Logger LOG = LoggerFactory.getLogger(FailoverLeader.class);
+    private static final Duration QUERY_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration QUORUM_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration FORMER_MASTER_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration NOTICE_TIMEOUT = Duration.ofSeconds(3);
+
+    /** A starting broker sends its first heartbeat and its request for an election on different threads. */
+    private static final Duration FIRST_HEARTBEAT_DELAY = Duration.ofMillis(300);
+
+    /** Brokers look for controllers every 3 s. */
+    private static final Duration RECONNECT_TIME = Duration.ofSeconds(5);
+
+    private static final int ATTEMPTS_MAX = 3;
+
+    private final FailoverService.Ports ports;
+    private final HeartbeatTable heartbeats;
+    private final long tableBytesMax;
+    private boolean listenedLongEnough;
+
+    FailoverLeader(FailoverService.Ports ports, HeartbeatTable heartbeats, long tableBytesMax) {
+        this.ports = ports;
+        this.heartbeats = heartbeats;
+        this.tableBytesMax = tableBytesMax;
+    }
+
+    void portsOpened() {
+        ports.thread().after(RECONNECT_TIME, () -> listenedLongEnough = true);
+    }
+
+    GroupFacts facts(BrokerName name) {
+        RouteView view = ports.views().view();
+        GroupView routed = view.group(name);
+        return new GroupFacts(
+                view.failoverGroup(name),
+                heartbeats.contacts(name),
+                routed == null ? List.of() : routed.members().values(),
+                view.configuration().settings().isOn(ClusterSetting.ELECT_UNCLEAN_MASTER),
+                listenedLongEnough,
+                ports.wallClock().millis());
+    }
+
+    /** Adds what the other members have heard of these names to the table. It completes on any thread. */
+    CompletionStage<Void> askMembers(List<BrokerName> names) {
+        FailoverCall query = FailoverCall.newBuilder()
+                .addAllNames(names.stream().map(BrokerName::value).toList())
+                .build();
+        return CompletableFuture.allOf(ports.members().get().stream()
+                .filter(member -> !member.id().equals(ports.self()))
+                .map(member -> ports.peers()
+                        .callFailover(member, query, QUERY_TIMEOUT)
+                        .thenAccept(answer -> answer.ifPresent(given -> heartbeats.reportedBy(member.id(), given)))
+                        .toCompletableFuture())
+                .toArray(CompletableFuture[]::new));
+    }
+
+    CompletionStage<FailoverReply> handle(FailoverRequest request, String requester) {
+        Term term = ports.leadership().current().term();
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        ports.thread()
+                .after(
+                        request.getKind() == Kind.ASK_FOR_ELECTION ? FIRST_HEARTBEAT_DELAY : Duration.ZERO,
+                        () -> begun.complete(null));
+        return begun.thenCompose(now -> askMembers(namesOf(request)))
+                .thenCompose(asked -> ports.barrier().await(new ReadPolicy.Linearizable(), QUORUM_TIMEOUT))
+                .thenComposeAsync(
+                        confirmed -> isListing(request)
+                                ? CompletableFuture.completedStage(list(request))
+                                : decide(request, requester, term, 1),
+                        ports::execute);
+    }
+
+    private static boolean isListing(FailoverRequest request) {
+        return request.getKind() == Kind.LIST || request.getKind() == Kind.LIST_ALL;
+    }
+
+    private List<BrokerName> namesOf(FailoverRequest request) {
+        if (!isListing(request)) {
+            return List.of(new BrokerName(request.getBroker()));
+        }
+        Set<String> wanted = Set.copyOf(request.getNamesList());
+        return ports.views()
+                .view()
+                .failoverGroups()
+                .map(FailoverGroup::name)
+                .filter(name -> request.getKind() == Kind.LIST_ALL || wanted.contains(name.value()))
+                .toList();
+    }
+
+    private FailoverReply list(FailoverRequest request) {
+        return FailoverReply.newBuilder()
+                .addAllGroups(namesOf(request).stream()
+                        .map(this::facts)
+                        .map(facts -> facts.status(facts.row()))
+                        .toList())
+                .build();
+    }
+
+    private CompletionStage<FailoverReply> decide(FailoverRequest request, String requester, Term term, int attempt) {
+        GroupFacts facts = facts(new BrokerName(request.getBroker()));
+        RequestResult result = RequestRules.decide(facts, request);
+        if (result.change().isEmpty()) {
+            return CompletableFuture.completedStage(result.reply());
+        }
+        GroupChange change = result.change().get();
+        if (change.next().replicas().size() > facts.row().replicas().size()
+                && ports.views().view().weightBytes() > tableBytesMax) {
+            return CompletableFuture.completedStage(
+                    RequestResult.refused(ResponseCode.SYSTEM_ERROR, "the table is full; raise raft.tableBytesMax")
+                            .reply());
+        }
+        // A broker that has no role yet must learn it from the reply alone, since it would accept any epoch.
+        boolean starting = request.getKind() == Kind.ASK_FOR_ELECTION;
+        Predicate<Long> notified = id -> facts.isAlive(id) && !(starting && id == request.getId());
+        return commit(facts, change, requester, term, notified).thenCompose(outcome -> {
+            if (outcome instanceof Outcome.Refused refused
+                    && refused.reason() == Refusal.BASE_MOVED
+                    && attempt < ATTEMPTS_MAX) {
+                return decide(request, requester, term, attempt + 1);
+            }
+            return CompletableFuture.completedStage(
+                    outcome.isSuccess()
+                            ? result.reply()
+                            : FailoverService.unavailable(
+                                    OutcomeReply.failure(outcome).remark()));
+        });
+    }
+
+    /** @param notified the ids that are told of an election */
+    CompletionStage<Outcome> commit(
+            GroupFacts facts, GroupChange change, String requester, Term term, Predicate<Long> notified) {
+        Command command = new ChangeFailoverGroup(change.next().nextRevision(), change.event(), term);
+        return ports.proposer()
+                .propose(command, new Origin(facts.nowMillis(), requester, change.reason()), term)
+                .thenApplyAsync(
+                        outcome -> {
+                            if (outcome.isSuccess() && change.event() == EventKind.MASTER_ELECTED) {
+                                if (facts.row().roles().masterEpoch() > 0) {
+                                    ports.metrics().masterReplaced();
+                                }
+                                if (ports.views()
+                                        .view()
+                                        .configuration()
+                                        .settings()
+                                        .isOn(ClusterSetting.NOTIFY_BROKER_ROLE_CHANGED)) {
+                                    sendNotices(facts, change.next(), notified);
+                                }
+                            }
+                            return outcome;
+                        },
+                        ports::execute);
+    }
+
+    /**
+     * Tells a former master first, because it acknowledges messages until it knows. No notice is sent twice, since a
+     * late one could reach a restarted broker. Brokers also poll their group.
+     */
+    private void sendNotices(GroupFacts facts, FailoverGroup next, Predicate<Long> notified) {
+        OutgoingRequest notice = ControllerReplies.roleNotice(facts.status(next));
+        long former = facts.row().roles().master();
+        CompletionStage<Void> formerKnows = next.replicas().containsKey(former) && notified.test(former)
+                ? send(next, former, notice, FORMER_MASTER_TIMEOUT)
+                : CompletableFuture.completedStage(null);
+        formerKnows.thenRun(() -> next.replicas().keySet().stream()
+                .filter(id -> id != former && notified.test(id))
+                .forEach(id -> send(next, id, notice, NOTICE_TIMEOUT)));
+    }
+
+    private CompletionStage<Void> send(FailoverGroup group, long id, OutgoingRequest notice, Duration timeout) {
+        BrokerAddress address = group.replicas().get(id).address();
+        return ports.brokers().send(address, notice, timeout).handle((reply, fault) -> {
+            if (fault != null || !reply.isSuccess()) {
+                LOG.warn(
+                        "event=role-notice-unconfirmed broker={} recipient={} reason={}",
+                        Printable.quoted(group.name().value()),
+                        Printable.quoted(address.value()),
+                        Printable.quoted(
+                                fault == null
+                                        ? "code " + reply.code() + ": " + reply.remark()
+                                        : String.valueOf(Futures.cause(fault).getMessage())));
+            }
+            return null;
+        });
+    }
+}

@@ -1,0 +1,266 @@
+package io.github.raftns.namesrv.broker.failover;
+
+import io.github.raftns.namesrv.broker.probe.Prober;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
+import io.github.raftns.namesrv.replication.leadership.ReadNotPossible;
+import io.github.raftns.namesrv.request.FailoverRequests;
+import io.github.raftns.namesrv.request.health.EventLoopLag;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.command.Proposer;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
+import io.github.raftns.rpc.message.ControllerCode;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.time.Futures;
+import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.time.Timers;
+import io.github.raftns.rpc.time.WallClock;
+import io.github.raftns.rpc.wire.FailoverAnswer;
+import io.github.raftns.rpc.wire.FailoverCall;
+import io.github.raftns.rpc.wire.FailoverHeartbeat;
+import io.github.raftns.rpc.wire.FailoverReply;
+import io.github.raftns.rpc.wire.FailoverRequest;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the heartbeats and requests of brokers in controller mode, on every node. It answers the read of a known group
+ * itself, since a running broker ignores older epochs, and passes all else to the leader. So a change of the Raft
+ * leader costs brokers nothing. Any thread; never blocks.
+ */
+public final class FailoverService implements FailoverRequests, FailoverPeers.Handler {
+    public static final String NEEDS_FINALIZE = "broker failover needs feature level " + FailoverGroup.FEATURE_LEVEL
+            + "; upgrade all members and run \"ns upgrade finalize\"";
+
+    private static final Logger LOG = LoggerFactory.getLogger(FailoverService.class);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
+    private static final Duration PROOF_INTERVAL = Duration.ofSeconds(2);
+
+    /** A broker closes its connection when a reply takes 3 s. */
+    private static final Duration REPLY_TIMEOUT = Duration.ofMillis(2_500);
+
+    private static final int REQUESTS_MAX = 512;
+    private static final int TROUBLES_MAX = 10;
+
+    /** Sends one request to a broker's listening address. */
+    public interface Brokers {
+        CompletionStage<IncomingResponse> send(BrokerAddress address, OutgoingRequest request, Duration timeout);
+    }
+
+    /**
+     * The dependencies of the service.
+     *
+     * @param prober not shared, since the service closes its connections
+     */
+    public record Ports(
+            NodeId self,
+            Supplier<List<Member>> members,
+            RouteViewHolder views,
+            LeadershipWatch leadership,
+            FailoverPeers peers,
+            Proposer proposer,
+            ReadBarrier barrier,
+            Prober prober,
+            Brokers brokers,
+            EventLoopLag lag,
+            Timers thread,
+            MonotonicClock clock,
+            WallClock wallClock,
+            NodeMetrics metrics) {
+        void execute(Runnable task) {
+            thread.after(Duration.ZERO, task);
+        }
+    }
+
+    private final Ports ports;
+    private final HeartbeatTable heartbeats;
+    private final AddressProbes probes;
+    private final FailoverLeader leader;
+    private final MasterWatch watch;
+    private final Semaphore free = new Semaphore(REQUESTS_MAX);
+    private final AtomicBoolean checkScheduled = new AtomicBoolean();
+
+    public FailoverService(Ports ports, long tableBytesMax) {
+        this.ports = ports;
+        heartbeats = new HeartbeatTable(ports.self(), ports.clock());
+        probes = new AddressProbes(ports);
+        leader = new FailoverLeader(ports, heartbeats, tableBytesMax);
+        watch = new MasterWatch(ports, leader, probes);
+    }
+
+    /** Starts the checks, which end with the thread. Call it when the node has opened its ports. */
+    public void start() {
+        leader.portsOpened();
+        ports.thread().every(CHECK_INTERVAL, watch::check);
+        ports.thread().every(PROOF_INTERVAL, this::proveAddresses);
+        ports.thread().every(Duration.ofMinutes(1), heartbeats::forgetOld);
+    }
+
+    public boolean isLevelReached() {
+        return ports.views().view().configuration().membership().featureLevelOrFirst() >= FailoverGroup.FEATURE_LEVEL;
+    }
+
+    /** Returns whether brokers should send their requests to this node. */
+    public boolean isAvailable() {
+        return isLevelReached() && ports.leadership().current().hasLeader();
+    }
+
+    /** Describes the held groups, one line each. Empty unless this node leads. */
+    public List<String> troubles() {
+        return ports.leadership().current().isLeader()
+                ? ports.views()
+                        .view()
+                        .failoverGroups()
+                        .filter(FailoverGroup::isHeld)
+                        .limit(TROUBLES_MAX)
+                        .map(AdoptionRules::whyHeld)
+                        .toList()
+                : List.of();
+    }
+
+    /** Ignores one that only claims the id of a replica, since it would take the place of that replica's own. */
+    public void heartbeat(FailoverHeartbeat heartbeat, long connection) {
+        FailoverGroup row = ports.views().view().failoverGroup(new BrokerName(heartbeat.getBroker()));
+        FailoverGroup.Replica stored = row.replicas().get(heartbeat.getId());
+        boolean foreign = (row.exists() && !row.cluster().value().equals(heartbeat.getCluster()))
+                || (stored != null && !row.isHeld() && !stored.address().value().equals(heartbeat.getAddress()));
+        if (RequestRules.isValidId(heartbeat.getId()) && !foreign) {
+            heartbeats.add(heartbeat, connection, stored != null);
+        }
+    }
+
+    /** A broker has closed a connection on which it sent heartbeats. */
+    public void disconnected(long connection) {
+        heartbeats.disconnected(connection);
+        if (checkScheduled.compareAndSet(false, true)) {
+            ports.execute(() -> {
+                checkScheduled.set(false);
+                watch.check();
+            });
+        }
+    }
+
+    @Override
+    public CompletionStage<FailoverReply> handle(FailoverRequest request, String requester) {
+        return bounded(() -> {
+            if (request.getKind() == FailoverRequest.Kind.READ) {
+                GroupFacts facts = leader.facts(new BrokerName(request.getBroker()));
+                if (facts.row().exists()) {
+                    return CompletableFuture.completedStage(
+                            RequestRules.decide(facts, request).reply());
+                }
+            }
+            Optional<Member> other = ports.leadership()
+                    .current()
+                    .leader()
+                    .filter(member -> !member.id().equals(ports.self()));
+            return other.isPresent() ? forward(other.get(), request, requester) : asLeader(request, requester);
+        });
+    }
+
+    @Override
+    public CompletionStage<FailoverAnswer> answer(FailoverCall call) {
+        return call.hasRequest()
+                ? bounded(() -> asLeader(call.getRequest(), call.getRequester()))
+                        .thenApply(reply ->
+                                FailoverAnswer.newBuilder().setReply(reply).build())
+                : CompletableFuture.completedStage(heartbeats.report(call.getNamesList()));
+    }
+
+    private CompletionStage<FailoverReply> asLeader(FailoverRequest request, String requester) {
+        return ports.leadership().current().isLeader()
+                ? leader.handle(request, requester)
+                : CompletableFuture.completedStage(unavailable("the cluster has no leader now; try again"));
+    }
+
+    /** Never repeats a request: a second election would give a running master a new epoch. */
+    private CompletionStage<FailoverReply> forward(Member to, FailoverRequest request, String requester) {
+        return ports.peers()
+                .callFailover(
+                        to,
+                        FailoverCall.newBuilder()
+                                .setRequest(request)
+                                .setRequester(requester)
+                                .build(),
+                        REPLY_TIMEOUT)
+                .thenApply(answer -> answer.filter(FailoverAnswer::hasReply)
+                        .map(FailoverAnswer::getReply)
+                        .orElseGet(FailoverService::timedOut));
+    }
+
+    /** Runs the work on the failover thread, within the limits of time and number. */
+    private CompletionStage<FailoverReply> bounded(Supplier<CompletionStage<FailoverReply>> work) {
+        if (!isLevelReached()) {
+            return CompletableFuture.completedStage(unavailable(NEEDS_FINALIZE));
+        }
+        if (!free.tryAcquire()) {
+            return CompletableFuture.completedStage(RequestResult.refused(
+                            ResponseCode.SYSTEM_BUSY, "too many failover requests are in flight; try again")
+                    .reply());
+        }
+        CompletableFuture<FailoverReply> reply = new CompletableFuture<>();
+        Timers.Timer timeout = ports.thread().after(REPLY_TIMEOUT, () -> reply.complete(timedOut()));
+        CompletableFuture.completedStage(work)
+                .thenComposeAsync(Supplier::get, ports::execute)
+                .whenComplete((given, fault) -> {
+                    free.release();
+                    timeout.cancel();
+                    reply.complete(fault == null ? given : replyTo(Futures.cause(fault)));
+                });
+        return reply;
+    }
+
+    private static FailoverReply replyTo(Throwable fault) {
+        if (fault instanceof ReadNotPossible) {
+            return unavailable("no quorum confirms the leader now; try again");
+        }
+        if (fault instanceof IllegalArgumentException) {
+            return RequestResult.refused(ControllerCode.INVALID_REQUEST, fault.getMessage())
+                    .reply();
+        }
+        LOG.error("a failover request failed", fault);
+        return RequestResult.refused(ResponseCode.SYSTEM_ERROR, "the request failed: " + fault)
+                .reply();
+    }
+
+    private static FailoverReply timedOut() {
+        return unavailable("the leader gave no answer in time; a change may still take effect");
+    }
+
+    static FailoverReply unavailable(String why) {
+        return RequestResult.refused(ControllerCode.NOT_LEADER, why).reply();
+    }
+
+    /** Every node does so, since it may lead next. A broker sends its first heartbeat before it listens. */
+    private void proveAddresses() {
+        Set<BrokerAddress> stored = new HashSet<>();
+        ports.views().view().failoverGroups().forEach(row -> {
+            GroupFacts facts = leader.facts(row.name());
+            row.replicas().forEach((id, replica) -> {
+                stored.add(replica.address());
+                if (facts.isCurrent(id)) {
+                    probes.prove(replica.address());
+                }
+            });
+        });
+        probes.keepOnly(stored);
+    }
+}

@@ -1,0 +1,16 @@
+package io.github.raftns.namesrv.broker.failover;
+
+import io.github.raftns.namesrv.state.command.EventKind;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
+
+/**
+ * Describes a change of a group that the rules have decided on.
+ *
+ * @param reason the part of a sentence after "because"; may be empty
+ */
+record GroupChange(EventKind event, FailoverGroup next, String reason) {
+    /** For a change whose reason the row itself keeps. */
+    GroupChange(EventKind event, FailoverGroup next) {
+        this(event, next, next.status().reason());
+    }
+}

@@ -1,0 +1,36 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
+import io.github.raftns.rpc.wire.FailoverAnswer;
+import io.github.raftns.rpc.wire.FailoverCall;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/** Passes another node's call about broker failover to this node's handler. */
+final class FailoverCallProcessor extends PeerProcessor<FailoverCallRequest> {
+    private final Supplier<Optional<ReplicaHandlers>> replica;
+
+    FailoverCallProcessor(Supplier<Optional<ReplicaHandlers>> replica, Executor workers) {
+        super(FailoverCallRequest.class, FailoverCallReply::new, workers);
+        this.replica = replica;
+    }
+
+    @Override
+    CompletionStage<byte[]> answer(FailoverCallRequest request) {
+        return addressee(request, replica)
+                .failover()
+                .answer(parse(FailoverCall.parser(), request.content()))
+                .thenApply(FailoverAnswer::toByteArray);
+    }
+
+    static <M> M parse(Parser<M> parser, byte[] content) {
+        try {
+            return parser.parseFrom(content);
+        } catch (InvalidProtocolBufferException unreadable) {
+            throw new IllegalArgumentException("the message is not readable: " + unreadable.getMessage(), unreadable);
+        }
+    }
+}

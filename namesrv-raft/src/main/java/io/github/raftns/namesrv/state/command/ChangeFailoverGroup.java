@@ -1,0 +1,26 @@
+package io.github.raftns.namesrv.state.command;
+
+import io.github.raftns.rpc.model.Term;
+
+/**
+ * Stores the row that the leader of this term has computed, if it is the revision after the stored one.
+ *
+ * @param event what the history of events calls the change
+ */
+public record ChangeFailoverGroup(FailoverGroup next, EventKind event, Term term) implements Command {
+    public ChangeFailoverGroup {
+        if (!event.isOfFailover()) {
+            throw new IllegalArgumentException(event.label() + " is no event of a failover group");
+        }
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.on(this);
+    }
+
+    @Override
+    public int requiredLevel() {
+        return FailoverGroup.FEATURE_LEVEL;
+    }
+}

@@ -1,0 +1,163 @@
+package io.github.raftns.namesrv.state.command;
+
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterName;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Holds the stored row of a broker name whose master is elected. It outlives the name's routes, and keeps its epochs
+ * even without replicas.
+ *
+ * @param revision counts the changes of the row; 0 if it is not stored
+ * @param replicas by their lasting ids, which start at 1
+ */
+public record FailoverGroup(
+        BrokerName name,
+        ClusterName cluster,
+        long revision,
+        long nextId,
+        SortedMap<Long, Replica> replicas,
+        Roles roles,
+        Status status) {
+    public static final int FEATURE_LEVEL = 2;
+    public static final long NO_MASTER = 0;
+
+    /** @param checkCode what the broker sent when it claimed its id; empty if another controller gave that id */
+    public record Replica(BrokerAddress address, String checkCode) {}
+
+    /** Names the elected replica. */
+    public record Master(long id, BrokerAddress address) {
+        /** The address alone does not tell: a broker that has lost its disk returns there with a new id. */
+        public boolean isRegisteredAs(MemberRecord member) {
+            return member.address().equals(address)
+                    && (member.key().id().isMaster() || member.key().id().value() == id);
+        }
+    }
+
+    /** The master and the replicas that are in sync with it, which stock calls the SyncStateSet. */
+    public record Roles(long master, int masterEpoch, SortedSet<Long> inSync, int inSyncEpoch) {
+        public Roles {
+            inSync = Collections.unmodifiableSortedSet(new TreeSet<>(inSync));
+            if (masterEpoch < 0 || inSyncEpoch < 0 || (master != NO_MASTER && !inSync.contains(master))) {
+                throw new IllegalArgumentException("an epoch is negative, or the master " + master + " is not in sync");
+            }
+        }
+
+        /** Returns roles in which only the master is in sync. */
+        public static Roles alone(long master, int masterEpoch, int inSyncEpoch) {
+            return new Roles(master, masterEpoch, new TreeSet<>(List.of(master)), inSyncEpoch);
+        }
+    }
+
+    /**
+     * Says whether the roles can be trusted, and why the group was last elected, held or adopted.
+     *
+     * @param held the roles may be out of date, so nothing is elected
+     * @param adopted it was once taken from its running brokers, and so may lack ids
+     * @param sinceMillis 0 if unknown
+     */
+    public record Status(boolean held, boolean adopted, String reason, long sinceMillis) {}
+
+    public FailoverGroup {
+        replicas = Collections.unmodifiableSortedMap(new TreeMap<>(replicas));
+        if (!replicas.keySet().containsAll(roles.inSync())
+                || (!replicas.isEmpty() && (replicas.firstKey() < 1 || replicas.lastKey() >= nextId))) {
+            throw new IllegalArgumentException(
+                    "the ids " + replicas.keySet() + " must be positive, and include those in sync, " + roles.inSync());
+        }
+    }
+
+    /** Returns the group of a name that has no row. */
+    public static FailoverGroup absent(BrokerName name) {
+        return new FailoverGroup(
+                name,
+                new ClusterName("unknown"),
+                0,
+                1,
+                new TreeMap<>(),
+                new Roles(NO_MASTER, 0, new TreeSet<>(), 0),
+                new Status(false, false, "", 0));
+    }
+
+    /** Returns false before the first id was claimed, and after all were cleaned. */
+    public boolean exists() {
+        return !replicas.isEmpty();
+    }
+
+    public boolean isHeld() {
+        return status.held();
+    }
+
+    public Optional<BrokerAddress> masterAddress() {
+        return Optional.ofNullable(replicas.get(roles.master())).map(Replica::address);
+    }
+
+    /** Returns the replica that routes are to show as the master, even before it has registered as such. */
+    public Optional<Master> routedMaster() {
+        return isHeld() ? Optional.empty() : masterAddress().map(address -> new Master(roles.master(), address));
+    }
+
+    /** Returns whether it has slaves, and none of them is in sync. */
+    public boolean lacksSuccessor() {
+        return !isHeld() && replicas.size() > 1 && roles.inSync().size() == 1;
+    }
+
+    public FailoverGroup with(Roles other) {
+        return new FailoverGroup(name, cluster, revision, nextId, replicas, other, status);
+    }
+
+    public FailoverGroup with(Status other) {
+        return new FailoverGroup(name, cluster, revision, nextId, replicas, roles, other);
+    }
+
+    public FailoverGroup with(long id, Replica replica) {
+        SortedMap<Long, Replica> more = new TreeMap<>(replicas);
+        more.put(id, replica);
+        return new FailoverGroup(name, cluster, revision, Math.max(nextId, id + 1), more, roles, status);
+    }
+
+    /** Adds a replica, or changes its address. */
+    public FailoverGroup withAddress(long id, BrokerAddress address) {
+        return with(
+                id,
+                new Replica(address, replicas.containsKey(id) ? replicas.get(id).checkCode() : ""));
+    }
+
+    public FailoverGroup in(ClusterName other) {
+        return new FailoverGroup(name, other, revision, nextId, replicas, roles, status);
+    }
+
+    /** Removes replicas, also from their roles. The master learns of a smaller set by its higher epoch. */
+    public FailoverGroup without(Collection<Long> ids) {
+        SortedMap<Long, Replica> rest = new TreeMap<>(replicas);
+        rest.keySet().removeAll(ids);
+        SortedSet<Long> inSync = new TreeSet<>(roles.inSync());
+        int inSyncEpoch = roles.inSyncEpoch() + (inSync.removeAll(ids) ? 1 : 0);
+        long master = ids.contains(roles.master()) ? NO_MASTER : roles.master();
+        return new FailoverGroup(
+                name,
+                cluster,
+                revision,
+                nextId,
+                rest,
+                new Roles(master, roles.masterEpoch(), inSync, inSyncEpoch),
+                status);
+    }
+
+    /** A group without replicas has nothing to hold. */
+    public FailoverGroup held(String reason, long nowMillis) {
+        return with(new Status(exists(), status.adopted(), reason, nowMillis));
+    }
+
+    public FailoverGroup nextRevision() {
+        return new FailoverGroup(name, cluster, revision + 1, nextId, replicas, roles, status);
+    }
+}

@@ -1,0 +1,76 @@
+package io.github.raftns.namesrv.state.machine;
+
+import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
+import io.github.raftns.namesrv.state.command.Event;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.store.Reads;
+import io.github.raftns.store.WriteBatch;
+import java.util.List;
+
+/** Applies changes to the rows of failover groups, and refuses any that would break their safety. Stateless. */
+final class FailoverTable {
+    private FailoverTable() {}
+
+    static Outcome change(Entry entry, ChangeFailoverGroup command) {
+        FailoverGroup next = command.next();
+        if (!command.term().equals(entry.term())) {
+            return Entry.refused(Refusal.WRONG_TERM, next.name() + ": decided in term " + command.term());
+        }
+        byte[] key = RowKeys.failoverGroup(next.name());
+        byte[] value = entry.rows().get(key);
+        FailoverGroup stored = value == null ? FailoverGroup.absent(next.name()) : RowValues.failoverGroup(key, value);
+        if (next.revision() != stored.revision() + 1) {
+            return Entry.refused(Refusal.BASE_MOVED, next.name() + " is at revision " + stored.revision());
+        }
+        if (next.nextId() < stored.nextId() || !mayFollow(stored.roles(), next.roles())) {
+            return Entry.refused(
+                    Refusal.STALE_EPOCH,
+                    next.name() + ": an epoch or the next id would fall, or an epoch would get a second master");
+        }
+        entry.write(new RouteChange.FailoverGroupPut(next));
+        return entry.applied(1);
+    }
+
+    private static boolean mayFollow(FailoverGroup.Roles stored, FailoverGroup.Roles next) {
+        boolean otherMaster = next.master() != stored.master()
+                && next.master() != FailoverGroup.NO_MASTER
+                && stored.master() != FailoverGroup.NO_MASTER;
+        return next.inSyncEpoch() >= stored.inSyncEpoch()
+                && (otherMaster
+                        ? next.masterEpoch() > stored.masterEpoch()
+                        : next.masterEpoch() >= stored.masterEpoch());
+    }
+
+    static Event.Change event(ChangeFailoverGroup command) {
+        FailoverGroup group = command.next();
+        List<String> facts = List.of(
+                Long.toString(group.roles().master()),
+                group.masterAddress().map(BrokerAddress::value).orElse(""),
+                Integer.toString(group.roles().masterEpoch()),
+                group.roles().inSync().toString(),
+                group.replicas().keySet().toString());
+        return new Event.Change(command.event(), List.of(group.name()), null, null, Event.Topics.NONE, facts);
+    }
+
+    /**
+     * Holds all groups of a state that a new history starts from. Their brokers also lose their data versions, so that
+     * an adoption goes only by what they register in the new history.
+     */
+    static void holdAll(Reads state, WriteBatch batch) {
+        state.scan(RowKeys.table(Table.FAILOVER_GROUP), (key, value) -> {
+            FailoverGroup group = RowValues.failoverGroup(key, value);
+            batch.put(key, RowValues.ofFailoverGroup(group.held("the cluster was restored or recovered", 0)));
+            state.scan(RowKeys.rowsOf(Table.MEMBER, group.name()), (memberKey, member) -> {
+                batch.put(
+                        memberKey,
+                        RowValues.of(RowValues.member(memberKey, member).withoutDataVersion()));
+                return true;
+            });
+            return true;
+        });
+    }
+}

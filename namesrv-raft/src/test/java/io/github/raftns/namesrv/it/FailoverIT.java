@@ -1,0 +1,157 @@
+package io.github.raftns.namesrv.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.testing.ListeningBroker;
+import io.github.raftns.rpc.message.ControllerCode;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.testkit.FreePorts;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks the controller port and {@code ns failover} of real nodes. */
+@Timeout(180)
+class FailoverIT {
+    @TempDir
+    Path directory;
+
+    private final List<Integer> ports = FreePorts.take(3);
+
+    @Test
+    void anElectionThroughAFollowerChangesTheRouteAndARecoveryHoldsTheGroup() throws IOException {
+        try (Cluster cluster = prepare(3, Map.of());
+                ListeningBroker first = new ListeningBroker();
+                ListeningBroker second = new ListeningBroker()) {
+            cluster.numbers().forEach(cluster::start);
+            cluster.stabilise();
+            Operator operator = new Operator(cluster);
+            int follower = cluster.followers().get(0);
+            try (StockConnection controller = connect(follower)) {
+                Cluster.await(Cluster.PATIENCE)
+                        .until(() -> ask(controller, ControllerCode.CLAIM_ID, 1, first.address())
+                                .isSuccess());
+                ask(controller, ControllerCode.CLAIM_ID, 2, second.address());
+                assertThat(ask(controller, ControllerCode.ELECT, 1, "").extFields())
+                        .containsEntry("masterEpoch", "1");
+                cluster.broker("a").at(first.address()).holds("orders").register(follower);
+                cluster.broker("a").at(second.address()).withId(2).register(follower);
+                ask(controller, RequestCode.HEARTBEAT, 1, first.address());
+                ask(controller, RequestCode.HEARTBEAT, 2, second.address());
+                assertThat(ask(controller, ControllerCode.CHANGE_SET, 1, "").code())
+                        .isZero();
+                assertThat(operator.run("failover", "status")).contains("master", " in-sync");
+                assertThat(operator.fail("failover", "elect", "a", "7")).contains("a has no replica 7");
+                cluster.broker("a").at(first.address()).unregister(follower);
+
+                Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
+                    ask(controller, RequestCode.HEARTBEAT, 2, second.address());
+                    assertThat(operator.run("failover", "elect", "a", "2", "--json"))
+                            .contains("an operator chose it");
+                });
+            }
+
+            cluster.stabilise();
+            assertThat(operator.run("route", "orders", "--json")).contains("\"0\":\"" + second.address());
+            assertThat(operator.run("events")).contains("Elected " + second.address() + " (id 2, epoch 2)");
+            assertThat(operator.run("explain", "orders")).contains("The master of a in epoch 2");
+            cluster.verify();
+            recoverAtNodeOne(cluster, operator);
+            assertThat(operator.fail("failover", "status"))
+                    .contains("a is held because the cluster was restored or recovered");
+            assertThat(cluster.counter(1, "raftns_failover_groups_held")).isOne();
+            assertThat(operator.run("failover", "adopt", "a", "--master", "2")).contains("active");
+        }
+    }
+
+    private static void recoverAtNodeOne(Cluster cluster, Operator operator) {
+        String history = cluster.history(1);
+        cluster.others(1).forEach(cluster::kill);
+        Cluster.await(Cluster.PATIENCE).until(() -> !cluster.leads(1));
+        operator.run("recover", "--confirm", history, "--lost", "2,3");
+        cluster.awaitReady(1);
+    }
+
+    @Test
+    void atFeatureLevelOneNoControllerIsNamedAndItsSettingsWaitForTheFinalize() throws IOException {
+        try (Cluster cluster = prepare(1, Map.of("enableElectUncleanMaster", "true"))) {
+            Operator operator = new Operator(cluster);
+            cluster.start(1, 1);
+            cluster.awaitReady(1);
+            cluster.stop(1);
+            cluster.start(1);
+            cluster.awaitReady(1);
+            try (StockConnection controller = connect(1)) {
+                assertThat(ask(controller, ControllerCode.FIND_LEADER, 0, "").extFields())
+                        .doesNotContainKey("controllerLeaderAddress");
+                assertThat(operator.fail("status")).contains("broker failover needs feature level 2");
+                assertThat(cluster.shows(1, "enableElectUncleanMaster=false")).isTrue();
+
+                operator.run("upgrade", "finalize");
+
+                assertThat(ask(controller, ControllerCode.FIND_LEADER, 0, "").extFields())
+                        .containsEntry("controllerLeaderAddress", "127.0.0.1:" + ports.get(0));
+                Cluster.await(Cluster.PATIENCE).until(() -> cluster.shows(1, "enableElectUncleanMaster=true"));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"reader, 1005", "broker, 904 1001 1002 1003 1004 1005 1012 1013", "operator, 1005 1006 1010 1011"})
+    void thePolicyGivesEachRoleItsRequests(String role, String allowed) throws Exception {
+        SecurityFiles files = new SecurityFiles(directory.resolve("security"));
+        try (Cluster cluster =
+                prepare(1, files.policy("mode=enforce\nanonymous=" + role + "\n" + SecurityFiles.IDENTITIES))) {
+            cluster.start(1);
+            cluster.awaitReady(1);
+            StringJoiner served = new StringJoiner(" ");
+            try (StockConnection controller = connect(1)) {
+                for (int code : List.of(904, 1001, 1002, 1003, 1004, 1005, 1006, 1009, 1010, 1011, 1012, 1013)) {
+                    if (ask(controller, code, 1, "127.0.0.1:" + ports.get(2)).code() != ResponseCode.NO_PERMISSION) {
+                        served.add(Integer.toString(code));
+                    }
+                }
+            }
+            assertThat(served).hasToString(allowed);
+        }
+    }
+
+    private Cluster prepare(int size, Map<String, String> settings) {
+        Cluster cluster = Cluster.prepare(directory, size, settings);
+        for (int node : cluster.numbers()) {
+            cluster.configure(node, "enableControllerInNamesrv", "true");
+            cluster.configure(node, "raft.controllerPort", ports.get(node - 1).toString());
+        }
+        return cluster;
+    }
+
+    private StockConnection connect(int node) throws IOException {
+        return new StockConnection(new HostPort("127.0.0.1", ports.get(node - 1)));
+    }
+
+    /** Sends the fields of all kinds of request, for a replica of the name {@code a} in its first epoch. */
+    private static IncomingResponse ask(StockConnection controller, int code, long id, String address)
+            throws IOException {
+        SortedMap<String, String> fields = new TreeMap<>(Map.of(
+                "clusterName", "LabCluster", "brokerName", "a", "masterEpoch", "1", "heartbeatTimeoutMills", "600000"));
+        Stream.of("brokerId", "appliedBrokerId", "masterBrokerId")
+                .forEach(field -> fields.put(field, Long.toString(id)));
+        Stream.of("brokerAddr", "brokerAddress", "registerCheckCode").forEach(field -> fields.put(field, address));
+        String body = code == ControllerCode.CHANGE_SET ? "{\"syncStateSet\":[1,2],\"syncStateSetEpoch\":1}" : "";
+        return controller.ask(code, Release.V5_3.version(), fields, body.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,352 @@
+package io.github.raftns.namesrv.simulation.failover;
+
+import static io.github.raftns.namesrv.simulation.failover.FailoverWorld.request;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.simulation.failover.ModelBroker.State;
+import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
+import io.github.raftns.namesrv.state.command.EventKind;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.command.FailoverGroup.Roles;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.view.TouchedTopics;
+import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.rpc.message.ControllerCode;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.FailoverHeartbeat;
+import io.github.raftns.rpc.wire.FailoverRequest.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests single rules of broker failover, and the known bugs of stock's controller, on three brokers that are in sync. */
+class FailoverScenariosTest {
+    private final FailoverWorld world = new FailoverWorld(1, 3);
+    private ModelBroker master;
+    private ModelBroker slave;
+
+    @BeforeEach
+    void start() {
+        world.pass(40_000);
+        assertThat(world.row().roles().inSync()).hasSize(3);
+        master = world.master();
+        slave = world.slaves().get(1);
+        world.notified.clear();
+    }
+
+    @Test
+    void aKilledMasterIsReplacedInTheRoutesAtOnceEvenWhileAMemberHangs() {
+        Set<TopicName> touched = new HashSet<>();
+        world.hangLeader();
+        world.log.follow((before, changes, after) -> touched.addAll(TouchedTopics.between(before, changes, after)));
+
+        master.kill();
+        world.pass(50);
+
+        assertThat(world.master()).isNotSameAs(master);
+        assertThat(touched).containsExactly(new TopicName("orders"));
+        assertThat(world.log
+                        .window()
+                        .view()
+                        .describeRoute(new TopicName("orders"), null)
+                        .groups()
+                        .get(0)
+                        .addresses())
+                .hasSize(2)
+                .containsEntry(BrokerId.MASTER, new BrokerAddress(world.master().address))
+                .doesNotContainValue(new BrokerAddress(master.address));
+    }
+
+    @Test
+    void aHungMasterIsReplacedAfterItsTimeoutAlsoByANewLeader() {
+        master.state = State.PAUSED;
+        world.pass(3_000);
+        world.hangLeader();
+
+        assertReplacedBetween(5_900, 8_000);
+    }
+
+    @Test
+    void aMasterThatAnswersProbesGetsTwoTimeoutsAndIsToldFirst() {
+        master.cutFrom.addAll(List.of(0, 1, 2));
+
+        assertReplacedBetween(18_900, 21_000);
+        assertThat(world.notified).hasSize(3).startsWith(master.address);
+    }
+
+    @Test
+    void aMasterThatReachesOnlyAFollowerStays() {
+        master.cutFrom.addAll(List.of(0, 1));
+        assertStaysFor(60_000);
+    }
+
+    @Test
+    void aMasterThatClosesItsConnectionsStays() {
+        master.closeConnections();
+        assertStaysFor(30_000);
+    }
+
+    @Test
+    void aRefusalProvesNothingWhereTheAddressHasNeverAnswered() {
+        master.behindFirewall = true;
+        world.found(Optional.of(world.row()));
+        world.pass(10_000);
+
+        master.closeConnections();
+
+        assertStaysFor(30_000);
+    }
+
+    @Test
+    void aSlaveThatIsTheFirstToReachTheNodesAgainIsNotElected() {
+        world.brokers.forEach(broker -> broker.cutFrom.addAll(List.of(0, 1, 2)));
+        world.pass(60_000);
+
+        slave.cutFrom.clear();
+
+        assertStaysFor(8_000);
+    }
+
+    @Test
+    void aReplicaThatIsGibibytesAheadWins() {
+        slave.extraOffset = 3L << 30;
+        world.pass(2_000);
+        master.kill();
+        world.pass(1_000);
+        assertThat(world.master()).isSameAs(slave);
+    }
+
+    @Test
+    void anElectionThatFailedIsRepeated() {
+        world.log.answerNextWith(new Outcome.Unknown("lost"));
+        master.kill();
+        assertReplacedBetween(0, 1_000);
+    }
+
+    @Test
+    void aReplicaThatIsNotInSyncIsElectedOnlyIfTheOperatorAllowsIt() {
+        world.slaves().forEach(ModelBroker::kill);
+        world.pass(5_000);
+        master.kill();
+        slave.state = State.RUNNING;
+
+        assertStaysFor(60_000);
+        assertThat(code(Kind.DESIGNATE, slave.id)).isEqualTo(ControllerCode.ELECTION_FAILED);
+        world.allowUnclean();
+        assertReplacedBetween(0, 1_000);
+        assertThat(world.row().status().reason()).endsWith("it was not in sync");
+    }
+
+    @Test
+    void aRestartedMasterThatWinsAgainGetsANewEpoch() {
+        world.brokers.forEach(ModelBroker::kill);
+
+        master.state = State.RUNNING;
+        world.pass(10_000);
+
+        assertThat(world.master()).isSameAs(master);
+        assertThat(world.masterEpochs).containsOnly(1, 2);
+    }
+
+    @Test
+    void theRunningMasterIsNotElectedAgain() {
+        assertThat(code(Kind.DESIGNATE, master.id)).isEqualTo(ControllerCode.MASTER_EXISTS);
+        assertStaysFor(1_000);
+    }
+
+    @Test
+    void aListingShowsExactlyTheLiveReplicasAsAlive() {
+        slave.state = State.PAUSED;
+        world.pass(11_000);
+
+        assertThat(world.ask(request(Kind.LIST_ALL, 0)).getGroups(0).getReplicasList())
+                .hasSize(3)
+                .allMatch(replica -> replica.getAlive() == (replica.getId() != slave.id));
+    }
+
+    @Test
+    void cleaningOneLiveIdLeavesTheOthers() {
+        assertThat(world.ask(request(Kind.CLEAN, 0).addIds(slave.id)).getCode())
+                .isEqualTo(ControllerCode.CLEAN_REFUSED);
+
+        world.ask(request(Kind.CLEAN, 0).addIds(slave.id).setEvenIfAlive(true));
+
+        assertThat(world.row().replicas()).hasSize(2).doesNotContainKey(slave.id);
+    }
+
+    @Test
+    void cleaningTheLastIdInSyncKeepsTheEpochsAndHoldsTheGroupUntilAMasterIsNamed() {
+        world.slaves().forEach(ModelBroker::kill);
+        world.pass(5_000);
+        master.kill();
+
+        world.ask(request(Kind.CLEAN, 0).addIds(master.id));
+        slave.state = State.RUNNING;
+        world.pass(30_000);
+
+        assertThat(world.row().isHeld()).isTrue();
+        assertThat(world.row().roles().masterEpoch()).isOne();
+        assertThat(code(Kind.ADOPT, 0)).isEqualTo(ControllerCode.ELECTION_FAILED);
+        assertThat(code(Kind.ADOPT, slave.id)).isZero();
+        world.pass(10_000);
+        assertThat(world.lastMaster).isEqualTo(slave.id);
+    }
+
+    @Test
+    void anIdThatNobodyClaimedIsNotElectedAndTheNextIdIsAboveAllClaims() {
+        for (long id : List.of(1L, 3L)) {
+            world.ask(request(Kind.CLAIM_ID, id)
+                    .setBroker("b")
+                    .setAddress("b:" + id)
+                    .setCheckCode("x"));
+        }
+
+        assertThat(world.ask(request(Kind.ASK_FOR_ELECTION, 2).setBroker("b")).getCode())
+                .isEqualTo(ControllerCode.ELECTION_FAILED);
+        assertThat(world.ask(request(Kind.NEXT_ID, 0).setBroker("b"))
+                        .getGroups(0)
+                        .getNextId())
+                .isEqualTo(4);
+    }
+
+    @Test
+    void aRestoredGroupIsAdoptedFromItsBrokersOnlyOnceAllAreHeard() {
+        FailoverGroup backup = world.row().held("it was restored", 0);
+        assertThat(code(Kind.DESIGNATE, slave.id)).isZero();
+        world.pass(10_000);
+        master.state = State.PAUSED;
+
+        world.found(Optional.of(backup));
+        world.pass(60_000);
+        assertThat(code(Kind.READ, 0)).isEqualTo(ControllerCode.NOT_LEADER);
+
+        master.state = State.RUNNING;
+        world.pass(20_000);
+        assertThat(world.master()).isSameAs(slave);
+        assertThat(world.row().roles().masterEpoch()).isEqualTo(2);
+        assertThat(world.row().roles().inSync()).hasSize(3);
+    }
+
+    @Test
+    void afterANewFoundingAnEmptyBrokerFoundsNoGroupAndTheOperatorAdopts() {
+        world.found(Optional.empty());
+        world.brokers.add(new ModelBroker(world, "empty:10911"));
+
+        world.pass(60_000);
+        assertThat(world.row().isHeld()).isTrue();
+        assertThat(code(Kind.ADOPT, 0)).isZero();
+
+        assertStaysFor(20_000);
+        assertThat(world.row().roles().inSync()).hasSize(4);
+    }
+
+    @Test
+    void anEpochOfAnotherControllerHoldsTheGroup() {
+        slave.state = State.PAUSED;
+        world.log.append(new RegisterBroker(
+                Brokers.broker("a")
+                        .at(slave.address)
+                        .versioned(new DataVersion(7, 1, 1))
+                        .registration(),
+                null,
+                true,
+                0));
+
+        world.pass(1_000);
+
+        assertThat(world.node(0).troubles()).singleElement().asString().contains("epoch 7 from another controller");
+    }
+
+    @Test
+    void theStateMachineRefusesWhatWouldBreakSafety() {
+        FailoverGroup next = world.row().nextRevision();
+        Term term = world.log.term();
+        List<ChangeFailoverGroup> commands = new ArrayList<>(
+                List.of(new ChangeFailoverGroup(next, EventKind.GROUP_HELD, new Term(term.number() - 1))));
+        Stream.of(
+                        world.row(),
+                        next.with(Roles.alone(slave.id, 1, 99)),
+                        next.with(Roles.alone(master.id, 0, 99)),
+                        next.with(Roles.alone(master.id, 2, 0)))
+                .forEach(row -> commands.add(new ChangeFailoverGroup(row, EventKind.MASTER_ELECTED, term)));
+
+        assertThat(commands).allMatch(command -> world.log.append(command) instanceof Outcome.Refused);
+    }
+
+    @Test
+    void aHeartbeatWithTheMastersIdFromElsewhereChangesNothing() {
+        world.time.every(
+                Duration.ofMillis(50),
+                () -> world.node(0)
+                        .heartbeat(
+                                FailoverHeartbeat.newBuilder()
+                                        .setBroker("a")
+                                        .setCluster("c1")
+                                        .setId(master.id)
+                                        .setAddress("other:1")
+                                        .build(),
+                                -2));
+
+        assertStaysFor(30_000);
+    }
+
+    @Test
+    void aLateRequestOfTheRunningMasterStartsNoElection() {
+        assertThat(code(Kind.ASK_FOR_ELECTION, master.id)).isEqualTo(ControllerCode.ELECTION_FAILED);
+        assertStaysFor(1_000);
+    }
+
+    @Test
+    void aRestartedMasterWaitsForASlaveThatMayHaveMoreMessages() {
+        world.brokers.forEach(each -> each.state = State.PAUSED);
+        world.pass(4_000);
+        master.kill();
+
+        assertThat(code(Kind.ASK_FOR_ELECTION, master.id)).isEqualTo(ControllerCode.ELECTION_FAILED);
+        world.pass(7_000);
+        assertThat(code(Kind.ASK_FOR_ELECTION, master.id)).isZero();
+    }
+
+    @Test
+    void anEmptyBrokerAtTheAddressOfTheMasterIsNotRoutedAsIt() {
+        world.log.append(
+                new RegisterBroker(Brokers.broker("a", 4).at(master.address).registration(), null, true, 0));
+
+        assertThat(world.log.window().view().group(FailoverWorld.NAME).lacksMaster())
+                .isTrue();
+    }
+
+    @Test
+    void theRunningMasterIsNotCleaned() {
+        assertThat(world.ask(request(Kind.CLEAN, 0).addIds(master.id).setEvenIfAlive(true))
+                        .getCode())
+                .isEqualTo(ControllerCode.CLEAN_REFUSED);
+    }
+
+    private int code(Kind kind, long id) {
+        return world.ask(request(kind, id)).getCode();
+    }
+
+    private void assertStaysFor(long millis) {
+        world.pass(millis);
+        assertThat(world.master()).isSameAs(master);
+        assertThat(world.row().roles().masterEpoch()).isOne();
+    }
+
+    private void assertReplacedBetween(long earliestMillis, long latestMillis) {
+        assertStaysFor(earliestMillis);
+        world.pass(latestMillis - earliestMillis);
+        assertThat(world.master()).isNotSameAs(master);
+    }
+}
