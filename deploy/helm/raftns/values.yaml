@@ -79,6 +79,9 @@ antiAffinity: required
 podDisruptionBudget:
   enabled: true
 
+# Elects the masters of brokers in controller mode, on port 9878. See docs/operations/failover.md.
+failover: false
+
 # Closes the Raft port to everything but the cluster's own pods. Anyone who reaches that port can control the cluster.
 networkPolicy:
   enabled: true

@@ -20,6 +20,9 @@ spec:
     - ports:
         - port: 9876
         - port: 29876
+        {{- if .Values.failover }}
+        - port: 9878
+        {{- end }}
       {{- with .Values.networkPolicy.clients }}
       from:
         {{- toYaml . | nindent 8 }}

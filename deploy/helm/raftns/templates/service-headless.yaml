@@ -21,3 +21,8 @@ spec:
     - name: http
       port: 29876
       targetPort: http
+    {{- if .Values.failover }}
+    - name: controller
+      port: 9878
+      targetPort: controller
+    {{- end }}

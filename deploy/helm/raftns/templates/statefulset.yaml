@@ -126,6 +126,12 @@ spec:
             # The pod's own name may not resolve yet, or may still lead to its former address.
             - name: RAFTNS_RAFT_BIND_ADDRESS
               value: 0.0.0.0
+            {{- if .Values.failover }}
+            - name: RAFTNS_ENABLE_CONTROLLER_IN_NAMESRV
+              value: "true"
+            - name: RAFTNS_RAFT_CONTROLLER_PORT
+              value: "9878"
+            {{- end }}
             - name: RAFTNS_HEAP
               value: {{ quote .Values.heap }}
             {{- with .Values.javaOptions }}
@@ -148,6 +154,10 @@ spec:
               containerPort: 19876
             - name: http
               containerPort: 29876
+            {{- if .Values.failover }}
+            - name: controller
+              containerPort: 9878
+            {{- end }}
           {{- range $probe, $path := dict "startup" "/livez" "liveness" "/livez" "readiness" "/readyz?strict" }}
           {{ $probe }}Probe:
             {{- merge (dict "httpGet" (dict "path" $path "port" "http")) (get $.Values.probes $probe) | toYaml | nindent 12 }}
