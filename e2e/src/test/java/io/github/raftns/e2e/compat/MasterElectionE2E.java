@@ -55,7 +55,7 @@ final class MasterElectionE2E {
     void routesFollowTheElectedMasterWhenTheFormerOneHangsReturnsOrIsKilled() throws Exception {
         try (Lab lab = Lab.open("master-election");
                 Lab strictLab = Lab.open("master-election-strict")) {
-            StockController controller = StockController.start(lab);
+            StockController controller = StockController.start(lab, true); // no need to wait until a slave is in sync
             clusters.add(RaftnsCluster.start(lab, NODES, new ReadyzLeaderLookup()));
             clusters.add(RaftnsCluster.start(
                     strictLab, NODES, new ReadyzLeaderLookup(), Map.of("raft.strictBrokerNames", "true")));

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.lab.process.ChildExit;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
+import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -103,7 +104,11 @@ public final class RaftnsCluster {
         return nodes.stream().map(node -> node.address().toString()).collect(Collectors.joining(";"));
     }
 
-    /** The same as a machine behind that address of this one sees them. */
+    public List<HostPort> controllers() {
+        return nodes.stream().map(RaftnsNode::controllerAddress).toList();
+    }
+
+    /** Returns the addresses as a machine behind that address of this one sees them. */
     public String nameServersAt(String host) {
         return nodes.stream().map(node -> host + ":" + node.address().port()).collect(Collectors.joining(";"));
     }

@@ -26,6 +26,9 @@ import java.util.stream.Collectors;
  * thread.
  */
 public final class RaftnsNode {
+    /** With this setting, a node also gets a controller port. */
+    public static final Map<String, String> WITH_CONTROLLER = Map.of("enableControllerInNamesrv", "true");
+
     private static final String CONFIG = "node.properties";
     private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(2);
 
@@ -106,6 +109,9 @@ public final class RaftnsNode {
         properties.put("raft.nodeId", Integer.toString(ports.id()));
         properties.put("raft.peers", peerList(peers));
         properties.put("raft.dataDir", place.data().orElse(home.resolve("data")).toString());
+        if (extra.entrySet().containsAll(WITH_CONTROLLER.entrySet())) {
+            properties.put("raft.controllerPort", Integer.toString(lab.freePort()));
+        }
         properties.putAll(extra);
         Path config = PropertiesFile.write(home.resolve(CONFIG), properties);
         JavaProgram program = NodeProgram.of(home, flags, "-c", config.toString())
@@ -158,6 +164,10 @@ public final class RaftnsNode {
 
     public HostPort address() {
         return new HostPort(ports.host(), ports.remotingPort());
+    }
+
+    public HostPort controllerAddress() {
+        return new HostPort(ports.host(), Integer.parseInt(properties.get("raft.controllerPort")));
     }
 
     /** As clients name it. */

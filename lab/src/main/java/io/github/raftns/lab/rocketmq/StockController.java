@@ -27,7 +27,7 @@ public final class StockController {
     }
 
     /** Starts it on loopback, as the only member of its group; does not wait. */
-    public static StockController start(Lab lab) throws InterruptedException {
+    public static StockController start(Lab lab, boolean electsUnclean) throws InterruptedException {
         HostPort address = new HostPort("127.0.0.1", lab.freePort());
         Path home = lab.directory("controller-" + address.port());
         Path config = PropertiesFile.write(
@@ -39,8 +39,7 @@ public final class StockController {
                         "controllerStorePath", home.resolve("store").toString(),
                         "mappedFileSize", "16777216",
                         "scanNotActiveBrokerInterval", "1000",
-                        // A test then need not wait until the controller counts a slave as in sync.
-                        "enableElectUncleanMaster", "true"));
+                        "enableElectUncleanMaster", Boolean.toString(electsUnclean)));
         JavaProgram program = new JavaProgram(
                 VERSION.classPath(),
                 StockHome.serverFlags(VERSION, home, "192m"),
@@ -57,5 +56,9 @@ public final class StockController {
     /** What brokers take as {@code controllerAddr}. */
     public HostPort address() {
         return address;
+    }
+
+    public void kill() throws InterruptedException {
+        process.kill();
     }
 }

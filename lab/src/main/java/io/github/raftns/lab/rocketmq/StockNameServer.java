@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Runs an unmodified RocketMQ NameServer in a process of its own. Owned by the test thread. */
 public final class StockNameServer {
@@ -42,20 +43,31 @@ public final class StockNameServer {
      */
     public static StockNameServer start(
             Lab lab, RocketmqVersion version, List<String> moreFlags, String classPath, List<String> wrapper) {
+        return start(lab, version, moreFlags, classPath, wrapper, Map.of());
+    }
+
+    /** The same with more keys in its file. */
+    public static StockNameServer start(
+            Lab lab,
+            RocketmqVersion version,
+            List<String> moreFlags,
+            String classPath,
+            List<String> wrapper,
+            Map<String, String> more) {
         HostPort address = new HostPort("127.0.0.1", lab.freePort());
         String name = "namesrv-" + version.number() + "-" + address.port();
         Path home = lab.directory(name);
         StockHome.addLogbackFiles(home);
         // With scanAvailableNameSrv, a 5.x NameServer keeps dialling itself at the address of a network interface.
-        Path config = PropertiesFile.write(
-                home.resolve("namesrv.properties"),
-                Map.of(
-                        "listenPort",
-                        Integer.toString(address.port()),
-                        "bindAddress",
-                        address.host(),
-                        "scanAvailableNameSrv",
-                        "false"));
+        Map<String, String> properties = new TreeMap<>(Map.of(
+                "listenPort",
+                Integer.toString(address.port()),
+                "bindAddress",
+                address.host(),
+                "scanAvailableNameSrv",
+                "false"));
+        properties.putAll(more);
+        Path config = PropertiesFile.write(home.resolve("namesrv.properties"), properties);
         List<String> flags = new ArrayList<>(StockHome.serverFlags(version, home, "128m"));
         flags.addAll(moreFlags);
         JavaProgram program = new JavaProgram(

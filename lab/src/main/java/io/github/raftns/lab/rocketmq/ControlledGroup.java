@@ -1,0 +1,112 @@
+package io.github.raftns.lab.rocketmq;
+
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.lab.traffic.RawResponse;
+import io.github.raftns.rpc.codec.ReplicasInfoBody;
+import io.github.raftns.rpc.message.ControllerCode;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.wire.FailoverStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Runs unmodified brokers of one name in controller mode, under stock controllers or under nodes. A message is
+ * acknowledged once all replicas in sync have it. Owned by the test thread.
+ *
+ * @param name of the brokers, and of the topic that they alone have
+ */
+public record ControlledGroup(String name, List<StockBroker> brokers, List<HostPort> controllers) {
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
+    private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration POLL = Duration.ofMillis(250);
+
+    /** Does not wait. */
+    public static ControlledGroup start(Lab lab, BrokerSpec master, int size, List<HostPort> controllers)
+            throws InterruptedException {
+        BrokerSpec spec = master.asSlave(-1)
+                .with("enableControllerMode", "true")
+                .with("allAckInSyncStateSet", "true")
+                .with("controllerAddr", joined(controllers));
+        List<StockBroker> brokers = new ArrayList<>();
+        for (int i = 0; i < size; i++) {
+            brokers.add(StockBroker.startWithTopics(lab, spec, List.of(spec.name())));
+        }
+        return new ControlledGroup(spec.name(), brokers, controllers);
+    }
+
+    /** Returns addresses as a broker's file lists them. */
+    public static String joined(List<HostPort> addresses) {
+        return addresses.stream().map(HostPort::toString).collect(Collectors.joining(";"));
+    }
+
+    /** Returns the same brokers, about which other controllers are asked. */
+    public ControlledGroup under(List<HostPort> others) {
+        return new ControlledGroup(name, brokers, others);
+    }
+
+    /** Waits until all brokers are alive and in sync. */
+    public FailoverStatus awaitInSync() {
+        return awaitStatus(
+                "all in sync",
+                status -> status.getReplicasList().stream()
+                                .filter(replica -> replica.getAlive() && replica.getInSync())
+                                .count()
+                        == brokers.size());
+    }
+
+    public FailoverStatus awaitStatus(String what, Predicate<FailoverStatus> condition) {
+        return await(name + ": " + what)
+                .atMost(TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(POLL)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(this::status, status -> status.filter(condition).isPresent())
+                .orElseThrow();
+    }
+
+    public StockBroker masterIn(FailoverStatus status) {
+        return brokers.stream()
+                .filter(broker -> broker.address().toString().equals(status.getMasterAddress()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the controller that the given one names as the leader. */
+    public static Optional<HostPort> leaderAt(HostPort controller) throws IOException {
+        String header = RawClient.ask(controller, ControllerCode.FIND_LEADER, Map.of(), ASK_TIMEOUT)
+                .header();
+        return Pattern.compile("\"controllerLeaderAddress\":\"([^\"]+)")
+                .matcher(header)
+                .results()
+                .findFirst()
+                .map(found -> HostPort.parse(found.group(1)));
+    }
+
+    private Optional<FailoverStatus> status() throws IOException {
+        Optional<HostPort> leader = leaderAt(controllers.get(0));
+        if (leader.isEmpty()) {
+            return Optional.empty();
+        }
+        RawResponse list = RawClient.ask(
+                leader.get(),
+                ControllerCode.LIST_GROUPS,
+                Map.of(),
+                ReplicasInfoBody.names(List.of(name)).toByteArray(),
+                ASK_TIMEOUT);
+        return list.code() == 0
+                ? ReplicasInfoBody.decode(EncodedBody.utf8(list.body())).stream()
+                        .findFirst()
+                : Optional.empty();
+    }
+}
