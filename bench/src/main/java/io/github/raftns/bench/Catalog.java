@@ -5,6 +5,7 @@ import static io.github.raftns.bench.report.Bound.atMost;
 import static io.github.raftns.bench.report.Bound.timesStock;
 
 import io.github.raftns.bench.outage.Event;
+import io.github.raftns.bench.outage.MasterLoss;
 import io.github.raftns.bench.outage.Outage;
 import io.github.raftns.bench.report.Bound;
 import io.github.raftns.bench.report.CpuShareRow;
@@ -63,6 +64,9 @@ final class Catalog {
         addFailovers("fast");
         selections.put("all", List.copyOf(scenarios));
         addSecurity();
+        addMasterLoss(MasterLoss.KILLED, Bound.stockPlus(0.2), 2);
+        addMasterLoss(MasterLoss.HANGS, STOCK, MasterLoss.HEARTBEAT_TIMEOUT_SECONDS + 2);
+        addMasterLoss(MasterLoss.HANGS_WITH_LEADER, timesStock(1 / 2.0), MasterLoss.HEARTBEAT_TIMEOUT_SECONDS + 5);
         addOutages();
         for (String profile : List.of("steady", "fast")) {
             Calm calm = add(new Calm(profile), "calm");
@@ -187,6 +191,11 @@ final class Catalog {
                 Figure.LONGEST_WAIT,
                 atMost(0.3),
                 NONE);
+    }
+
+    private void addMasterLoss(MasterLoss loss, Bound routed, int firstSendSeconds) {
+        row(add(loss, "failover"), Figure.MASTER_ROUTED, routed, NONE);
+        row(loss, Figure.FIRST_SEND, atMost(firstSendSeconds), NONE);
     }
 
     private void addSecurity() {

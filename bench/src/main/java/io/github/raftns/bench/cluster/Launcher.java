@@ -6,6 +6,7 @@ import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockNameServer;
+import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -46,18 +49,50 @@ public record Launcher(Installation installation, RocketmqVersion stockVersion, 
     }
 
     public Server stock(String name, String heap) throws InterruptedException {
+        return stock(name, heap, false);
+    }
+
+    /** @param withControllers whether each server embeds a controller */
+    public Server stock(String name, String heap, boolean withControllers) throws InterruptedException {
         String classPath = installation.readable(stockVersion.classPath());
         List<String> flags = flags(heap, STOCK_FLAGS);
         return start(name + "-stock", lab -> {
-            List<StockNameServer> servers = Stream.generate(
-                            () -> StockNameServer.start(lab, stockVersion, flags, classPath, installation.wrapper()))
-                    .limit(size)
+            List<HostPort> controllers = Stream.generate(() -> new HostPort("127.0.0.1", lab.freePort()))
+                    .limit(withControllers ? size : 0)
+                    .toList();
+            List<StockNameServer> servers = IntStream.range(0, size)
+                    .mapToObj(index -> StockNameServer.start(
+                            lab,
+                            stockVersion,
+                            flags,
+                            classPath,
+                            installation.wrapper(),
+                            withControllers ? controllerKeys(controllers, index) : Map.of()))
                     .toList();
             for (StockNameServer server : servers) {
                 server.awaitReady();
             }
-            return new StockServer(lab, servers);
+            return new StockServer(lab, servers, controllers);
         });
+    }
+
+    private static Map<String, String> controllerKeys(List<HostPort> controllers, int own) {
+        String peers = IntStream.range(0, controllers.size())
+                .mapToObj(index -> "n" + index + "-" + controllers.get(index))
+                .collect(Collectors.joining(";"));
+        return Map.of(
+                "enableControllerInNamesrv",
+                "true",
+                "controllerDLegerGroup",
+                "controllers",
+                "controllerDLegerPeers",
+                peers,
+                "controllerDLegerSelfId",
+                "n" + own,
+                "controllerStorePath",
+                "controller",
+                "mappedFileSize",
+                "16777216");
     }
 
     public Server raftns(String name, String heap) throws InterruptedException {

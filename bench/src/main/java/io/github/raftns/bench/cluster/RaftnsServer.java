@@ -112,4 +112,14 @@ final class RaftnsServer extends Server {
             super.close();
         }
     }
+
+    @Override
+    public List<HostPort> controllers() {
+        return nodes.stream().map(RaftnsNode::controllerAddress).toList();
+    }
+
+    @Override
+    public int leadingController() {
+        return nodes.indexOf(cluster.awaitLeader(READY_TIMEOUT));
+    }
 }

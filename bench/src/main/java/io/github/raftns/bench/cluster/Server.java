@@ -59,6 +59,16 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
     /** Tells whether another process than the first leads now. Stock has no leader. */
     public abstract boolean hasNewLeader();
 
+    /** Returns the controller ports in the order of the addresses, if the processes were started with any. */
+    public abstract List<HostPort> controllers();
+
+    /** Returns the position of the process that elects the masters of brokers now. */
+    public abstract int leadingController();
+
+    public final RestartableProcess process(int position) {
+        return processes().get(position);
+    }
+
     /** Stops the first process with SIGSTOP, so that it keeps its connections and answers nothing. */
     public final void pauseFirst() {
         processes().get(0).pause();

@@ -1,7 +1,10 @@
 package io.github.raftns.bench.cluster;
 
+import static org.awaitility.Awaitility.await;
+
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.RestartableProcess;
+import io.github.raftns.lab.rocketmq.ControlledGroup;
 import io.github.raftns.lab.rocketmq.StockNameServer;
 import io.github.raftns.lab.traffic.FirstAnswer;
 import io.github.raftns.rpc.message.RequestCode;
@@ -15,9 +18,11 @@ import java.util.Optional;
 /** Runs several unmodified NameServers of one release, which know nothing of each other. */
 final class StockServer extends Server {
     private final List<StockNameServer> servers;
+    private final List<HostPort> controllers;
 
-    StockServer(Lab lab, List<StockNameServer> servers) {
+    StockServer(Lab lab, List<StockNameServer> servers, List<HostPort> controllers) {
         super(lab);
+        this.controllers = controllers;
         this.servers = servers;
     }
 
@@ -66,5 +71,18 @@ final class StockServer extends Server {
         last.process().kill();
         last.process().restart();
         return FirstAnswer.of(last.address(), topic, answer -> true, READY_TIMEOUT);
+    }
+
+    @Override
+    public List<HostPort> controllers() {
+        return controllers;
+    }
+
+    @Override
+    public int leadingController() {
+        return controllers.indexOf(await("a leading controller")
+                .atMost(READY_TIMEOUT)
+                .until(() -> ControlledGroup.leaderAt(controllers.get(0)), Optional::isPresent)
+                .orElseThrow());
     }
 }

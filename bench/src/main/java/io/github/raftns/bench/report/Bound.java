@@ -9,8 +9,9 @@ import java.util.Optional;
  *
  * @param limit a number in the figure's unit, or a multiple of stock's figure
  * @param ofStock whether it is such a multiple
+ * @param margin is added to a multiple, in the figure's unit
  */
-public record Bound(double limit, boolean ofStock) {
+public record Bound(double limit, boolean ofStock, double margin) {
     /** Stands for a figure without a bound. */
     public static final Bound NONE = atMost(Double.POSITIVE_INFINITY);
 
@@ -21,11 +22,15 @@ public record Bound(double limit, boolean ofStock) {
     }
 
     public static Bound atMost(double limit) {
-        return new Bound(limit, false);
+        return new Bound(limit, false, 0);
     }
 
     public static Bound timesStock(double factor) {
-        return new Bound(factor, true);
+        return new Bound(factor, true, 0);
+    }
+
+    public static Bound stockPlus(double margin) {
+        return new Bound(1, true, margin);
     }
 
     /** A measurement that was given up counts against raftns, whichever side it was. */
@@ -33,7 +38,7 @@ public record Bound(double limit, boolean ofStock) {
         if (equals(NONE) || ours.isEmpty() || (ofStock && stock.isEmpty())) {
             return Outcome.UNKNOWN;
         }
-        double most = ofStock ? limit * stock.get().amount() : limit;
+        double most = ofStock ? limit * stock.get().amount() + margin : limit;
         return !ours.get().cutShort() && ours.get().amount() <= most ? Outcome.MET : Outcome.MISSED;
     }
 
@@ -44,7 +49,7 @@ public record Bound(double limit, boolean ofStock) {
                     + BigDecimal.valueOf(limit).stripTrailingZeros().toPlainString();
         }
         if (limit == 1) {
-            return "≤ stock";
+            return margin == 0 ? "≤ stock" : "≤ stock + " + margin;
         }
         return limit < 1 ? "≤ stock / " + Math.round(1 / limit) : "≤ stock x " + limit;
     }

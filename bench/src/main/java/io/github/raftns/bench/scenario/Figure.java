@@ -30,6 +30,8 @@ public enum Figure {
     /** The time until a failed broker is out of the routes, whether it was fenced or removed. */
     FENCE_TIME("broker out of the routes", "s"),
     FAILED_SENDS("failed sends", ""),
+    MASTER_ROUTED("until the new master is routed", "s"),
+    FIRST_SEND("until the first successful send, with the agent", "s"),
     COMPILER_SHARE("JIT compilers", "% of the CPU"),
     EVENT_LOOP_SHARE("event loops", "%"),
     WORKER_SHARE("workers", "%"),
