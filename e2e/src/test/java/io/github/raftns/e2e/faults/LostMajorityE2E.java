@@ -51,16 +51,21 @@ final class LostMajorityE2E {
             BrokerScenario.awaitTopic(cluster.nodes(), TOPIC);
             Map<String, StockApplication> producers = Map.of(
                     "stock",
-                            startProducer(
-                                    lab,
-                                    ApplicationSpec.of("5.5.1", stock.address().toString())),
-                    "raftns", startProducer(lab, ApplicationSpec.of("5.5.1", cluster.nameServers())),
+                    startProducer(
+                            lab, ApplicationSpec.of("5.5.1", stock.address().toString())),
+                    "raftns, client of the last node",
+                    startProducer(
+                            lab,
+                            ApplicationSpec.of(
+                                    "5.5.1", cluster.nodes().get(0).address().toString())),
+                    "raftns, client of any node",
+                    startProducer(lab, ApplicationSpec.of("5.5.1", cluster.nameServers())),
                     "raftns with the agent, and no polling",
-                            startProducer(
-                                    lab,
-                                    ApplicationSpec.of("5.5.1", cluster.nameServers())
-                                            .withAgent()
-                                            .withoutTimers()));
+                    startProducer(
+                            lab,
+                            ApplicationSpec.of("5.5.1", cluster.nameServers())
+                                    .withAgent()
+                                    .withoutTimers()));
             RaftnsNode last = cluster.nodes().get(0);
 
             cluster.without(last).killAll();
@@ -74,6 +79,8 @@ final class LostMajorityE2E {
                     "from the loss to the first message at the new broker",
                     Duration.ofMillis(awaitSend(producer, "broker-b").endMillis() - lostMillis)));
             assertThat(Ns.run(lab, cluster, "status").output()).contains("routes are provisional");
+
+            assertThat(last.metricsText()).contains("raftns_isolation_closed_total 0");
 
             cluster.without(last).restartAll();
             await("the end of the provisional routes").atMost(PATIENCE).until(() -> {

@@ -219,7 +219,8 @@ final class NodeAssembly {
                 SessionLimits.DEFAULT);
         watchdog = new Watchdog(watchdogTime, metrics, config.health().stuckAfter());
         space = newDiskSpaceMonitor();
-        isolation = new IsolationMonitor(leaderAge, config.maxStaleness(), metrics);
+        isolation = new IsolationMonitor(
+                leaderAge, config.maxStaleness(), config.lifecycle().followsBrokers(), metrics);
         memberState = new MemberState(isolation::isIsolated);
         pauses = new PauseDetector(time);
         watches = newWatchManager();

@@ -332,7 +332,7 @@ final class SimulatedNode {
                         metrics),
                 SubmitLimits.DEFAULT);
         IsolationMonitor isolation =
-                new IsolationMonitor(this::leaderAge, HandlerLimits.DEFAULT.maxStaleness(), metrics);
+                new IsolationMonitor(this::leaderAge, HandlerLimits.DEFAULT.maxStaleness(), false, metrics);
         PauseDetector pauses = new PauseDetector(time);
         router = HandlerWiring.createRouter(
                 new HandlerDependencies(

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.testing;
 
+import io.github.raftns.bench.report.Row;
 import io.github.raftns.namesrv.broker.controller.Controller;
 import io.github.raftns.namesrv.broker.controller.ControllerLimits;
 import io.github.raftns.namesrv.broker.controller.PendingTables;
@@ -116,7 +117,7 @@ public final class TestNode {
                         metrics),
                 LivenessLimits.DEFAULT);
         activity = new RecordedActivity(liveness);
-        isolation = new IsolationMonitor(this::leaderAge, HandlerLimits.DEFAULT.maxStaleness(), metrics);
+        isolation = new IsolationMonitor(this::leaderAge, HandlerLimits.DEFAULT.maxStaleness(), false, metrics);
         pauseDetector = new PauseDetector(time);
         WatchManager watches = new WatchManager(
                 log.window().view(),

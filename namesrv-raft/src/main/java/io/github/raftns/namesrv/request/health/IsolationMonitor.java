@@ -25,6 +25,9 @@ import org.slf4j.LoggerFactory;
  * <p>Connections of brokers are spared, since brokers talk to every node anyway. The second check keeps a node that
  * only paused from closing connections just before its leader reaches it again.
  *
+ * <p>A node that follows the brokers closes nothing. Its routes stay current, and a client that it sent away could
+ * spend a poll of 30 s on each lost node.
+ *
  * <p>{@link #check} runs on one thread; the rest on any.
  */
 public final class IsolationMonitor {
@@ -35,12 +38,14 @@ public final class IsolationMonitor {
 
     private final LeaderAge leaderAge;
     private final long maxStalenessMillis;
+    private final boolean followsBrokers;
     private final NodeMetrics metrics;
     private final Set<Peer> open = ConcurrentHashMap.newKeySet();
     private boolean silentAtLastCheck; // checking thread only
     private volatile Episode episode; // null while connected; written by the checking thread
 
-    public IsolationMonitor(LeaderAge leaderAge, Duration maxStaleness, NodeMetrics metrics) {
+    public IsolationMonitor(LeaderAge leaderAge, Duration maxStaleness, boolean followsBrokers, NodeMetrics metrics) {
+        this.followsBrokers = followsBrokers;
         this.leaderAge = leaderAge;
         this.maxStalenessMillis = maxStaleness.toMillis();
         this.metrics = metrics;
@@ -80,17 +85,20 @@ public final class IsolationMonitor {
         episode = begun;
         metrics.isolated();
         LOG.warn(
-                "event=isolated leaderAgeMillis={} connections={} reason=\"clients may find a node that hears a leader\"",
+                "event=isolated leaderAgeMillis={} connections={} reason=\"{}\"",
                 leaderAge.millis(),
-                open.size());
+                open.size(),
+                followsBrokers
+                        ? "clients stay, and get provisional routes"
+                        : "clients may find a node that hears a leader");
         for (Peer peer : open) {
-            peer.execute(() -> closeUnlessBroker(peer, begun));
+            peer.execute(() -> closeUnlessSpared(peer, begun));
         }
     }
 
     /** On the peer's event loop. */
-    private void closeUnlessBroker(Peer peer, Episode begun) {
-        if (BrokerConnection.find(peer) != null) {
+    private void closeUnlessSpared(Peer peer, Episode begun) {
+        if (followsBrokers || BrokerConnection.find(peer) != null) {
             begun.spared.incrementAndGet();
         } else {
             begun.closed.incrementAndGet();

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.request.health;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
 import io.github.raftns.rpc.message.ClusterInfoRequest;
@@ -96,5 +97,18 @@ class IsolationMonitorTest {
         node.leaderAgeMillis = 10_001;
         node.time.advance(IsolationMonitor.INTERVAL.multipliedBy(2));
         assertThat(node.isolation.isIsolated()).isTrue();
+    }
+
+    @Test
+    void aNodeThatFollowsTheBrokersKeepsItsClients() {
+        IsolationMonitor following =
+                new IsolationMonitor(() -> -1, Duration.ZERO, true, new NodeMetrics(node.registry));
+        following.opened(client);
+
+        following.check();
+        following.check();
+
+        assertThat(following.isIsolated()).isTrue();
+        assertThat(client.closings()).isZero();
     }
 }
