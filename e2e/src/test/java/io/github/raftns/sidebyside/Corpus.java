@@ -258,6 +258,7 @@ final class Corpus {
                         script.route("T2"),
                         master.queryVersion(after),
                         master.register(after),
+                        master.register(after), // the third table without the topic
                         master.queryVersion(after))
                 .reads("C", "T1", "T2")
                 .end();

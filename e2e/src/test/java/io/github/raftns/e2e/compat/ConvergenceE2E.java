@@ -94,21 +94,23 @@ final class ConvergenceE2E {
 
         follower.process().pause();
         former.awaitLogged(REGISTERED, former.linesLogged(REGISTERED) + 3, Routes.TIMEOUT); // with all other servers
+        long paused = System.nanoTime();
         former.process().pause();
         StockBroker elected =
                 awaitMasterInStock(group.stream().filter(each -> each != former).toList());
         Routes.awaitWritable(cluster.without(follower), TOPIC, elected);
-        long resumed = System.nanoTime();
+
         former.process().resume();
         follower.process().resume();
 
         BrokerLogs.awaitHeartbeats(group, 2);
         assertThat(awaitMasterInStock(group)).isSameAs(elected);
         Routes.awaitWritable(cluster, TOPIC, elected);
-        assertThat(leader.events().since(resumed))
+        assertThat(leader.events().since(paused))
                 .filteredOn(event -> event.isAbout(elected.address().toString()))
                 .extracting(LogEvents.Event::name)
-                .doesNotContain("left", "new-process");
+                .as("it leaves its id as a slave, and becomes the master once")
+                .containsOnlyOnce("left", "up");
     }
 
     private void startHaproxy(List<StockBroker> brokers) throws IOException {

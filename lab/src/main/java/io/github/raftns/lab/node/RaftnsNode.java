@@ -32,6 +32,9 @@ public final class RaftnsNode {
     private static final String CONFIG = "node.properties";
     private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(2);
 
+    /** A scrape is not repeated, and the first one of a process loads many classes. */
+    private static final Duration SCRAPE_TIMEOUT = Duration.ofSeconds(30);
+
     /**
      * Where a node listens.
      *
@@ -240,7 +243,7 @@ public final class RaftnsNode {
 
     /** Returns the body of {@code /metrics}. */
     public String metricsText() throws InterruptedException {
-        return get("/metrics")
+        return get("/metrics", SCRAPE_TIMEOUT)
                 .filter(answer -> answer.statusCode() == 200)
                 .map(HttpResponse::body)
                 .orElseThrow(() -> new AssertionError("no metrics from node " + id()));
@@ -251,8 +254,11 @@ public final class RaftnsNode {
     }
 
     private Optional<HttpResponse<String>> get(String path) throws InterruptedException {
-        HttpRequest request =
-                HttpRequest.newBuilder(uri(path)).timeout(HTTP_TIMEOUT).build();
+        return get(path, HTTP_TIMEOUT);
+    }
+
+    private Optional<HttpResponse<String>> get(String path, Duration timeout) throws InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(uri(path)).timeout(timeout).build();
         try {
             return Optional.of(http.send(request, HttpResponse.BodyHandlers.ofString()));
         } catch (IOException unreachable) {
