@@ -80,4 +80,15 @@ class ProposalWindowTest {
 
         assertThat(large.size()).isZero();
     }
+
+    @Test
+    void anElectionPassesAFullWindowAndLeavesItsOrderAlone() {
+        List.of("a", "b", "c", "d").forEach(name -> enter(name, 100));
+
+        window.enterFirst(1, () -> proposed.add("election"));
+        window.leave(1);
+        assertThat(proposed).containsExactly("a", "election");
+        window.leave(100);
+        assertThat(proposed).containsExactly("a", "election", "b");
+    }
 }
