@@ -40,7 +40,7 @@ public record LivenessLimits(
     public LivenessLimits {
         positive(timeout, "timeout");
         positive(tick, "tick");
-        positive(queryTimeout, "hearing");
+        positive(queryTimeout, "queryTimeout");
         positive(pauseMin, "pauseMin");
         positive(reportTimeout, "reportTimeout");
         positive(probeAfter, "probeAfter");

@@ -265,7 +265,7 @@ public final class ConfigReader {
     }
 
     /**
-     * Version 0.1 took the file's values literally, and ignored variables and system properties. It refused the option
+     * Version 0.1.0 took the file's values literally, and ignored variables and system properties. It refused the option
      * {@code -D}, so what that option sets has no other reading.
      */
     private Optional<Path> formerDataDirectory(Properties formerReading, NodeId nodeId, ChosenDirectory chosen) {
