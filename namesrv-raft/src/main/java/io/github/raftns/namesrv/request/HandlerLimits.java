@@ -12,7 +12,7 @@ import java.time.Duration;
  *     than the client's timeout of 3 s
  * @param renewalFreshness a node that is at most this far behind the leader may acknowledge an unchanged registration
  *     itself; any other node asks the leader
- * @param offeredBytesMin a follower offers a new broker's body of this size to the leader before it parses it
+ * @param offeredBytesMin a follower offers a body of this size to the leader before it parses it
  * @param sessionIdle how long a session may stay unused before it can be evicted; reported to the client that opens one
  * @param hostSharePercent how many of the sessions one host may hold
  */

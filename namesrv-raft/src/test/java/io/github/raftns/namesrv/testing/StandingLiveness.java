@@ -37,4 +37,9 @@ public final class StandingLiveness implements LeaderLiveness {
     public CompletionStage<Boolean> removeIfDead(BrokerKey broker, Epoch epoch) {
         return CompletableFuture.completedStage(false);
     }
+
+    @Override
+    public boolean hasChannel(BrokerKey broker, Epoch epoch) {
+        return false;
+    }
 }

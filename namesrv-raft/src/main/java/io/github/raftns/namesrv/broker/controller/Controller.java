@@ -122,9 +122,7 @@ public final class Controller implements ControllerApi {
             return confirm(confirm);
         }
         if (request instanceof ControllerRequest.Offer offer) {
-            return ports.pendingTables()
-                    .resultOf(offer, () -> ports.views().view().member(offer.broker()) == null)
-                    .thenComposeAsync(storedAt -> answer(offer, storedAt), ports.thread());
+            return awaitOwnCopy(offer);
         }
         if (request instanceof ControllerRequest.Direct direct) {
             return direct.command() instanceof UnregisterBroker unregister
@@ -190,12 +188,33 @@ public final class Controller implements ControllerApi {
         });
     }
 
-    /** Confirms an offered registration that the leader's own copy has stored at this index. */
-    private CompletionStage<Outcome> answer(ControllerRequest.Offer offer, Optional<LogIndex> storedAt) {
+    private CompletionStage<Outcome> awaitOwnCopy(ControllerRequest.Offer offer) {
+        MemberRecord member = ports.views().view().member(offer.broker());
+        CompletableFuture<Optional<LogIndex>> result = ports.pendingTables()
+                .resultOf(
+                        offer,
+                        member != null && ports.liveness().hasChannel(member.key(), member.epoch()),
+                        () -> ports.views().view().member(offer.broker()) == null);
+        boolean waits = !result.isDone();
+        return result.thenComposeAsync(storedAt -> answer(offer, storedAt, waits), ports.thread());
+    }
+
+    /**
+     * Confirms an offered registration that the leader's own copy has stored at this index.
+     *
+     * @param waited whether that copy was acknowledged after the offer came, which has renewed the lease already
+     */
+    private CompletionStage<Outcome> answer(
+            ControllerRequest.Offer offer, Optional<LogIndex> storedAt, boolean waited) {
         MemberRecord member = ports.views().view().member(offer.broker());
         if (storedAt.isEmpty() || member == null || member.epoch().beganAfter(storedAt.get())) {
             return CompletableFuture.completedStage(
                     new Outcome.Refused(Refusal.BODY_REQUIRED, "the leader has not stored that table"));
+        }
+        if (waited
+                && queues.last(member.key().name(), earlier -> unregisters(earlier, member))
+                        .isEmpty()) {
+            return CompletableFuture.completedStage(new Outcome.Unchanged(storedAt.get()));
         }
         return confirm(new ControllerRequest.Confirm(member.key(), member.epoch(), true))
                 .thenApply(confirmed -> confirmed.isSuccess() ? new Outcome.Unchanged(storedAt.get()) : confirmed);

@@ -8,13 +8,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tracks the tables of new brokers that this node is registering itself. A stock broker sends the same bytes to every
+ * Tracks the large tables that this node is registering itself. A stock broker sends the same bytes to every
  * node, so on the leader a follower's {@linkplain ControllerRequest.Offer offer} waits here for the result of the
- * leader's own copy. Thread-safe.
+ * leader's own copy. A result stays for a second, for the offers that come late. Thread-safe.
  */
 public final class PendingTables {
     /** An offer waits for this node's copy until no table has come for this long: in a flood a node reads hundreds. */
@@ -39,46 +38,55 @@ public final class PendingTables {
 
     /** Records that this node begins to register a table. {@link #end} must follow. */
     public synchronized void begin(ControllerRequest.Offer table) {
-        tables.computeIfAbsent(table, first -> new Table()).received = true;
+        tables.compute(table, (same, known) -> known == null || known.received ? new Table() : known).received = true;
         receivedCount++;
     }
 
     /** @param storedAt an index at which the state has all of the table; empty if the registration has not led to one */
     public synchronized void end(ControllerRequest.Offer table, Optional<LogIndex> storedAt) {
-        tables.remove(table).result.complete(storedAt);
+        Table ended = tables.get(table);
+        ended.result.complete(storedAt);
+        timers.after(ARRIVAL_TIMEOUT, () -> forget(table, ended));
+    }
+
+    private synchronized void forget(ControllerRequest.Offer offer, Table table) {
+        tables.remove(offer, table);
     }
 
     /**
      * Returns what {@link #end} will be given, or empty if this node does not get the table. Continue on an executor,
      * since the stage completes under this object's lock.
      *
-     * @param expected whether to wait for a table that this node is not registering yet
+     * @param connected whether the broker has a connection to this node, so that its table is awaited for one timeout
+     * @param isNew whether the broker is still unknown, so that its table is awaited while others keep coming
      */
-    synchronized CompletionStage<Optional<LogIndex>> resultOf(ControllerRequest.Offer offer, BooleanSupplier expected) {
-        if (expected.getAsBoolean() && !tables.containsKey(offer)) {
+    synchronized CompletableFuture<Optional<LogIndex>> resultOf(
+            ControllerRequest.Offer offer, boolean connected, BooleanSupplier isNew) {
+        if ((connected || isNew.getAsBoolean()) && !tables.containsKey(offer)) {
             Table awaited = new Table();
             tables.put(offer, awaited);
-            checkLater(offer, awaited, expected);
+            checkLater(offer, awaited, isNew);
         }
         Table table = tables.get(offer);
-        return table == null ? CompletableFuture.completedStage(Optional.empty()) : table.result;
+        return table == null ? CompletableFuture.completedFuture(Optional.empty()) : table.result;
     }
 
-    private synchronized void checkLater(ControllerRequest.Offer offer, Table awaited, BooleanSupplier expected) {
+    private synchronized void checkLater(ControllerRequest.Offer offer, Table awaited, BooleanSupplier isNew) {
         long countBefore = receivedCount;
-        timers.after(ARRIVAL_TIMEOUT, () -> check(offer, awaited, expected, countBefore));
+        timers.after(ARRIVAL_TIMEOUT, () -> check(offer, awaited, isNew, countBefore));
     }
 
     private synchronized void check(
-            ControllerRequest.Offer offer, Table awaited, BooleanSupplier expected, long countBefore) {
+            ControllerRequest.Offer offer, Table awaited, BooleanSupplier isNew, long countBefore) {
         if (awaited.received) {
             return;
         }
         awaited.checks++;
-        if (receivedCount == countBefore || awaited.checks == ARRIVAL_CHECKS_MAX || !expected.getAsBoolean()) {
-            end(offer, Optional.empty());
+        if (receivedCount == countBefore || awaited.checks == ARRIVAL_CHECKS_MAX || !isNew.getAsBoolean()) {
+            forget(offer, awaited);
+            awaited.result.complete(Optional.empty());
         } else {
-            checkLater(offer, awaited, expected);
+            checkLater(offer, awaited, isNew);
         }
     }
 }

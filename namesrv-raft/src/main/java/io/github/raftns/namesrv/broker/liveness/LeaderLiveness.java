@@ -47,4 +47,7 @@ public interface LeaderLiveness {
      * @return whether the registration has gone. Never completes exceptionally
      */
     CompletionStage<Boolean> removeIfDead(BrokerKey broker, Epoch epoch);
+
+    /** Returns whether this registration has an open connection to this node. */
+    boolean hasChannel(BrokerKey broker, Epoch epoch);
 }

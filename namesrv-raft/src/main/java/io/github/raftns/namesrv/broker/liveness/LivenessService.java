@@ -178,6 +178,11 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     }
 
     @Override
+    public boolean hasChannel(BrokerKey broker, Epoch epoch) {
+        return channels.open(broker, epoch) > 0;
+    }
+
+    @Override
     public void closed(long connection, boolean counts) {
 
         Map<BrokerKey, Epoch> orphans = channels.closed(connection);

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * 1. this class, on the event loop
  *      repeats the last report -----> success, without parsing                          RENEWAL_RECOGNISED
  *      no admission permit ---------> SYSTEM_BUSY                                       FAILED
- *    TableOffers, on a follower: offer a new broker's table by its fingerprint
+ *    TableOffers, on a follower: offer a large table by its fingerprint
  *      the leader has stored it ----> success, without parsing                          RENEWAL_RECOGNISED
  * 2. RegistrationProcessor, on a worker: parse, and diff against the route view
  *      no memory for the table -----> SYSTEM_BUSY                                       FAILED

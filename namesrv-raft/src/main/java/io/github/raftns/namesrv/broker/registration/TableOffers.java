@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.broker.controller.RegistrationDifference;
 import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
@@ -18,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Spares followers the parsing and forwarding of a new broker's table, which the leader gets from the broker too. A
+ * Spares followers the parsing and forwarding of a large table, which the leader gets from the broker too. A
  * follower offers the fingerprint, and the leader answers once it has stored its own copy. Whatever is not settled that
  * way goes to the {@link RegistrationProcessor}, and {@link PendingTables} lets offers wait for it.
  *
@@ -26,6 +27,9 @@ import java.util.concurrent.CompletionStage;
  * talk to one node, or of brokers before 5.0, which would time out before a failed offer had ended. Thread-safe.
  */
 public final class TableOffers {
+    /** The table of a registered broker may need no leader at all, so its offer does not wait out an election. */
+    private static final Duration REGISTERED_TIMEOUT = PendingTables.ARRIVAL_TIMEOUT.multipliedBy(2);
+
     /** The dependencies of the offers. */
     public record Ports(
             RouteViewHolder views,
@@ -50,8 +54,7 @@ public final class TableOffers {
         BrokerKey broker = pending.broker().key();
         if (!pending.hasLongTimeout()
                 || pending.body().get().remaining() < bodyBytesMin
-                || !pending.arrival().endedDeletions().equals(LogIndex.NONE)
-                || ports.views().view().member(broker) != null) {
+                || !pending.arrival().endedDeletions().equals(LogIndex.NONE)) {
             return ports.processor().process(pending);
         }
         ControllerRequest.Offer offer = new ControllerRequest.Offer(
@@ -59,10 +62,29 @@ public final class TableOffers {
         if (isLeader()) {
             return parseForFollowers(pending, offer);
         }
-        Duration timeLeft = Duration.ofNanos(
-                Math.max(1, pending.deadlineNanos() - ports.clock().nanoTime()));
+        MemberRecord member = ports.views().view().member(broker);
+        if (member == null) {
+            return send(
+                    pending,
+                    offer,
+                    Duration.ofNanos(
+                            Math.max(1, pending.deadlineNanos() - ports.clock().nanoTime())));
+        }
+        return needsOnlyComparison(pending, member)
+                ? send(pending, offer, REGISTERED_TIMEOUT)
+                : ports.processor().process(pending);
+    }
+
+    /** A new connection may be a new process, and skipped topics end only with tables that this node has read. */
+    private boolean needsOnlyComparison(PendingRegistration pending, MemberRecord member) {
+        return !pending.needsConfirmation()
+                && !pending.arrival().newConnection()
+                && ports.skippedTopics().of(member).isEmpty();
+    }
+
+    private CompletionStage<Void> send(PendingRegistration pending, ControllerRequest.Offer offer, Duration timeout) {
         return ports.submitter()
-                .submit(offer, timeLeft, () -> pending.isWanted() && !isLeader())
+                .submit(offer, timeout, () -> pending.isWanted() && !isLeader())
                 .thenComposeAsync(
                         outcome -> onOutcome(pending, offer, outcome),
                         pending.context().peer()::execute);
@@ -80,7 +102,8 @@ public final class TableOffers {
         RouteView view = ports.views().view();
         BrokerKey broker = pending.broker().key();
         TopicReconciler reconciler = pending.reconciler();
-        boolean stored = reconciler.isRecognised(view, broker.name(), pending.fingerprint())
+        boolean stored = reconciler.hasRecorded(pending.number())
+                && reconciler.isRecognised(view, broker.name(), pending.fingerprint())
                 && (reconciler.equalsLastReport(view, broker.name())
                         || !view.group(broker.name())
                                 .takesTopicsFrom(
@@ -94,7 +117,7 @@ public final class TableOffers {
             PendingRegistration pending, ControllerRequest.Offer offer, Outcome outcome) {
         if (outcome instanceof Outcome.Unchanged stored && isSettled(pending, stored.index())) {
             ports.replies().recognised(pending.context(), pending.request());
-        } else if (outcome.isSuccess() || outcome instanceof Outcome.Refused || canStillBeSent(pending)) {
+        } else if (outcome.isSuccess() || outcome instanceof Outcome.Refused || isWorthParsing(pending)) {
             return isLeader()
                     ? parseForFollowers(pending, offer)
                     : ports.processor().process(pending);
@@ -104,8 +127,9 @@ public final class TableOffers {
         return CompletableFuture.completedStage(null);
     }
 
-    private boolean canStillBeSent(PendingRegistration pending) {
-        return ports.leadership().current().leader().isPresent()
+    private boolean isWorthParsing(PendingRegistration pending) {
+        boolean registered = ports.views().view().member(pending.broker().key()) != null;
+        return (registered || ports.leadership().current().leader().isPresent())
                 && ports.clock().nanoTime() - pending.deadlineNanos() < 0;
     }
 

@@ -103,6 +103,11 @@ final class TopicReconciler {
         return ++arrived;
     }
 
+    /** Returns whether the report of this number has succeeded, and is the last one that has. */
+    boolean hasRecorded(long number) {
+        return recorded == number;
+    }
+
     /** Returns whether a report repeats the last one, and the broker name has not changed since that was stored. */
     boolean isStored(RouteView view, BrokerName name, RegistrationFingerprint fingerprint) {
         return last != null

@@ -71,7 +71,7 @@ public sealed interface ControllerRequest extends FeatureGated
     }
 
     /**
-     * Names a new broker's registration by its fingerprint, and writes nothing. {@code Unchanged} means that the leader
+     * Names a registration by its fingerprint, and writes nothing. {@code Unchanged} means that the leader
      * has received the same from the broker, that the state at that index has all of it, and that the broker's lease
      * is renewed. {@code Refused} means that the registration itself must be sent.
      */

@@ -186,6 +186,11 @@ class ControllerConfirmationTest {
         }
 
         @Override
+        public boolean hasChannel(BrokerKey broker, Epoch epoch) {
+            return false;
+        }
+
+        @Override
         public HeartbeatReportResult handleReport(HeartbeatReport report) {
             return new HeartbeatReportResult(true, new Term(1), LogIndex.NONE);
         }

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RegistrationSubmitterTest {
     private static final Brokers BROKER = broker("b").filters(FilterServers.of(List.of()));
     private static final Outcome MOVED = new Outcome.Refused(Refusal.BASE_MOVED, "moved");
+    private static final Outcome NOT_STORED = new Outcome.Refused(Refusal.BODY_REQUIRED, "the offer");
 
     private final Brokers known = BROKER.with("t1", "t2", "t3");
     private final Brokers changed = BROKER.versioned(2).with(List.of(topic("t1", 4), topic("t2", 8), topic("t3", 4)));
@@ -107,8 +108,9 @@ class RegistrationSubmitterTest {
     @Test
     void aBusyLeaderIsNotSentTheTableAgainEveryTwoSeconds() {
         node.register(large());
+        answer(0, NOT_STORED);
 
-        assertThat(node.forwarder.forwarded().get(0).timeout()).isGreaterThan(Duration.ofSeconds(5));
+        assertThat(node.forwarder.forwarded().get(1).timeout()).isGreaterThan(Duration.ofSeconds(5));
     }
 
     @Test
@@ -205,7 +207,8 @@ class RegistrationSubmitterTest {
         assertThat(forwardedRequests()).hasSize(2);
         append(changedAgain);
         answer(1, new Outcome.Applied(new LogIndex(3), 1));
-        assertThat(((ControllerRequest.Register) forwardedRequests().get(2)).registration())
+        answer(2, NOT_STORED);
+        assertThat(((ControllerRequest.Register) forwardedRequests().get(3)).registration())
                 .isEqualTo(large().registration());
     }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests how a follower leaves a new broker's table to the leader, with a leader and a follower that talk by hand. */
+/** Tests how a follower leaves a large table to the leader, with a leader and a follower that talk by hand. */
 class TableOffersTest {
     private static final Brokers BROKER = withTopics("b");
 
@@ -150,9 +150,9 @@ class TableOffersTest {
     }
 
     @Test
-    void anOfferDoesNotWaitOnceTheLeaderHasTheBroker() {
+    void anOfferDoesNotWaitForARegisteredBrokerThatHasNoConnectionToTheLeader() {
         follower.register(BROKER);
-        leader.register(BROKER);
+        leader.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
 
         answerOffer(deliverOffer());
 
@@ -196,6 +196,52 @@ class TableOffersTest {
         assertThat(follower.log.window().view().brokerCount()).isOne();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyTheLeaderParsesAChangedTable(boolean offerComesFirst) {
+        registerWithBoth();
+        Brokers changed = BROKER.versioned(2);
+        follower.workers.hold();
+
+        RecordedCall call = follower.register(changed);
+        if (!offerComesFirst) {
+            leader.register(changed);
+        }
+        CompletableFuture<Outcome> outcome = deliverOffer();
+        if (offerComesFirst) {
+            leader.register(changed);
+        }
+        leader.time.advance(Duration.ZERO);
+        follower.log.append(new RegisterBroker(changed.registration(), null, true, 0));
+        answerOffer(outcome);
+
+        assertThat(call.answer().code()).isZero();
+    }
+
+    @Test
+    void aChangedTableIsParsedAfterTwoSecondsIfTheLeaderHangs() {
+        registerWithBoth();
+        follower.register(BROKER.versioned(2));
+        assertThat(offer()).isNotNull();
+
+        follower.time.advance(Duration.ofSeconds(2));
+
+        assertThat(follower.forwarder.forwarded().get(2).intent()).isInstanceOf(ControllerRequest.Register.class);
+    }
+
+    private void registerWithBoth() {
+        RecordedCall call = follower.register(BROKER);
+        CompletableFuture<Outcome> outcome = deliverOffer();
+        leader.register(BROKER);
+        storeOnFollower();
+        answerOffer(outcome);
+        assertThat(call.answer().code()).isZero();
+    }
+
+    private int last() {
+        return follower.forwarder.forwarded().size() - 1;
+    }
+
     private static Brokers withTopics(String name) {
         return Brokers.broker(name)
                 .filters(FilterServers.of(List.of()))
@@ -205,9 +251,9 @@ class TableOffersTest {
     }
 
     private ControllerRequest offer() {
-        ControllerRequest first = follower.forwarder.forwarded().get(0).intent();
-        assertThat(first).isInstanceOf(ControllerRequest.Offer.class);
-        return first;
+        ControllerRequest sent = follower.forwarder.forwarded().get(last()).intent();
+        assertThat(sent).isInstanceOf(ControllerRequest.Offer.class);
+        return sent;
     }
 
     private CompletableFuture<Outcome> deliverOffer() {
@@ -216,7 +262,7 @@ class TableOffersTest {
 
     private void answerOffer(CompletableFuture<Outcome> outcome) {
         assertThat(outcome).isDone();
-        follower.forwarder.forwarded().get(0).word().complete(outcome.join());
+        follower.forwarder.forwarded().get(last()).word().complete(outcome.join());
     }
 
     private void storeOnFollower() {
