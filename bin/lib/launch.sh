@@ -91,6 +91,8 @@ node_command() {
     "${NODE_FLAGS[@]}"
     -XX:+ExitOnOutOfMemoryError
     "@$RAFTNS_HOME/bin/lib/collector.jvm"
+    # With the default inlining, the optimizing compiler takes half of a node's CPU time for minutes after a start.
+    -XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500
     "${tuning[@]}"
     "${users[@]}"
     "${heap_size_flags[@]}"

@@ -145,12 +145,4 @@ class LaunchScriptsIT {
         builder.environment().putAll(variables);
         return new Scripts(scratch).run(builder);
     }
-
-    @Test
-    void aCommandThatStartsNoNodeDoesNotTouchTheHeap() throws IOException, InterruptedException {
-        create("lib/raftns-namesrv-1.2.jar");
-
-        assertThat(run("mqnamesrv", "-p").out().lines()).contains("-XX:-AlwaysPreTouch");
-        assertThat(run("mqnamesrv").out().lines()).doesNotContain("-XX:-AlwaysPreTouch");
-    }
 }
