@@ -541,7 +541,15 @@ class ArchitectureTest {
                 "rpc.model",
                 "rpc.wire",
                 "store");
-        allow("bench.scenario", "rpc.auth", "rpc.tls", "bench.cluster", "bench.load", "rpc.message", "rpc.model");
+        allow(
+                "bench.scenario",
+                "lab.process",
+                "rpc.auth",
+                "rpc.tls",
+                "bench.cluster",
+                "bench.load",
+                "rpc.message",
+                "rpc.model");
         allow(
                 "bench.outage",
                 "bench.cluster",

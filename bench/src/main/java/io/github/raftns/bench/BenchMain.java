@@ -4,6 +4,7 @@ import io.github.raftns.bench.cluster.Installation;
 import io.github.raftns.bench.cluster.Launcher;
 import io.github.raftns.bench.outage.Outage;
 import io.github.raftns.bench.report.JsonResult;
+import io.github.raftns.bench.report.RatioChart;
 import io.github.raftns.bench.report.Report;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.bench.scenario.Setup;
@@ -66,12 +67,17 @@ public final class BenchMain {
                     root.resolve("bench/results").resolve(options.resultFile().get()));
         }
         if (options.writesPage()) {
-            report.writeInto(
-                    root.resolve("docs/performance.md"),
-                    options.subcommand().equals("all") ? "bin/bench" : "bin/bench " + options.subcommand());
+            writePage(report.forPage(PageRows.of(run.results())), options, root.resolve("docs"));
         }
         writeCharts(catalog.charts(run.results()), options, progress);
         return !run.failures().isEmpty() || (options.check() && report.missesAMust()) ? FAILED : 0;
+    }
+
+    private static void writePage(Report page, Options options, Path docs) throws IOException {
+        page.writeInto(docs.resolve("performance.md"), options.isOutage() ? "bin/bench outage" : "bin/bench");
+        if (!page.rows().isEmpty()) {
+            Files.writeString(docs.resolve("images/beside-stock.svg"), RatioChart.svg(page.rows()));
+        }
     }
 
     private static void writeCharts(Map<String, String> charts, Options options, PrintStream progress)

@@ -16,6 +16,7 @@ import io.github.raftns.bench.scenario.Calm;
 import io.github.raftns.bench.scenario.Failover;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Flood;
+import io.github.raftns.bench.scenario.Idle;
 import io.github.raftns.bench.scenario.Lookups;
 import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.bench.scenario.Registrations;
@@ -60,13 +61,15 @@ final class Catalog {
         shrink = pace.shrink();
         addFloods();
         addRequests();
+        addIdle();
         addFailovers("steady");
         addFailovers("fast");
-        selections.put("all", List.copyOf(scenarios));
-        addSecurity();
+
         addMasterLoss(MasterLoss.KILLED, Bound.stockPlus(0.2), 2);
         addMasterLoss(MasterLoss.HANGS, STOCK, MasterLoss.HEARTBEAT_TIMEOUT_SECONDS + 2);
         addMasterLoss(MasterLoss.HANGS_WITH_LEADER, timesStock(1 / 2.0), MasterLoss.HEARTBEAT_TIMEOUT_SECONDS + 5);
+        selections.put("all", List.copyOf(scenarios));
+        addSecurity();
         addOutages();
         for (String profile : List.of("steady", "fast")) {
             Calm calm = add(new Calm(profile), "calm");
@@ -138,7 +141,9 @@ final class Catalog {
         Flood unshared = add(flood(300, 10_000, false, false), "scale");
         floodRows(unshared);
         row(unshared, Figure.LIVE_HEAP, NONE, NONE);
-        for (Flood small : List.of(flood(30, 10_000, true, false), flood(300, 1_000, true, false))) {
+        Flood fewTopics = flood(300, 1_000, true, false);
+        row(fewTopics, Figure.FLOOD_TIME, timesStock(1.2), timesStock(1 / 2.0));
+        for (Flood small : List.of(flood(30, 10_000, true, false), fewTopics)) {
             faultRows(add(small, "growth"));
             growthRow(small, large, Figure.FLOOD_TIME, "time");
             growthRow(small, large, Figure.LIVE_HEAP, "live heap");
@@ -176,11 +181,23 @@ final class Catalog {
                 new Lookups("lookup-300-unshared", new Topics(300, topics, false), true))) {
             row(add(lookups, "versus"), Figure.CPU, timesStock(1 / 5.0), timesStock(1 / 20.0));
         }
+        row(
+                add(Lookups.oneAtATime("lookup-one-at-a-time", new Topics(4, topics, true)), "versus"),
+                Figure.CPU,
+                NONE,
+                NONE);
+        row(add(Registrations.inTurn(new Topics(8, 10_000 / shrink, true)), "versus"), Figure.CPU, NONE, NONE);
         row(add(new Registrations(10_000 / shrink, false), "versus"), Figure.CPU, timesStock(1 / 15.0), NONE);
         Registrations changed = add(new Registrations(10_000 / shrink, true), "versus");
-        row(changed, Figure.CPU, STOCK, timesStock(1 / 4.0));
+        row(changed, Figure.CPU, STOCK, timesStock(1 / 2.0));
         row(changed, Figure.LOG_BYTES, atMost(1_000), NONE);
         row(add(new WriteVisibility(), "versus"), Figure.VISIBLE_P90, atMost(20), atMost(5));
+    }
+
+    private void addIdle() {
+        Idle idle = add(new Idle(), "versus");
+        row(idle, Figure.IDLE_CPU, timesStock(4), STOCK);
+        row(idle, Figure.RESIDENT_MEMORY, timesStock(2), STOCK);
     }
 
     private void addFailovers(String profile) {

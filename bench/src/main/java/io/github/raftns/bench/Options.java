@@ -83,7 +83,7 @@ record Options(
     /** Tells whether this is one of the runs that the performance page describes. */
     boolean writesPage() {
         return resultFile()
-                .filter(Set.of("all-5.5.0.json", "security.json", "outage-5.5.0.json")::contains)
+                .filter(Set.of("all-5.5.0.json", "outage-5.5.0.json")::contains)
                 .isPresent();
     }
 }

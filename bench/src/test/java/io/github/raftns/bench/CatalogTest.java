@@ -124,4 +124,9 @@ final class CatalogTest {
     void anyOtherRunLeavesThePageAlone(String change) {
         assertThat(options(change).writesPage()).isFalse();
     }
+
+    @Test
+    void theWholeRunMeasuresEveryRowOfThePage() {
+        assertThat(catalog.selection("all")).extracting(Scenario::name).containsAll(PageRows.benchmarks());
+    }
 }

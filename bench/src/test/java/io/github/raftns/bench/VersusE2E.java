@@ -29,6 +29,8 @@ final class VersusE2E {
         "all,  flood-300x10000-shared,    1",
         "all,  lookup-300-unshared,       1",
         "all,  registration-changed,      1",
+        "all,  in-turn,                   1",
+        "all,  idle,                      1",
         "all,  write-visibility,          3",
         "all,  failover-paused-steady,    3",
         "all,  failover-terminated-steady, 3",

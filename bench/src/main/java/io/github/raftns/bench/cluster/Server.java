@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Runs one side of a comparison: several stock servers, or the nodes of a raftns cluster. Main thread. */
 public abstract sealed class Server implements AutoCloseable permits RaftnsServer, StockServer {
@@ -131,6 +132,23 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
     /** Returns the bytes that the first process has on its heap after a full collection. */
     public final long liveHeapBytes() throws InterruptedException {
         return LiveHeap.of(processes().get(0).current().pid());
+    }
+
+    /** Returns the resident memory of all processes together. */
+    public final long residentBytes() {
+        return processes().stream()
+                .mapToLong(process -> residentBytes(process.current().pid()))
+                .sum();
+    }
+
+    private static long residentBytes(long pid) {
+        try (Stream<String> status = Files.lines(Path.of("/proc/" + pid + "/status"))) {
+            String kibibytes =
+                    status.filter(line -> line.startsWith("VmRSS:")).findFirst().orElseThrow();
+            return Long.parseLong(kibibytes.replaceAll("\\D", "")) << 10;
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException("the memory of process " + pid + " cannot be read", unreadable);
+        }
     }
 
     /** Kills the processes and deletes their files, except for their output. */

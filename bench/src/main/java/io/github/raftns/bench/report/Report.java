@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -27,6 +29,20 @@ public record Report(
         List<String> failures,
         SortedMap<String, String> settings) {
 
+    /** Returns the report for the performance page, with these rows, without bounds and with few settings. */
+    public Report forPage(List<Row> chosen) {
+        SortedMap<String, String> few = new TreeMap<>(settings);
+        few.keySet().retainAll(Set.of("commit", "cores", "JDK", "servers"));
+        return new Report(
+                chosen,
+                outages.stream()
+                        .map(row -> new OutageRow(row.title(), row.rounds(), Bound.NONE))
+                        .toList(),
+                List.of(),
+                failures,
+                few);
+    }
+
     public boolean missesAMust() {
         return checkedRows().anyMatch(Row::missesMust);
     }
@@ -36,14 +52,12 @@ public record Report(
     }
 
     public String text() {
-        return mainTable()
-                + "\n"
-                + tally("Musts", Row::must)
+        String remarks = tally("Musts", Row::must)
                 + tally("Aims", Row::aim)
                 + failures.stream()
                         .map(failure -> "- **Failed:** " + failure + "\n")
-                        .collect(Collectors.joining())
-                + "\n"
+                        .collect(Collectors.joining());
+        return mainTable() + "\n" + (remarks.isEmpty() ? "" : remarks + "\n")
                 + cpuShareTable()
                 + settings.entrySet().stream()
                         .map(setting -> "| " + setting.getKey() + " | " + setting.getValue() + " |\n")

@@ -25,7 +25,8 @@ public record Row(String title, Optional<Value> stock, Optional<Value> ours, Bou
         return value.map(Value::toString).orElse("");
     }
 
-    private String ratio() {
+    /** Returns nothing if the sides cannot be compared. */
+    String ratio() {
         if (stock.isEmpty() || ours.isEmpty() || stock.get().amount() == 0) {
             return "";
         }

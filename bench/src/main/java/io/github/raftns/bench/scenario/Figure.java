@@ -12,6 +12,8 @@ public enum Figure {
     /** The part of the latency for which the load generator waited for a core. */
     SENT_LATE_P99("lookups sent late, p99", "ms"),
     LIVE_HEAP("live heap", "MiB"),
+    RESIDENT_MEMORY("resident memory", "MiB"),
+    IDLE_CPU("CPU", "% of a core"),
     RESTART("restart to the first right answer", "s"),
     CPU("CPU", "µs"),
     OPEN_CPU("CPU with everything off", "µs"),

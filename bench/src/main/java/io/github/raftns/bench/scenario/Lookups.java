@@ -17,7 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 
-/** Measures the CPU time of pipelined lookups. They go to one server, and the time of all servers counts. */
+/** Measures the CPU time of lookups. They go to one server, and the time of all servers counts. */
 public final class Lookups extends RequestScenario {
     private static final int CONNECTIONS = 16;
     private static final int PIPELINED = 32;
@@ -26,6 +26,7 @@ public final class Lookups extends RequestScenario {
     private final Topics topics;
     private final boolean changing;
     private final Sender sender;
+    private final int inFlight;
 
     /** @param changing whether the first broker changes one topic each second meanwhile */
     public Lookups(String name, Topics topics, boolean changing) {
@@ -34,10 +35,20 @@ public final class Lookups extends RequestScenario {
 
     /** @param sender of the lookups */
     public Lookups(String name, Topics topics, boolean changing, Sender sender) {
+        this(name, topics, changing, sender, PIPELINED);
+    }
+
+    private Lookups(String name, Topics topics, boolean changing, Sender sender, int inFlight) {
+        this.inFlight = inFlight;
         this.sender = sender;
         this.name = name;
         this.topics = topics;
         this.changing = changing;
+    }
+
+    /** Returns lookups that wait for each reply before the next request on their connection, as real clients do. */
+    public static Lookups oneAtATime(String name, Topics topics) {
+        return new Lookups(name, topics, false, Sender.PLAIN, 1);
     }
 
     @Override
@@ -47,7 +58,9 @@ public final class Lookups extends RequestScenario {
 
     @Override
     public String title() {
-        return "lookup, " + topics + (changing ? ", a change each second" : "");
+        return (inFlight == 1 ? "lookup, " : "pipelined lookup, ")
+                + topics
+                + (changing ? ", a change each second" : "");
     }
 
     @Override
@@ -69,7 +82,7 @@ public final class Lookups extends RequestScenario {
         List<RequestSource> sources = Frames.of(HeaderForm.JSON, lookups).sources(CONNECTIONS);
         return time -> {
             CpuMeter.Measurement cpu = meter.start();
-            LoadResult result = load.closed(sources, PIPELINED, time).requireSuccess("lookups");
+            LoadResult result = load.closed(sources, inFlight, time).requireSuccess("lookups");
             brokers.requireAlive();
             if (changes.isDone()) {
                 throw new IllegalStateException("the changes have ended too early: " + changes.join());

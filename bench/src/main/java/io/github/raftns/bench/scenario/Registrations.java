@@ -7,7 +7,9 @@ import io.github.raftns.bench.load.Frames;
 import io.github.raftns.bench.load.Load;
 import io.github.raftns.bench.load.Sender;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,31 +23,44 @@ public final class Registrations extends RequestScenario {
     private final boolean changing;
     private final Sender sender;
 
+    private record Broker(Load load, Iterator<Frames> registrations) {}
+
     /** @param changing whether one topic changes before each registration */
     public Registrations(int topics, boolean changing) {
         this(topics, changing, Sender.PLAIN);
     }
 
     public Registrations(int topics, boolean changing, Sender sender) {
+        this(new Topics(1, topics, true), changing, sender);
+    }
+
+    private Registrations(Topics topics, boolean changing, Sender sender) {
         this.sender = sender;
-        this.topics = new Topics(1, topics, true);
+        this.topics = topics;
         this.changing = changing;
+    }
+
+    /** Returns unchanged registrations of brokers that take turns, so that no table stays in a processor's cache. */
+    public static Registrations inTurn(Topics topics) {
+        return new Registrations(topics, false, Sender.PLAIN);
     }
 
     @Override
     public String name() {
-        return changing ? "registration-changed" : "registration-unchanged";
+        return "registration-" + (changing ? "changed" : "unchanged") + (topics.brokers() > 1 ? "-in-turn" : "");
     }
 
     @Override
     public String title() {
         return String.format(
-                Locale.ROOT, "registration of %,d topics, %s", topics.each(), changing ? "one changed" : "unchanged");
+                        Locale.ROOT,
+                        "registration of %,d topics, %s",
+                        topics.each(),
+                        changing ? "one changed" : "unchanged")
+                + (topics.brokers() > 1 ? ", " + topics.brokers() + " brokers in turn" : "");
     }
 
-    @Override
-    Trial prepare(Server server, CpuMeter meter, Resources resources) throws InterruptedException {
-        BrokerTable table = topics.table(0, resources.add(new BrokerPorts(), BrokerPorts::close));
+    private Broker register(BrokerTable table, Server server, Resources resources) throws InterruptedException {
         Load load = resources.add(Load.connect(server.addresses(), 1, sender.tls()), Load::close);
         int servers = server.addresses().size();
         Frames first = Frames.of(sender.signer().sign(table.registration()));
@@ -55,13 +70,26 @@ public final class Registrations extends RequestScenario {
                         .map(next -> Frames.of(sender.signer().sign(next.registration())))
                         .iterator()
                 : Stream.generate(() -> first).iterator();
+        return new Broker(load, registrations);
+    }
+
+    @Override
+    Trial prepare(Server server, CpuMeter meter, Resources resources) throws InterruptedException {
+        BrokerPorts ports = resources.add(new BrokerPorts(), BrokerPorts::close);
+        List<Broker> brokers = new ArrayList<>();
+        for (int number = 0; number < topics.brokers(); number++) {
+            brokers.add(register(topics.table(number, ports), server, resources));
+        }
+        int servers = server.addresses().size();
         return time -> {
             Optional<Server.Counters> counted = server.counters();
             CpuMeter.Measurement cpu = meter.start();
             long begun = System.nanoTime();
-            long sent = 0;
+            int sent = 0;
             do {
-                load.closed(registrations.next().sources(servers), 1, Duration.ZERO)
+                Broker broker = brokers.get(sent % brokers.size());
+                broker.load()
+                        .closed(broker.registrations().next().sources(servers), 1, Duration.ZERO)
                         .requireSuccess("registrations");
                 sent++;
             } while (System.nanoTime() - begun < time.toNanos());

@@ -105,4 +105,11 @@ final class OutageReportTest {
         assertThat(inChart(new Rounds(List.of(), List.of(ENDLESS), List.of(RECOVERED)), "count(//*[@d])"))
                 .isEqualTo("2");
     }
+
+    @Test
+    void thePageHasTheFiguresWithoutTheirBounds() {
+        assertThat(report(RECOVERED).forPage(List.of()).text())
+                .contains("9.5 (9.5)")
+                .doesNotContainIgnoringCase("must", "missed");
+    }
 }

@@ -120,4 +120,20 @@ final class ReportTest {
         assertThat(Files.readString(file))
                 .containsSubsequence("c0ffee", "\"lookup\"", "\"raftns\"", "\"CPU\" : 1.0", "\"CPU\" : 2.0");
     }
+
+    @Test
+    void theChartDrawsAHalfAsFarToTheLeftAsADoubleToTheRight() {
+        List<Figures> stock = rounds(Figure.CPU, 10);
+        String svg = RatioChart.svg(List.of(
+                row(Figure.CPU, stock, rounds(Figure.CPU, 5), FIFTH),
+                row(Figure.CPU, List.of(), rounds(Figure.CPU, 1), FIFTH),
+                row(Figure.CPU, stock, rounds(Figure.CPU, 20), FIFTH)));
+
+        assertThat(svg)
+                .containsSubsequence(
+                        "'recovered' x='431.4' y='84' width='138.6'",
+                        "0.5 x",
+                        "'failed' x='570.0' y='106' width='138.6'",
+                        "2 x");
+    }
 }

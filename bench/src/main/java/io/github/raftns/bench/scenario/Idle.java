@@ -1,0 +1,36 @@
+package io.github.raftns.bench.scenario;
+
+import io.github.raftns.bench.cluster.Server;
+import io.github.raftns.lab.process.DueTime;
+
+/** Measures the CPU time and the resident memory of one server that has no broker and no client. */
+public final class Idle extends RequestScenario {
+    /** At the full pace, the warm-ups of both sides then take two minutes, and a round spans many clock ticks. */
+    private static final int TIMES_LONGER = 3;
+
+    private static final double MEBIBYTE = 1 << 20;
+
+    @Override
+    public String name() {
+        return "idle";
+    }
+
+    @Override
+    public String title() {
+        return "idle server";
+    }
+
+    @Override
+    Trial prepare(Server server, CpuMeter meter, Resources resources) {
+        int servers = server.addresses().size();
+        return time -> {
+            CpuMeter.Measurement cpu = meter.start();
+            long begun = System.nanoTime();
+            DueTime.after(time.multipliedBy(TIMES_LONGER));
+            CpuMeter.Usage usage = cpu.finish();
+            return usage.shares()
+                    .with(Figure.IDLE_CPU, 100.0 * usage.time().toNanos() / (System.nanoTime() - begun) / servers)
+                    .with(Figure.RESIDENT_MEMORY, server.residentBytes() / MEBIBYTE / servers);
+        };
+    }
+}
