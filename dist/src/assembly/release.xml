@@ -101,6 +101,10 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>${project.basedir}/../README.zh-CN.md</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${project.basedir}/../CONTRIBUTING.md</source>
       <fileMode>0644</fileMode>
     </file>

@@ -131,6 +131,7 @@ final class ReleaseArchiveE2E {
                         "LICENSE",
                         "THIRD-PARTY.txt",
                         "README.md",
+                        "README.zh-CN.md",
                         "CONTRIBUTING.md",
                         "agent",
                         "bin",
