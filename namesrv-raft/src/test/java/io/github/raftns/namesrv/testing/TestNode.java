@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.bench.report.Row;
 import io.github.raftns.namesrv.broker.controller.Controller;
 import io.github.raftns.namesrv.broker.controller.ControllerLimits;
 import io.github.raftns.namesrv.broker.controller.PendingTables;

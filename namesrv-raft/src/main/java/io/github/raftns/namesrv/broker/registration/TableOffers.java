@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.state.command.ControllerRequest;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerIdentity;
@@ -27,7 +28,7 @@ import java.util.concurrent.CompletionStage;
  * talk to one node, or of brokers before 5.0, which would time out before a failed offer had ended. Thread-safe.
  */
 public final class TableOffers {
-    /** The table of a registered broker may need no leader at all, so its offer does not wait out an election. */
+    /** A registered broker's table gets a second to reach the leader, and another to be stored. */
     private static final Duration REGISTERED_TIMEOUT = PendingTables.ARRIVAL_TIMEOUT.multipliedBy(2);
 
     /** The dependencies of the offers. */
@@ -70,16 +71,28 @@ public final class TableOffers {
                     Duration.ofNanos(
                             Math.max(1, pending.deadlineNanos() - ports.clock().nanoTime())));
         }
-        return needsOnlyComparison(pending, member)
+        return isWorthOffering(pending, member)
                 ? send(pending, offer, REGISTERED_TIMEOUT)
                 : ports.processor().process(pending);
     }
 
-    /** A new connection may be a new process, and skipped topics end only with tables that this node has read. */
-    private boolean needsOnlyComparison(PendingRegistration pending, MemberRecord member) {
+    /**
+     * Returns whether the leader's answer can spare this node the table of a registered broker. A new connection may be
+     * a new process, a table that has queued here is long past on the leader, and only parsed tables end skipped topics.
+     */
+    private boolean isWorthOffering(PendingRegistration pending, MemberRecord member) {
         return !pending.needsConfirmation()
                 && !pending.arrival().newConnection()
+                && !pending.entry().waited()
+                && !pending.reconciler().lastTableOmittedTopics()
+                && !mustCompareHere(ports.views().view(), pending.broker())
                 && ports.skippedTopics().of(member).isEmpty();
+    }
+
+    /** A leader of 0.2.0 also says "stored" of a table that omits topics, which matters in these cases. */
+    private static boolean mustCompareHere(RouteView view, BrokerIdentity broker) {
+        GroupView group = view.group(broker.name());
+        return group == null || group.row().hasFormerTopics() || TopicReconciler.deletesOmitted(view);
     }
 
     private CompletionStage<Void> send(PendingRegistration pending, ControllerRequest.Offer offer, Duration timeout) {
@@ -142,11 +155,7 @@ public final class TableOffers {
         RouteView view = pending.context().refreshView();
         BrokerIdentity broker = pending.broker();
         LogIndex revision = RegistrationDifference.revision(view, broker.name());
-        if (view.member(broker.key()) == null || revision.compareTo(storedAt) > 0) {
-            return false;
-        }
-        // A leader of 0.2.0 also says "stored" of a table that omits topics.
-        if (view.group(broker.name()).row().hasFormerTopics() || TopicReconciler.deletesOmitted(view)) {
+        if (view.member(broker.key()) == null || revision.compareTo(storedAt) > 0 || mustCompareHere(view, broker)) {
             return false;
         }
         pending.reconciler().recordOffered(view, pending);

@@ -72,6 +72,7 @@ final class TopicReconciler {
 
     private Stored last; // null unless the state contained the last report
     private boolean lastMayBeUpdate;
+    private boolean lastTableOmittedTopics;
 
     /** Returns the reconciler of this broker on the request's connection. Call it on the event loop. */
     static TopicReconciler of(RequestContext context, BrokerSender broker) {
@@ -106,6 +107,11 @@ final class TopicReconciler {
     /** Returns whether the report of this number has succeeded, and is the last one that has. */
     boolean hasRecorded(long number) {
         return recorded == number;
+    }
+
+    /** Returns whether the master's last table differed from the stored topics, as every split table does. */
+    boolean lastTableOmittedTopics() {
+        return lastTableOmittedTopics;
     }
 
     /** Returns whether a report repeats the last one, and the broker name has not changed since that was stored. */
@@ -192,6 +198,7 @@ final class TopicReconciler {
                 TopicSet omitted = removable(view, group, report.table().topics());
                 counting = awaitsPass || !omitted.isEmpty();
                 surplus = countTable(omitted);
+                lastTableOmittedTopics = !hasEqualTopics(group, report);
             } else if (awaitsPass && view.hasOnly(broker.name(), report.table())) {
                 surplus = Optional.of(TopicSet.EMPTY);
             }

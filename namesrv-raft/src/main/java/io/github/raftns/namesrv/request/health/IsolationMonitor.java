@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * <p>Connections of brokers are spared, since brokers talk to every node anyway. The second check keeps a node that
  * only paused from closing connections just before its leader reaches it again.
  *
- * <p>A node that follows the brokers closes nothing. Its routes stay current, and a client that it sent away could
+ * <p>A node that follows the brokers skips this. Its routes stay current, and a client that it sent away could
  * spend a poll of 30 s on each lost node.
  *
  * <p>{@link #check} runs on one thread; the rest on any.

@@ -114,6 +114,18 @@ class RegistrationSubmitterTest {
     }
 
     @Test
+    void theChunksOfASplitTableAreNotOffered() {
+        Brokers ownChunk = BROKER.with("b", "t1");
+        node.register(ownChunk);
+        append(ownChunk);
+        answer(0, new Outcome.Applied(new LogIndex(2), 1));
+
+        node.register(large());
+
+        assertThat(forwardedRequests()).hasSize(2).hasOnlyElementsOfType(ControllerRequest.Register.class);
+    }
+
+    @Test
     void aTableThatWasReadTooLateIsStillSent() {
         node.workers.hold();
         node.register(changed);
@@ -207,8 +219,7 @@ class RegistrationSubmitterTest {
         assertThat(forwardedRequests()).hasSize(2);
         append(changedAgain);
         answer(1, new Outcome.Applied(new LogIndex(3), 1));
-        answer(2, NOT_STORED);
-        assertThat(((ControllerRequest.Register) forwardedRequests().get(3)).registration())
+        assertThat(((ControllerRequest.Register) forwardedRequests().get(2)).registration())
                 .isEqualTo(large().registration());
     }
 
