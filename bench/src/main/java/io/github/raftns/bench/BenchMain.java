@@ -41,7 +41,11 @@ public final class BenchMain {
         Catalog catalog = new Catalog(options.pace());
         List<Scenario> scenarios;
         try {
-            scenarios = matching(catalog.selection(options.subcommand()), options.pattern());
+            scenarios = matching(
+                    catalog.selection(options.subcommand()).stream()
+                            .filter(options::canRun)
+                            .toList(),
+                    options.pattern());
         } catch (IllegalArgumentException wrong) {
             progress.println("bench: " + wrong.getMessage());
             return WRONG_USAGE;

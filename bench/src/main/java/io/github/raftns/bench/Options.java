@@ -1,6 +1,8 @@
 package io.github.raftns.bench;
 
+import io.github.raftns.bench.outage.MasterLoss;
 import io.github.raftns.bench.scenario.Pace;
+import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import java.nio.file.Path;
 import java.util.Map;
@@ -65,6 +67,11 @@ record Options(
     Pace pace() {
         Pace pace = quick ? Pace.QUICK : Pace.FULL;
         return pace.withRounds(rounds.orElse(isOutage() ? 1 : pace.rounds()));
+    }
+
+    /** Stock has controllers only from 5.0 on, and the loss of their leader is measured with three. */
+    boolean canRun(Scenario scenario) {
+        return !(scenario instanceof MasterLoss) || (stock == RocketmqVersion.V5_5_0 && nodes == USUAL_NODES);
     }
 
     boolean isOutage() {

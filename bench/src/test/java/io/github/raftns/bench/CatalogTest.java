@@ -3,6 +3,7 @@ package io.github.raftns.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.github.raftns.bench.outage.MasterLoss;
 import io.github.raftns.bench.report.Row;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
@@ -128,5 +129,12 @@ final class CatalogTest {
     @Test
     void theWholeRunMeasuresEveryRowOfThePage() {
         assertThat(catalog.selection("all")).extracting(Scenario::name).containsAll(PageRows.benchmarks());
+    }
+
+    @Test
+    void theLossOfAMasterNeedsThreeControllers() {
+        assertThat(Stream.of("nodes=3", "nodes=1", "stock=4.9.7")
+                        .map(option -> options(option).canRun(MasterLoss.KILLED)))
+                .containsExactly(true, false, false);
     }
 }

@@ -50,8 +50,8 @@ public record MasterLoss(String name, String title, boolean hangs, boolean withL
     private static final int SENDS_PER_SECOND = 10;
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
-    /** The period of stock's scan and of the brokers' polls. A fault comes at a random moment of it. */
-    private static final int CYCLE_MILLIS = 5_000;
+    /** The period of the producer's poll, which is the longest one. A fault comes at a random moment of it. */
+    private static final int CYCLE_MILLIS = 30_000;
 
     private record Pair(Server servers, ControlledGroup group, StockApplication producer, List<Figures> rounds) {}
 
